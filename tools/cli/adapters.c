@@ -36,26 +36,14 @@ static char *along(const char *list, const char *name)
     return path;
 }
 
-/* The folder beside this program, where it was built. */
-static char *folder_beside(void)
-{
-    char self[4096];
-    ssize_t size = readlink("/proc/self/exe", self, sizeof self);
-    while (size > 0 && self[size - 1] != '/') {
-        size--;
-    }
-    struct text folder = {0};
-    text_add_format(&folder, "%.*snodes", size > 0 ? (int)size : 0, self);
-    return folder.bytes;
-}
-
 char *adapters_find(const char *word)
 {
     if (strchr(word, '/') != NULL) {
         return sim_strdup(word);
     }
     char *path = along(getenv("RAFTSIM_NODES"), word);
-    char *folders[] = {folder_beside(), self_installed(RAFTSIM_NODE_DIRECTORY)};
+    char *folders[] = {self_beside("nodes"),
+                       self_installed(RAFTSIM_NODE_DIRECTORY)};
     for (size_t i = 0; i < sizeof folders / sizeof *folders; i++) {
         if (path == NULL) {
             path = in_directory(folders[i], strlen(folders[i]), word);
@@ -96,7 +84,8 @@ void adapters_each_name(void (*visit)(const char *name, void *context),
                         void *context)
 {
     struct names names = {visit, context};
-    char *folders[] = {folder_beside(), self_installed(RAFTSIM_NODE_DIRECTORY)};
+    char *folders[] = {self_beside("nodes"),
+                       self_installed(RAFTSIM_NODE_DIRECTORY)};
     visit(NODE_BUILTIN, context);
     for (const char *list = getenv("RAFTSIM_NODES"); list != NULL;) {
         size_t size = strcspn(list, ":");

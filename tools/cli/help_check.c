@@ -48,9 +48,9 @@ static const struct help_line exit_status[] = {
 
 static const struct help_line examples[] = {
     {NULL, "Check all scenarios of a folder:"},
-    {"raftsim check scenarios/*.json", NULL},
-    {NULL, "Print the messages alone:"},
-    {"raftsim check --json mine.json | jq -r '.problems[].message'", NULL},
+    {"raftsim check scenarios", NULL},
+    {NULL, "Check one, and print its problems as JSON:"},
+    {"raftsim check --json leader-crash", NULL},
     {NULL, NULL},
 };
 

@@ -89,10 +89,17 @@ static const struct help_line exit_status[] = {
 };
 
 static const struct help_line examples[] = {
-    {NULL, "Check what several clients wrote down on one machine:"},
-    {"cat client-*.jsonl | raftsim check-history -", NULL},
-    {NULL, "Check a history of Jepsen:"},
-    {"raftsim check-history store/latest/history.edn", NULL},
+    {NULL, "Check a write, and a later read that misses it:"},
+    {"echo '{\"kind\": \"write\", \"value\": 5, \"start\": 0, \"end\": 1}' > "
+     "a.jsonl",
+     NULL},
+    {"echo '{\"kind\": \"read\", \"value\": null, \"start\": 2, \"end\": 3}' > "
+     "b.jsonl",
+     NULL},
+    {"cat a.jsonl b.jsonl | raftsim check-history -", NULL},
+    {NULL, "Check what the clients of a simulated run saw:"},
+    {"raftsim run leader-crash --trace run.jsonl --trace-format jsonl", NULL},
+    {"raftsim check-history run.jsonl", NULL},
     {NULL, NULL},
 };
 

@@ -74,11 +74,11 @@ static const struct help_line exit_status[] = {
 };
 
 static const struct help_line examples[] = {
-    {NULL, "Compare your adapter on all scenarios, with ten seeds each:"},
-    {"raftsim compare scenarios/*.json --node builtin --node ./mine.so", NULL},
-    {NULL, "See how fast two implementations recover from a crash:"},
-    {"raftsim compare scenarios/leader-crash.json --seeds 1..1000 \\", NULL},
-    {"    --node builtin --node libraft", NULL},
+    {NULL,
+     "Compare a Raft in Python with the built-in one, with ten seeds each:"},
+    {"raftsim help template > my_raft.py", NULL},
+    {"raftsim compare first-election leader-crash \\", NULL},
+    {"    --node builtin --node 'python3 my_raft.py'", NULL},
     {NULL, NULL},
 };
 

@@ -4,6 +4,7 @@
 
 #include "tools/cli/adapters.h"
 #include "tools/cli/help.h"
+#include "tools/cli/shipped.h"
 
 struct completion {
     FILE *out;
@@ -23,6 +24,11 @@ static void offer(const struct completion *at, const char *word,
 static void offer_node(const char *name, void *context)
 {
     offer(context, name, "Raft implementation");
+}
+
+static void offer_scenario(const char *name, void *context)
+{
+    offer(context, name, "shipped scenario");
 }
 
 /* One of the alternatives in an option's argument: "FILE", "json". */
@@ -97,13 +103,18 @@ static const struct options_spec *find_option(const struct options_spec *option,
     return NULL;
 }
 
-static void offer_operand(const struct completion *at,
+static void offer_operand(struct completion *at,
                           const struct help_topic *command)
 {
     if (command == &help_help) {
         offer_topics(at, false);
     } else if (isupper((unsigned char)command->usage[0])) {
         fputs("<json>\n", at->out);
+        /* Before the first letter, a hundred names would hide the files. */
+        if (at->begins[0] != '\0' && command != &help_check_history &&
+            command != &help_merge && command != &help_replay) {
+            shipped_each_name(offer_scenario, at);
+        }
     }
 }
 

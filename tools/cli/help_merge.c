@@ -53,8 +53,10 @@ static const struct help_line exit_status[] = {
 };
 
 static const struct help_line examples[] = {
-    {NULL, "Join the reports of four shards:"},
-    {"raftsim merge 1.json 2.json 3.json 4.json --json all.json", NULL},
+    {NULL, "Run a sweep in two shards, and join their reports:"},
+    {"raftsim sweep swarm --seeds 1..1000 --shard 1/2 --json 1.json", NULL},
+    {"raftsim sweep swarm --seeds 1..1000 --shard 2/2 --json 2.json", NULL},
+    {"raftsim merge 1.json 2.json --json all.json", NULL},
     {NULL, NULL},
 };
 

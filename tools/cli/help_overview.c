@@ -22,6 +22,10 @@ static const struct help_line description[] = {
      "delay, loss and crash, so the same scenario and seed always give the "
      "same run. After each step, raftsim checks the properties that Raft "
      "promises."},
+    {NULL, "A scenario that comes with raftsim can be given by its name, such "
+           "as leader-crash or etcd/change-torn; a file NAME or NAME.json in "
+           "the current folder wins. 'scenarios' stands for the folder of all "
+           "of them, unless the current folder has one of that name."},
     {NULL, "'raftsim help COMMAND' prints the page about a command, as does "
            "'raftsim COMMAND --help'."},
     {NULL, NULL},
@@ -51,12 +55,15 @@ const struct help_line help_environment[] = {
 };
 
 static const struct help_line examples[] = {
-    {NULL, "Run a scenario with seed 7:"},
-    {"raftsim run scenarios/leader-crash.json --seed 7", NULL},
+    {NULL, "Run a shipped scenario with seed 7:"},
+    {"raftsim run leader-crash --seed 7", NULL},
     {NULL, "Run ten thousand seeds on all processors:"},
-    {"raftsim sweep scenarios/swarm.json --seeds 1..10000", NULL},
-    {NULL, "Show why a seed fails:"},
-    {"raftsim explain scenarios/swarm.json --seed 4711", NULL},
+    {"raftsim sweep swarm --seeds 1..10000", NULL},
+    {NULL, "Show why a property is violated:"},
+    {"raftsim explain lease-beyond-drift", NULL},
+    {NULL, "Test a Raft in Python:"},
+    {"raftsim help template > my_raft.py", NULL},
+    {"raftsim run leader-crash --node 'python3 my_raft.py'", NULL},
     {NULL, NULL},
 };
 
@@ -85,11 +92,12 @@ static void print_topics(const struct help_format *format, bool commands,
 static void print_overview_more(const struct help_format *format, FILE *out)
 {
     static const struct help_line installed[] = {
-        {RAFTSIM_SCENARIOS,
-         "Example scenarios, which the help pages call scenarios/."},
+        {RAFTSIM_SCENARIOS, "The shipped scenarios."},
         {RAFTSIM_SCENARIOS "/schema/scenario.schema.json",
          "The JSON Schema of the format."},
         {RAFTSIM_GUIDES "/README.md", "The guide, which leads to its pages."},
+        {RAFTSIM_GUIDES "/playground.html",
+         "The playground: the simulator in a page for the browser."},
     };
     format->heading("COMMANDS", out);
     print_topics(format, true, out);

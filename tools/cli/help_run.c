@@ -127,16 +127,16 @@ static const struct help_line description[] = {
 };
 
 static const struct help_line examples[] = {
-    {NULL, "Run with seed 7:"},
-    {"raftsim run scenarios/leader-crash.json --seed 7", NULL},
+    {NULL, "Run a shipped scenario with seed 7:"},
+    {"raftsim run leader-crash --seed 7", NULL},
     {NULL, "Read what happened, step by step:"},
-    {"raftsim run scenarios/leader-crash.json --trace - | less", NULL},
-    {NULL, "Run every scenario, and pass the results to a program:"},
-    {"raftsim run --json scenarios/*.json | jq .verdict", NULL},
+    {"raftsim run leader-crash --trace - | more", NULL},
+    {NULL, "Run every scenario, and save the results for a program:"},
+    {"raftsim run --json scenarios > results.jsonl", NULL},
     {NULL, "Run a hundred seeds:"},
-    {"raftsim run scenarios/swarm.json --seeds 1..100", NULL},
+    {"raftsim run swarm --seeds 1..100", NULL},
     {NULL, "Run until a seed fails:"},
-    {"raftsim run scenarios/swarm.json --until-failure", NULL},
+    {"raftsim run swarm --until-failure", NULL},
     {NULL, NULL},
 };
 

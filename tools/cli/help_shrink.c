@@ -74,9 +74,16 @@ static const struct help_line exit_status[] = {
 };
 
 static const struct help_line examples[] = {
-    {NULL, "Shrink a failure that a sweep has saved:"},
-    {"raftsim shrink failures/swarm-17.json -o min.json", NULL},
-    {NULL, "See it fail, whatever the seed:"},
+    {NULL, "Save a failure, and shrink it:"},
+    {"echo '{\"description\": \"A disk is lost.\", \"faults\": [{\"at\": "
+     "\"1s\",",
+     NULL},
+    {"    \"crash\": \"a follower\", \"lost_writes\": \"all\", \"for\": "
+     "\"1s\"}]}' > lost.json",
+     NULL},
+    {"raftsim run lost.json --seed 7 --failures failures", NULL},
+    {"raftsim shrink failures/lost-7.json -o min.json --time 5s", NULL},
+    {NULL, "See it fail:"},
     {"raftsim run min.json", NULL},
     {NULL, "See why it fails:"},
     {"raftsim explain min.json", NULL},

@@ -67,9 +67,9 @@ static const struct help_line exit_status[] = {
 
 static const struct help_line examples[] = {
     {NULL, "See how a leader is replaced:"},
-    {"raftsim view scenarios/leader-crash.json", NULL},
-    {NULL, "See a failure that a sweep saved:"},
-    {"raftsim view raftsim-failures/swarm-11.json -o failure.html", NULL},
+    {"raftsim view leader-crash", NULL},
+    {NULL, "See what led to a stale read, in a file of another name:"},
+    {"raftsim view lease-beyond-drift -o failure.html", NULL},
     {NULL, NULL},
 };
 

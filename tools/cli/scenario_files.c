@@ -10,6 +10,7 @@
 #include <sys/stat.h>
 
 #include "sim/base/memory.h"
+#include "tools/cli/shipped.h"
 #include "tools/cli/text.h"
 
 static void add_path(struct scenario_files *files, char *path)
@@ -75,11 +76,13 @@ bool scenario_files_add(struct scenario_files *files, char **operands,
 {
     bool good = true;
     for (int i = 0; i < count; i++) {
-        if (!is_folder(operands[i])) {
-            add_path(files, sim_strdup(operands[i]));
-        } else if (!add_folder(files, operands[i])) {
-            good = false;
+        char *path = shipped_find(operands[i]);
+        if (!is_folder(path)) {
+            add_path(files, path);
+            continue;
         }
+        good = add_folder(files, path) && good;
+        free(path);
     }
     return good;
 }

@@ -1,6 +1,7 @@
 /* The scenario files that a command line names. A folder stands for the files
  * in it whose names end with .json, in the order of names; folders in it and
- * hidden files are left out. */
+ * hidden files are left out. For the names of shipped scenarios, see shipped.h.
+ */
 #ifndef TOOLS_SCENARIO_FILES_H
 #define TOOLS_SCENARIO_FILES_H
 

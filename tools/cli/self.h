@@ -8,6 +8,10 @@
  */
 char *self_path(const char *program);
 
+/* The path of `name` in the folder of this program, to be freed. A build folder
+ * has there what an installation has elsewhere. It need not exist. */
+char *self_beside(const char *name);
+
 /* Where `path` is now, to be freed. It is one that was installed with this
  * program, as configured: "/usr/local/share/raftsim". If the installation was
  * moved to another prefix, the result begins with that prefix. It need not

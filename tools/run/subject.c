@@ -1,5 +1,6 @@
 #include "tools/run/subject.h"
 
+#include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -7,6 +8,7 @@
 #include "tools/cli/help.h"
 #include "tools/cli/input.h"
 #include "tools/cli/options.h"
+#include "tools/cli/shipped.h"
 #include "tools/run/node.h"
 #include "tools/run/report.h"
 
@@ -78,8 +80,12 @@ static bool read_scenario(struct subject *subject,
 enum exit_code subject_read(struct subject *subject)
 {
     struct artifact_text text;
+    subject->path = subject->found = shipped_find(subject->path);
     char *bytes = artifact_input(subject->path, &text.size);
     if (bytes == NULL) {
+        if (errno == ENOENT) {
+            shipped_suggest(subject->path);
+        }
         return EXIT_BAD_INPUT;
     }
     text.bytes = bytes;
@@ -115,4 +121,5 @@ void subject_clear(struct subject *subject)
     }
     artifact_clear(&subject->artifact);
     without_free(&subject->without);
+    free(subject->found);
 }

@@ -13,6 +13,7 @@
 struct subject {
     const char *program;
     const char *path; /* of a scenario or a saved failure */
+    char *found;      /* `path`, once subject_read() has looked for it */
     bool has_seed;
     uint64_t seed;
     struct without without;

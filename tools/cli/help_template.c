@@ -1,0 +1,11 @@
+/* A Raft in Python, to try --node with and to begin with. */
+#include "tools/cli/help.h"
+
+/* tools/nodes/template.py, from tools/cli/embed.py. */
+extern const char help_template_text[];
+
+const struct help_topic help_template = {
+    .name = "template",
+    .purpose = "a small Raft in Python that --node runs, to copy and change",
+    .verbatim = help_template_text,
+};
