@@ -17,6 +17,8 @@ import subprocess
 import sys
 import tempfile
 
+HERE = pathlib.Path(__file__).resolve().parent
+
 
 class Installed:
     """An installation in another place than the one it was configured for."""
@@ -52,12 +54,14 @@ class Installed:
             self.problems.append(f"{what}: expected {wanted}, got {got}")
 
 
-def check_files(at: Installed) -> None:
+def check_files(at: Installed, left_out: str) -> None:
     """The help names what is there, although the prefix is another one."""
     shown = at.run("raftsim", "help")
     places = re.findall(r"^    (/\S+)$", shown, re.MULTILINE)
-    at.expect("files in 'raftsim help'", 3, len(places))
+    at.expect("files in 'raftsim help'", 4, len(places))
     for place in places:
+        if place.endswith("playground.html") and "playground|" in left_out:
+            continue
         at.expect(place, True, at.root in pathlib.Path(place).parents)
         at.expect(place, True, pathlib.Path(place).exists())
 
@@ -77,15 +81,70 @@ def check_scenarios(at: Installed) -> None:
 
 
 def check_links(at: Installed) -> None:
-    """Pages lead to pages and scenarios that are installed as well."""
+    """No link of the guides is dead."""
     folder = at.find("share/doc/raftsim/guide").resolve()
-    links = 0
-    for page in sorted(folder.rglob("*.md")):
-        text = page.read_text("utf-8")
-        for link in re.findall(r"\]\(([^)#:]+\.(?:md|json))[)#]", text):
-            links += 1
-            at.expect(f"{page}: {link}", True, (page.parent / link).is_file())
-    at.expect("links between pages", True, links > 0)
+    at.run(sys.executable, str(HERE / "check_links.py"), str(folder))
+
+
+def examples(page: str) -> str:
+    """Those of a help page as a script, with fewer seeds and less time."""
+    section = re.search(r"^EXAMPLES\n((?: .*\n|\n)*)", page, re.MULTILINE)
+    script = "\n".join(re.findall(r"^ {8}(.*)", section[1] if section else "", re.M))
+    script = re.sub(r"--seeds 1\.\.\d{4,}", "--seeds 1..200", script)
+    script = re.sub(r"(--node .*--seeds 1\.\.)\d+", r"\g<1>2", script)
+    script = re.sub(r"--time \d+s", "--time 1s", script)
+    return script.replace("--until-failure", "--until-failure --seeds 1..20")
+
+
+def check_examples(at: Installed) -> None:
+    """Those of each page work as typed, in their order, in an empty folder. Some show
+    a failure, for which the exit code is 1."""
+    words = at.run("raftsim", "help", "--complete", "--", "help", "").splitlines()
+    count = 0
+    for topic in [[]] + [word.split("\t")[:1] for word in words]:
+        script = examples(at.run("raftsim", "help", *topic))
+        count += script.count("raftsim ")
+        worst = 1 if "lost.json" in script or "a.jsonl" in script else 0
+        with tempfile.TemporaryDirectory() as folder:
+            guard = f"trap '[ $? -le {worst} ] || exit 99' ERR; set -o pipefail"
+            done = subprocess.run(
+                ["bash", "-c", f"{guard}\n{script}\nexit 0"],
+                cwd=folder,
+                env=at.environment,
+                stdin=subprocess.DEVNULL,
+                capture_output=True,
+                text=True,
+                check=False,
+            )
+        if done.returncode != 0:
+            at.problems.append(f"{script}\n{done.stdout[-500:]}{done.stderr}")
+    at.expect("many examples", True, count > 30)
+
+
+def check_names(at: Installed) -> None:
+    """Shipped scenarios have names, and never stand in for a file of the user's."""
+    shipped = at.find("share/raftsim/scenarios")
+
+    def found(operand: str) -> str:
+        done = subprocess.run(
+            ["raftsim", "check", "--json", operand], cwd=folder, env=at.environment,
+            capture_output=True, text=True, check=False,
+        )
+        return done.stderr or json.loads(done.stdout.splitlines()[0])["scenario"]
+
+    with tempfile.TemporaryDirectory() as name:
+        folder = pathlib.Path(name)
+        for operand in "wan", "etcd/change-torn", "scenarios/wan.json":
+            file = operand.removeprefix("scenarios/").removesuffix(".json") + ".json"
+            at.expect(operand, str(shipped / file), found(operand))
+        for operand in "wan.json", "wann":
+            at.expect(operand, True, "the shipped scenario 'wan'?" in found(operand))
+        (folder / "scenarios").mkdir()
+        at.expect("own folder", True, "No such file" in found("scenarios/wan.json"))
+        for own in "wan.json", "wan":
+            shutil.copy(shipped / "first-election.json", folder / own)
+            at.expect(own, own, found("wan"))
+    at.run("sh", str(HERE / "machine/use.sh"))
 
 
 def check_nodes(at: Installed) -> None:
@@ -98,7 +157,7 @@ def check_nodes(at: Installed) -> None:
 def check_manual(at: Installed) -> None:
     """A page for each topic, without a warning."""
     words = at.run("raftsim", "help", "--complete", "--", "help", "").splitlines()
-    topics = {word.split("\t")[0] for word in words} - {"schema"}
+    topics = {word.split("\t")[0] for word in words} - {"schema", "template"}
     pages = sorted(at.find("share/man").rglob("raftsim*.[157]"))
     names = {page.stem for page in pages}
     at.expect("man pages", {"raftsim"} | {f"raftsim-{t}" for t in topics}, names)
@@ -118,7 +177,8 @@ def check_completions(at: Installed) -> None:
         ("raftsim run --trace-f", "--trace-format"),
         ("raftsim run --trace-format j", "jsonl"),
         ("raftsim run --node bu", "builtin"),
-        ("raftsim check mi", "mine.json"),
+        ("raftsim check mine", "mine.json"),
+        ("raftsim view wiped", "wiped-disk"),
     ):
         words = f"COMP_WORDS=({line}); COMP_CWORD=$((${{#COMP_WORDS[@]}} - 1))"
         script = f". {bash}; {words}; _raftsim; printf '%s\\n' \"${{COMPREPLY[@]}}\""
@@ -146,9 +206,11 @@ def main() -> int:
             check=True,
         )
         at = Installed(pathlib.Path(folder))
-        check_files(at)
+        check_files(at, pathlib.Path(build, "left-out.txt").read_text("utf-8"))
         check_scenarios(at)
         check_links(at)
+        check_names(at)
+        check_examples(at)
         check_nodes(at)
         check_manual(at)
         check_completions(at)

@@ -1,7 +1,7 @@
 #!/bin/sh
 # Builds the Debian packages, unpacks them into an empty folder, and uses only what
-# is there: the command, an adapter built against the headers, and the jobs for
-# continuous integration. With lintian, if it is installed.
+# is there: the command, and an adapter built against the headers. With lintian, if it
+# is installed. tests/bare.sh installs them in a system that has nothing else.
 #
 # usage: packages.sh [DIRECTORY]    packages that are built already
 set -eu
@@ -39,27 +39,11 @@ export PATH="$scratch/root/usr/bin:$PATH"
 version=$(sed -n "s/^  version: '\(.*\)',/\1/p" "$source/meson.build")
 raftsim --version | grep -q "$version" || fail "raftsim --version: $(raftsim --version)"
 
-# The commands of a job from its first cc on, one a line. A line that begins with
-# "--" goes on.
-steps() {
-    awk '/^ *- (run: )?(cc|raftsim) / { sub(/^ *- (run: )?/, ""); printf "\n%s", $0; next }
-         /^ *--/ { sub(/^ */, ""); printf " %s", $0 }
-         END { print "" }' "$1" |
-        sed "s|/usr/|$scratch/root&|g; s|--time 60s|--time 1s|"
-}
-
-for job in github gitlab; do
-    mkdir "$scratch/$job"
-    cd "$scratch/$job"
-    cp "$source/tests/nodes/tick_node.c" adapter.c
-    cp "$source/tests/nodes/tick_raft.c" raft.c
-    cp "$source/tests/nodes/tick_raft.h" .
-    git init -q .
-    git -c user.name=test -c user.email=test@localhost commit -q --allow-empty -m test
-    steps "$source/tools/ci/$job.yml" >script
-    [ "$(grep -c . script)" = 3 ] || fail "$job.yml: expected 3 steps: $(cat script)"
-    sh -eux script >log 2>&1 || fail "$job.yml: $(cat log)"
-    grep -q '<testsuite' junit.xml || fail "$job.yml: no report"
-done
+"$source/tests/machine/use.sh"
+[ -s "$scratch/root/usr/share/raftsim/playground.html" ] || fail "no playground"
+"$source/tests/check_links.py" "$scratch/root/usr/share/raftsim"
+cc -shared -fPIC "-I$scratch/root/usr/include/raftsim" "$source"/tests/nodes/tick_*.c \
+    -o "$scratch/mine.so"
+raftsim run leader-crash --quiet --node "$scratch/mine.so"
 
 echo "built, unpacked and used: $names"

@@ -1,5 +1,8 @@
-# Shared by quickstart and test, which source it from the top of the tree:
-# installs what is missing, and configures builds. Needs a POSIX shell only.
+# Shared by the scripts that set raftsim up, which source it from the top of the
+# tree: installs what tools/dependencies.txt lists, and configures builds. Needs a
+# POSIX shell only.
+
+dependency_list=$PWD/tools/dependencies.txt
 
 say() {
     printf '%s\n' "$*"
@@ -14,67 +17,122 @@ seconds() {
     date +%s
 }
 
-# What building needs, by the names of Debian's and Ubuntu's packages.
-build_packages='meson ninja-build gcc libc6-dev pkg-config libcriterion-dev
-    libcjson-dev patch zlib1g-dev'
+# --- the list -----------------------------------------------------------------
 
-# Whether what the package $1 is needed for is there, wherever it came from.
-have() {
-    case $1 in
-    ninja-build) command -v ninja ;;
-    debhelper) command -v dh ;;
-    libc6-dev) echo '#include <stdio.h>' | gcc -E - ;;
-    libcriterion-dev) pkg-config --exists criterion ;;
-    libcjson-dev) pkg-config --exists libcjson ;;
-    golang-go) command -v go ;;
-    golang-etcd-server-dev) [ -d /usr/share/gocode/src/go.etcd.io/etcd/raft ] ;;
-    libsqlite3-dev) pkg-config --exists sqlite3 ;;
-    libuv1-dev) pkg-config --exists libuv ;;
-    libraft-dev) pkg-config --modversion raft | grep -E '^0\.(15|22)(\.|$)' ;;
-    libclang-rt-*-wasm32 | wasi-libc) can_compile_wasm ;;
-    libclang-rt-*) can_fuzz ;;
-    node-typescript) command -v tsc ;;
-    zlib1g-dev) echo '#include <zlib.h>' | gcc -E - ;;
-    redis-tools) command -v redis-cli ;;
-    parallel) parallel --version | grep GNU ;;
-    python3-jsonschema) python3 -c 'import jsonschema' ;;
-    *) command -v "$1" ;;
-    esac >/dev/null 2>&1
+purposes() {
+    sed -n 's/^\[\([a-z]*\)\] .*/\1/p' "$dependency_list"
 }
 
-# Whether clang can link a libFuzzer target with its sanitizers.
-can_fuzz() {
-    probe=$(mktemp -d) || return 1
-    cat >"$probe/probe.c" <<'END'
-#include <stddef.h>
-#include <stdint.h>
-int LLVMFuzzerTestOneInput(const uint8_t *bytes, size_t size);
-int LLVMFuzzerTestOneInput(const uint8_t *bytes, size_t size)
-{
-    return bytes == NULL && size > 0;
-}
-END
-    clang -fsanitize=fuzzer,address,undefined "$probe/probe.c" \
-        -o "$probe/probe" >/dev/null 2>&1
-    linked=$?
-    rm -r "$probe"
-    return $linked
+purpose_title() { # PURPOSE
+    sed -n "s/^\[$1\] //p" "$dependency_list"
 }
 
-# Whether clang can compile for WebAssembly.
-can_compile_wasm() {
-    probe=$(mktemp -d) || return 1
-    printf '#include <stdlib.h>\nint main(void) { return abs(1); }\n' >"$probe/probe.c"
-    clang --target=wasm32-wasi "$probe/probe.c" -o "$probe/probe" >/dev/null 2>&1
-    linked=$?
-    rm -r "$probe"
-    return $linked
+# The lines "PACKAGE[=VERSIONS] CHECK" of these purposes, each package once.
+dependency_rows() { # PURPOSE...
+    awk -v wanted=" $* " '
+        /^\[/ { take = index(wanted, " " substr($1, 2, length($1) - 2) " "); next }
+        take && /^[a-z]/ && !seen[$1]++' "$dependency_list"
 }
 
-missing_of() {
-    for package in "$@"; do
-        have "$package" || printf '%s ' "$package"
+packages_of() { # PURPOSE...
+    dependency_rows "$@" | sed 's/[= ].*//' | xargs
+}
+
+# --- what this machine has ----------------------------------------------------
+
+has_header() {
+    echo "#include <$1>" | gcc -E -
+}
+
+has_system_program() {
+    (PATH=$PATH:/usr/sbin:/sbin && command -v "$1")
+}
+
+# Prints a Python that has the module. The first on the PATH may be one of pyenv
+# or of a virtual environment, which does not see the distribution's packages.
+python_with() { # MODULE
+    for python in python3 /usr/bin/python3; do
+        "$python" -c "import $1" 2>/dev/null && command -v "$python" && return
     done
+}
+
+clang_links() { # PROGRAM OPTION...
+    probe=$(mktemp -d) || return 1
+    printf '#include <stdlib.h>\n%s\n' "$1" >"$probe/probe.c"
+    shift
+    linked=0
+    clang "$@" "$probe/probe.c" -o "$probe/probe" >/dev/null 2>&1 || linked=1
+    rm -r "$probe"
+    return $linked
+}
+
+can_fuzz() {
+    clang_links 'int LLVMFuzzerTestOneInput(const char *b, size_t n) { return 0; }' \
+        -fsanitize=fuzzer,address,undefined
+}
+
+can_compile_wasm() {
+    clang_links 'int main(void) { return abs(1); }' --target=wasm32-wasi
+}
+
+# "PACKAGE[=VERSIONS]" for each package of these purposes that is not there.
+missing_of() { # PURPOSE...
+    dependency_rows "$@" | while read -r package check; do
+        (eval "$check") </dev/null >/dev/null 2>&1 || say "$package"
+    done
+}
+
+# --- what the distribution has ------------------------------------------------
+
+has_apt() {
+    command -v apt-get >/dev/null 2>&1
+}
+
+# An image of a container has none until `apt-get update`, or only those of others.
+has_apt_lists() {
+    [ -n "$(apt-cache madison meson 2>/dev/null)" ]
+}
+
+# The version that apt would install; nothing if it knows none.
+candidate_of() { # PACKAGE
+    LC_ALL=C apt-cache policy "^$(say "$1" | sed 's/+/[+]/g')\$" 2>/dev/null |
+        sed -n 's/^ *Candidate: \([0-9]*:\)\{0,1\}\([0-9]\)/\2/p' | head -n 1
+}
+
+# Prints why the distribution cannot supply one of the packages. Fails if it can
+# supply all, or if that is not known yet.
+why_unavailable() { # PACKAGE[=VERSIONS]...
+    if ! has_apt; then
+        say "there is no apt-get; install what these Debian packages hold: $*"
+        return
+    fi
+    has_apt_lists || return 1
+    for package in "$@"; do
+        name=${package%%=*}
+        version=$(candidate_of "$name")
+        if [ -z "$version" ]; then
+            say "the distribution has no package $name"
+            return
+        fi
+        case $package in *=*) ;; *) continue ;; esac
+        case ,${package#*=}, in
+        *,"$(say "$version" | cut -d. -f1-2)",*) ;;
+        *)
+            say "the distribution has $name $version, not ${package#*=}" |
+                sed 's/\([0-9]\),\([0-9]\)/\1 or \2/g'
+            return
+            ;;
+        esac
+    done
+    return 1
+}
+
+# --- installing ---------------------------------------------------------------
+
+# sudo asks for a password here, once, and not into a log.
+can_be_root() {
+    [ "$(id -u)" = 0 ] ||
+        { command -v sudo >/dev/null 2>&1 && { sudo -n true 2>/dev/null || sudo -v; }; }
 }
 
 as_root() {
@@ -86,37 +144,82 @@ as_root() {
 }
 
 # Waits for another installation that is under way, as a new machine often has one.
-apt_install() {
+apt_get() {
     as_root env DEBIAN_FRONTEND=noninteractive \
-        apt-get install -y --no-install-recommends -o DPkg::Lock::Timeout=300 "$@"
+        apt-get -y --no-install-recommends -o DPkg::Lock::Timeout=300 "$@" </dev/null
 }
 
-# Installs those of the packages that are missing, or ends with their names.
-# Nothing is fetched when nothing is missing.
-install_missing() {
-    missing=$(missing_of "$@")
-    [ -n "$missing" ] || return 0
-    command -v apt-get >/dev/null 2>&1 ||
-        fail "please install what these Debian packages hold: $missing"
-    [ "$(id -u)" = 0 ] || command -v sudo >/dev/null 2>&1 ||
-        fail "not root, and no sudo. As root: apt-get install $missing"
-    say "Installing $missing(up to a minute; the log is in $log)"
+# Those of the purposes that lack packages, and can get all of them from the
+# distribution.
+servable_of() { # PURPOSE...
+    for purpose in "$@"; do
+        missing=$(missing_of "$purpose")
+        # shellcheck disable=SC2086  # a list of words
+        [ -z "$missing" ] || why_unavailable $missing >/dev/null || say "$purpose"
+    done
+}
+
+installable_of() { # PURPOSE...
+    # shellcheck disable=SC2046  # a list of words
+    missing_of $(servable_of "$@") | sed 's/=.*//' | xargs
+}
+
+# Installs what is missing for these purposes, as far as that is possible, and
+# leaves in $not_installed why it was not. Nothing is fetched when nothing is
+# missing that the distribution has. The output of apt goes to $log.
+install_for() { # PURPOSE...
+    not_installed="installing did not help"
+    has_apt || return 0
+    wanted=$(installable_of "$@")
+    [ -n "$wanted" ] || return 0
+    if ! can_be_root; then
+        not_installed="this user is not root and cannot use sudo"
+        return 0
+    fi
     # The lists may be absent, or too old to find the packages they name.
+    say "Reading the lists of packages"
+    apt_get update >"${log:?}" 2>&1 || true
+    wanted=$(installable_of "$@")
+    [ -n "$wanted" ] || return 0
+    say "Installing $wanted (the log is in $log)"
     # shellcheck disable=SC2086  # a list of words
-    apt_install $missing >"$log" 2>&1 ||
-        { as_root apt-get update && apt_install $missing; } >>"$log" 2>&1 ||
-        true # what is still missing says it
-    still=$(missing_of "$@")
-    [ -z "$still" ] && return 0
-    tail -n 15 "$log" >&2
-    fail "could not be installed: $still(on Ubuntu: is 'universe' enabled?)"
+    if ! apt_get install $wanted >>"$log" 2>&1; then
+        tail -n 15 "$log" >&2
+        not_installed="apt-get failed (on Ubuntu, 'universe' must be enabled)"
+    fi
 }
 
-# configure DIRECTORY COMPILER [OPTION...]: sets a build up, once.
+# After install_for(): prints why a purpose is not served, nothing if it is. Fails
+# if the distribution could have served it.
+why_missing() { # PURPOSE...
+    missing=$(missing_of "$@" | xargs)
+    # shellcheck disable=SC2086  # a list of words
+    if [ -n "$missing" ] && ! why_unavailable $missing; then
+        missing=$(say "$missing" | sed 's/=[^ ]*//g')
+        say "$not_installed; as root: apt-get install $missing"
+        return 1
+    fi
+}
+
+# After install_for(): ends the script if one of these purposes is not served.
+require() { # PURPOSE...
+    reason=$(why_missing "$@") || true
+    [ -z "$reason" ] || fail "packages are missing: $reason"
+}
+
+# --- building -----------------------------------------------------------------
+
+# configure DIRECTORY COMPILER [OPTION...]: sets a build up, or lets one that is
+# there look at the machine again. That takes seconds, and nothing is compiled anew
+# unless something has changed.
 configure() {
     directory=$1
     compiler=$2
     shift 2
-    [ -f "$directory/build.ninja" ] ||
+    if [ -f "$directory/build.ninja" ]; then
+        meson configure --clearcache "$directory" &&
+            meson setup --reconfigure "$directory" "$@"
+    else
         CC=$compiler meson setup "$directory" "$@"
+    fi
 }

@@ -1,12 +1,16 @@
 name: Install raftsim
-description: Builds raftsim at this action's revision, and installs its packages.
+description: Builds the command raftsim at this action's revision, or takes it from the
+  cache, and installs it below /usr.
 runs:
   using: composite
   steps:
+    - id: build
+      shell: sh
+      run: echo "key=$("$GITHUB_ACTION_PATH/../install" --key /usr)" >>"$GITHUB_OUTPUT"
+    - uses: actions/cache@v4.2.3
+      with:
+        path: ${{ runner.temp }}/raftsim
+        key: ${{ steps.build.outputs.key }}
     - shell: sh
       run: |
-        sudo apt-get update
-        sudo apt-get install -y --no-install-recommends \
-            build-essential debhelper libcjson-dev meson pkg-config zlib1g-dev
-        "$GITHUB_ACTION_PATH/../debian/build" "$RUNNER_TEMP/raftsim"
-        sudo apt-get install -y "$RUNNER_TEMP"/raftsim/*.deb
+        "$GITHUB_ACTION_PATH/../install" --cache "$RUNNER_TEMP/raftsim" /usr

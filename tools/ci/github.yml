@@ -1,10 +1,14 @@
-# Tests a project's own Raft on GitHub. Copy this file to .github/workflows/raftsim.yml
-# and replace OWNER, REVISION (a commit of raftsim) and the command that builds the
-# adapter.
+# Tests a project's own Raft on GitHub. Copy this file to .github/workflows/raftsim.yml,
+# replace OWNER and REVISION (a commit of raftsim), and set the two variables.
 name: raftsim
 on: [push, pull_request]
 permissions:
   contents: read
+env:
+  # The command that builds your Raft; "true" if there is nothing to build.
+  RAFT_BUILD: cc -shared -fPIC -I/usr/include/raftsim adapter.c raft.c -o mine.so
+  # Anything that --node takes: an adapter, or a program such as python3 my_raft.py.
+  RAFT_NODE: ./mine.so
 jobs:
   raftsim:
     runs-on: ubuntu-24.04
@@ -13,9 +17,9 @@ jobs:
         with:
           persist-credentials: false
       - uses: OWNER/raftsim/tools/ci@REVISION
-      - run: cc -shared -fPIC -I/usr/include/raftsim adapter.c raft.c -o mine.so
-      - run: raftsim run /usr/share/raftsim/scenarios/leader-crash.json --node ./mine.so
-      - run: raftsim sweep /usr/share/raftsim/scenarios/swarm.json --node ./mine.so
+      - run: sh -ec "$RAFT_BUILD"
+      - run: raftsim run leader-crash --node "$RAFT_NODE"
+      - run: raftsim sweep swarm --node "$RAFT_NODE"
           --time 60s --start-from git --json sweep.json --junit junit.xml
       - uses: actions/upload-artifact@v4.4.3
         if: always()

@@ -1,20 +1,27 @@
-# Tests a project's own Raft on GitLab. Copy this file to .gitlab-ci.yml and replace
-# OWNER, REVISION (a commit of raftsim) and the command that builds the adapter.
+# Tests a project's own Raft on GitLab. Copy this file to .gitlab-ci.yml, replace OWNER
+# and REVISION (a commit of raftsim), and set the two variables.
 raftsim:
   image: debian:12
+  variables:
+    # The command that builds your Raft; "true" if there is nothing to build.
+    RAFT_BUILD: cc -shared -fPIC -I/usr/include/raftsim adapter.c raft.c -o mine.so
+    # Anything that --node takes: an adapter, or a program such as python3 my_raft.py.
+    RAFT_NODE: ./mine.so
+  cache:
+    key: raftsim
+    paths: [.raftsim-cache]
+    when: always
   before_script:
     - apt-get update
-    - apt-get install -y --no-install-recommends build-essential ca-certificates debhelper
-      git libcjson-dev meson pkg-config zlib1g-dev
+    - apt-get install -y --no-install-recommends ca-certificates git
     - git clone https://github.com/OWNER/raftsim /tmp/raftsim
     - git -C /tmp/raftsim checkout REVISION
-    - /tmp/raftsim/tools/debian/build /tmp/packages
-    - apt-get install -y /tmp/packages/*.deb
+    - /tmp/raftsim/tools/install --cache .raftsim-cache /usr
     - git config --global --add safe.directory "$CI_PROJECT_DIR"
   script:
-    - cc -shared -fPIC -I/usr/include/raftsim adapter.c raft.c -o mine.so
-    - raftsim run /usr/share/raftsim/scenarios/leader-crash.json --node ./mine.so
-    - raftsim sweep /usr/share/raftsim/scenarios/swarm.json --node ./mine.so
+    - sh -ec "$RAFT_BUILD"
+    - raftsim run leader-crash --node "$RAFT_NODE"
+    - raftsim sweep swarm --node "$RAFT_NODE"
       --time 60s --start-from git --json sweep.json --junit junit.xml
   artifacts:
     when: always

@@ -43,50 +43,19 @@ install_subdir('../../scenarios',
   install_tag: 'runtime',
 )
 
-# The guides, and the example that one of them begins with. All keep their places
-# in the tree, so that their links go on working.
+# The guides, and all that they link to. Each file keeps its place in the tree, so
+# that the links go on working.
 fs = import('fs')
-foreach file : [
-  'README.md',
-  'raft/COMPARISON.md',
-  'raft/README.md',
-  'sim/PROPERTIES.md',
-  'sim/README.md',
-  'tests/README.md',
-  'tests/TRACE.md',
-  'tests/mutants/FOUND-BY-RULES.md',
-  'tests/mutants/FOUND.md',
-  'tests/mutants/README.md',
-  'tests/mutants/SHRUNK.md',
-  'tests/nodes/tick_node.c',
-  'tests/nodes/tick_raft.c',
-  'tests/nodes/tick_raft.h',
-  'tests/nodes/upgrade_node.c',
-  'tests/variants/README.md',
-  'tools/README.md',
-  'tools/SWEEPS.md',
-  'tools/benchmark/README.md',
-  'tools/benchmark/RESULTS.md',
-  'tools/ci/README.md',
-  'tools/ci/action.yml',
-  'tools/ci/github.yml',
-  'tools/ci/gitlab.yml',
-  'tools/cluster/README.md',
-  'tools/nodes/ADAPTERS.md',
-  'tools/nodes/COMPARED.md',
-  'tools/nodes/README.md',
-  'tools/server/README.md',
-  'tools/view/figure-8.png',
-  'tools/view/playground/playground.png',
-  'tools/nodes/template.py',
-  'tools/nodes/etcd/COMPARED.md',
-  'tools/nodes/etcd/README.md',
-]
-  install_data('../..' / file,
-    install_dir: guide_directory / fs.parent(file),
-    install_mode: 'rw-r--r--',
-    install_tag: 'runtime',
-  )
+guides = run_command(find_program('guides.py'), meson.project_source_root(),
+  check: true)
+foreach file : guides.stdout().strip().split('\n')
+  if not file.startswith('scenarios/')
+    install_data('../..' / file,
+      install_dir: guide_directory / fs.parent(file),
+      install_mode: 'rw-r--r--',
+      install_tag: 'runtime',
+    )
+  endif
 endforeach
 install_symlink('guide',
   pointing_to: '../../raftsim',

@@ -1,11 +1,13 @@
 # The playground: the simulator as WebAssembly, within a page. It takes clang, lld,
 # wasi-libc and clang's runtime for wasm32.
-wasm_clang = find_program('clang', required: false)
+wasm_clang = find_program('clang', required: get_option('playground'))
 can_compile_wasm = wasm_clang.found() and run_command('sh', '-c', '''
   probe=$(mktemp -d) && trap 'rm -r "$probe"' EXIT
   printf '#include <stdlib.h>\nint main(void) { return abs(1); }\n' >"$probe/probe.c" &&
     "$0" --target=wasm32-wasi "$probe/probe.c" -o "$probe/probe"
 ''', wasm_clang, check: false).returncode() == 0
+get_option('playground').require(can_compile_wasm,
+  error_message: 'clang cannot compile for WebAssembly')
 if can_compile_wasm
   playground_sources = files(
     'simulator.c',
@@ -28,7 +30,9 @@ if can_compile_wasm
       'playground.css', 'cluster.js', 'main.js', 'script.js', 'simulator.js',
       '../assemble.py', '../page.html', '../page.css') + view_modules,
     capture: true,
-    build_by_default: true,
+    install: true,
+    install_dir: guide_directory,
+    install_tag: 'doc',
   )
   alias_target('playground', playground_page)
 endif

@@ -1,0 +1,116 @@
+#!/usr/bin/env python3
+"""Prints a job of tools/ci as a shell script, as its service would run it.
+
+    jobs.py github|gitlab [VARIABLE=VALUE]...
+
+Every step is taken, from the first line on; one that is not known here is an error.
+The variables replace those of the job, as a user would. The script runs in the
+project's checkout, and needs:
+
+    RAFTSIM_URL       a git URL, for OWNER/raftsim
+    RAFTSIM_REVISION  for REVISION
+    RAFTSIM_ACTION    on GitHub, a folder with raftsim's files, as the runner has it
+    JOB_CACHE         a folder that outlives the job, as the service's cache does
+"""
+
+import re
+import shlex
+import sys
+from pathlib import Path
+
+import yaml
+
+CI = Path(__file__).resolve().parents[2] / "tools/ci"
+
+
+def load(name):
+    return yaml.safe_load((CI / name).read_text("utf-8"))
+
+
+def exports(variables, changes):
+    unknown = set(changes) - set(variables)
+    if unknown:
+        sys.exit(f"the job has no variable {unknown.pop()}")
+    for name, value in {**variables, **changes}.items():
+        yield f"export {name}={shlex.quote(value)}"
+
+
+def cached(key, path):
+    """The lines that restore a folder, and those that save it after the job."""
+    kept = f'"$JOB_CACHE/{key}"'
+    return (
+        f'[ ! -d {kept} ] || cp -R {kept} "{path}"',
+        f'rm -rf {kept}; cp -R "{path}" {kept}',
+    )
+
+
+def artifacts(paths):
+    """There are saved failures only if a run failed."""
+    return [f"test -s {path}" for path in paths if path != "raftsim-failures"]
+
+
+def expand(text):
+    text = text.replace("${{ runner.temp }}", "$RUNNER_TEMP")
+    text = re.sub(
+        r"\$\{\{ steps\.(\w+)\.outputs\.(\w+) \}\}",
+        r'$(sed -n s/^\2=//p "$RUNNER_TEMP/output-\1")',
+        text,
+    )
+    if "${{" in text:
+        sys.exit(f"an expression that is not known here: {text}")
+    return text
+
+
+def github_steps(steps, last):
+    for step in steps:
+        action = step.get("uses", "").partition("@")[0]
+        if "run" in step:
+            output = f'"$RUNNER_TEMP/output-{step.get("id", "none")}"'
+            script = shlex.quote(expand(step["run"]))
+            yield f"GITHUB_OUTPUT={output} {step.get('shell', 'bash')} -ec {script}"
+        elif action == "OWNER/raftsim/tools/ci":
+            yield 'export GITHUB_ACTION_PATH="$RAFTSIM_ACTION/tools/ci"'
+            yield from github_steps(load("action.yml")["runs"]["steps"], last)
+        elif action == "actions/cache":
+            restore, save = cached(*(expand(step["with"][k]) for k in ("key", "path")))
+            yield restore
+            last.append(save)
+        elif action == "actions/upload-artifact":
+            yield from artifacts(step["with"]["path"].split())
+        elif action != "actions/checkout":
+            sys.exit(f"a step that is not known here: {step}")
+
+
+def github(changes):
+    workflow = load("github.yml")
+    last = []
+    yield 'export CI=true GITHUB_ACTIONS=true RUNNER_TEMP="$(mktemp -d)"'
+    yield from exports(workflow["env"], changes)
+    yield from github_steps(workflow["jobs"]["raftsim"]["steps"], last)
+    yield from last
+
+
+def gitlab(changes):
+    job = load("gitlab.yml")["raftsim"]
+    (path,) = job["cache"]["paths"]
+    restore, save = cached(job["cache"]["key"], path)
+    yield 'export CI=true CI_PROJECT_DIR="$PWD"'
+    yield from exports(job["variables"], changes)
+    yield restore
+    for line in job["before_script"] + job["script"]:
+        line = re.sub(r"\S*/OWNER/raftsim", '"$RAFTSIM_URL"', line)
+        yield re.sub(r"\bREVISION\b", '"$RAFTSIM_REVISION"', line)
+    yield from artifacts(job["artifacts"]["paths"])
+    yield save
+
+
+def main():
+    services = {"github": github, "gitlab": gitlab}
+    if len(sys.argv) < 2 or sys.argv[1] not in services:
+        sys.exit(__doc__)
+    changes = dict(word.split("=", 1) for word in sys.argv[2:])
+    print("\n".join(["set -eux", *services[sys.argv[1]](changes)]))
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,42 @@
+#!/usr/bin/env python3
+"""There is one list of dependencies: the manual's table is made from it, and no other
+file tells apt to install a package that it has."""
+
+import re
+import subprocess
+import sys
+from pathlib import Path
+
+TOP = Path(__file__).resolve().parents[2]
+
+
+def run(*command):
+    return subprocess.run(
+        command, cwd=TOP, check=True, stdout=subprocess.PIPE, text=True
+    ).stdout
+
+
+def main():
+    problems = []
+    table = run("tools/dependencies", "table")
+    if f"\n{table}\n" not in (TOP / "tools/INSTALL.md").read_text("utf-8"):
+        problems.append(f"tools/INSTALL.md should have this table:\n{table}")
+    purposes = re.findall(r"^\| `(\w+)`", table, re.M)
+    # git is needed to get the list.
+    packages = set(run("tools/dependencies", "list", *purposes).split()) - {"git"}
+    files = [*TOP.glob("*.md"), *TOP.glob(".github/*/*"), *TOP.glob("tools/**/*")]
+    for file in filter(Path.is_file, files):
+        text = file.read_text("utf-8", errors="replace")
+        for line in re.findall(r"apt(?:-get)? install((?:.*\\\n)*.*)", text):
+            for package in sorted(packages & set(line.split())):
+                problems.append(f"{file.relative_to(TOP)} installs {package} itself")
+    for service in "github", "gitlab":
+        job = run(sys.executable, "tests/machine/jobs.py", service)
+        if not re.search(r'/install"? --cache', job):
+            problems.append(f"the job for {service} does not use tools/install")
+    print("\n".join(problems) or f"{len(packages)} packages, named in one place")
+    return 1 if problems else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())

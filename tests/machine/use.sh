@@ -1,0 +1,30 @@
+#!/bin/sh
+# Uses the raftsim on the PATH from an empty folder: runs a shipped scenario, saves a
+# failure and replays it.
+set -eu
+scratch=$(mktemp -d)
+trap 'rm -rf "$scratch"' EXIT
+cd "$scratch"
+
+# expect CODE TEXT ARGUMENT...
+expect() {
+    wanted=$1
+    text=$2
+    shift 2
+    code=0
+    raftsim "$@" >out 2>&1 || code=$?
+    [ "$code" = "$wanted" ] && grep -q "$text" out && return
+    cat out
+    echo "raftsim $*: expected exit code $wanted and '$text', got $code"
+    exit 1
+}
+
+expect 0 'AS EXPECTED' run leader-crash
+cat >lost.json <<'END'
+{"description": "A follower loses its disk.",
+ "faults": [{"at": "1s", "crash": "a follower", "lost_writes": "all", "for": "1s"}]}
+END
+expect 1 failures/lost-7.json run lost.json --seed 7 --failures failures
+rm lost.json
+expect 1 '"end":"same"' replay --json failures/lost-7.json
+echo "$(command -v raftsim) ran a scenario, saved a failure and replayed it"

@@ -1,0 +1,51 @@
+#!/usr/bin/env python3
+"""Prints the files that are installed as the guide, one a line.
+
+guides.py TOP
+
+They are README.md and whatever its links lead to, directly or through other pages.
+A folder stands for its README.md, or without one for the files in it.
+"""
+
+import re
+import sys
+from pathlib import Path
+from urllib.parse import unquote
+
+LINK = re.compile(r"\]\(<?([^)>#:\s]+)[)>#\s]|^ {0,3}\[[^\]]+\]: *([^#:\s]+)", re.M)
+
+
+def files_of(path: Path) -> list[Path]:
+    """What a link to the path needs; nothing if it is dead, which a test reports."""
+    if not path.is_dir():
+        return [path] if path.is_file() else []
+    if (path / "README.md").is_file():
+        return [path / "README.md"]
+    return [file for file in path.iterdir() if file.is_file()]
+
+
+def reached(top: Path) -> set[Path]:
+    found: set[Path] = set()
+    waiting = [top / "README.md"]
+    while waiting:
+        file = waiting.pop()
+        if file in found or not file.is_relative_to(top):
+            continue
+        found.add(file)
+        if file.suffix == ".md":
+            for inline, reference in LINK.findall(file.read_text("utf-8")):
+                link = unquote(inline or reference)
+                waiting += files_of((file.parent / link).resolve())
+    return found
+
+
+def main() -> None:
+    if len(sys.argv) != 2:
+        sys.exit(__doc__)
+    top = Path(sys.argv[1]).resolve()
+    for file in sorted(reached(top)):
+        print(file.relative_to(top))
+
+
+if __name__ == "__main__":
+    main()
