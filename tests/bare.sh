@@ -203,7 +203,7 @@ job() {
         give_sudo git
         put_source archive user /opt/action
     fi
-    mkdir -p -m 777 "$given/cache-$codename-$service"
+    install -d -m 777 "$given/cache-$codename-$service"
     began=$(seconds)
     # shellcheck disable=SC2016  # for the inner shell
     inside $runner 'cp -R /given/project . && cd project
@@ -219,9 +219,9 @@ job() {
 
 try_jobs() {
     for service in gitlab github; do
-        job $service
+        job "$service"
         grep -q '^Building raftsim' "$scratch/job" || fail "nothing was built"
-        job $service RAFT_BUILD=true 'RAFT_NODE=python3 my_raft.py'
+        job "$service" RAFT_BUILD=true 'RAFT_NODE=python3 my_raft.py'
         grep -q '^Using the build in' "$scratch/job" || fail "the cache was not used"
     done
 }

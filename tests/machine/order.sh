@@ -63,7 +63,7 @@ fail() {
 # set_up CI CODE: the last lines of the output are left in $scratch/last.
 set_up() {
     code=0
-    CI=$1 ./tools/test --set-up >"$scratch/out" 2>&1 || code=$?
+    env "CI=$1" ./tools/test --set-up >"$scratch/out" 2>&1 || code=$?
     [ "$code" = "$2" ] || fail "exit code $code with CI=$1, not $2"
     sed -n '/ s in all/,$p' "$scratch/out" >"$scratch/last"
 }
