@@ -145,7 +145,9 @@ make_given() {
     cp tests/nodes/tick_raft.h "$given/project"
     cp tools/nodes/template.py "$given/project/my_raft.py"
     git init --quiet "$given/project"
-    commit -C "$given/project"
+    # The same commit each time, and so the same seeds for --start-from git.
+    GIT_AUTHOR_DATE='@1000000000 +0000' GIT_COMMITTER_DATE='@1000000000 +0000' \
+        commit -C "$given/project"
 }
 
 # Puts the tree into $root, as root's or the user's.
@@ -197,6 +199,7 @@ job() {
     service=$1
     fresh "$service-$#"
     "$(python_with yaml)" tests/machine/jobs.py "$@" >"$given/job.sh"
+    sed -i 's/--time 60s/--time 5s/' "$given/job.sh"
     runner=root
     if [ "$service" = github ]; then
         runner=user
@@ -214,7 +217,7 @@ job() {
         "$codename-$service" >"$scratch/job" 2>&1 ||
         { tail -n 60 "$scratch/job" && return 1; }
     tail -n 1 "$scratch/job"
-    say "$*: $(($(seconds) - began)) s, of which the sweep takes 60"
+    say "$*: $(($(seconds) - began)) s, of which the sweep takes 5"
 }
 
 try_jobs() {

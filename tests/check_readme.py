@@ -25,6 +25,7 @@ be clean, and to leave the reports that the job keeps. There are two, on all pag
 
 import os
 import re
+import shlex
 import signal
 import subprocess
 import sys
@@ -156,7 +157,7 @@ def jobs(text: str) -> Iterator[str]:
 
 def check_job(command: str, raftsim: Path) -> str | None:
     """What is wrong with it; None: nothing."""
-    command = command.replace("build/tools/raftsim", str(raftsim))
+    command = command.replace("build/tools/raftsim", shlex.quote(str(raftsim)))
     command = command.replace("--time 60s", "--time 1s")
     with tempfile.TemporaryDirectory() as folder:
         tree = Path(folder)

@@ -34,7 +34,7 @@ targets() {
 
 # flags FOLDER FILE: what a source file is compiled with.
 flags() {
-    grep -o "\"command\": \"[^\"]* [^\" ]*$2\"" \
+    grep -o "\"command\": \"[^\"]*$2'*\"" \
         "$scratch/$1/compile_commands.json" || fail "$2 is not compiled in $1"
 }
 

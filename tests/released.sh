@@ -16,6 +16,13 @@ fail() {
     exit 1
 }
 
+# with FLAGS COMMAND...: pkg-config quotes its flags for a shell.
+with() {
+    flags=$1
+    shift
+    eval "\"\$@\" $flags"
+}
+
 scratch=$(mktemp -d)
 trap 'rm -rf "$scratch"' EXIT
 
@@ -40,11 +47,9 @@ build() {
     shift
     mkdir "$scratch/program"
     cd "$scratch/program"
-    # shellcheck disable=SC2086  # words
-    "$@" -Wall -Wextra -Wpedantic -Werror -I "$source/released" $includes \
+    with "$includes" "$@" -Wall -Wextra -Wpedantic -Werror -I "$source/released" \
         -c "$scratch/$files"/*.c "$source/released/user.c" || fail "$* -c"
-    # shellcheck disable=SC2086
-    "$@" -x none ./*.o "$scratch/node/"*.o $libraries -o user || fail "$*"
+    with "$libraries" "$@" -x none ./*.o "$scratch/node/"*.o -o user || fail "$*"
     ./user "$scratch/some.json" 5 || fail "$*: the program fails"
     readelf -d user >"$scratch/needs"
     cd "$scratch"
@@ -54,20 +59,17 @@ build() {
 mkdir "$scratch/node"
 (
     cd "$scratch/node"
-    # shellcheck disable=SC2086
-    "$@" $includes -c "$source"/nodes/tick_*.c
+    with "$includes" "$@" -c "$source"/nodes/tick_*.c
 ) || fail "an adapter"
 hash=$(build each "$@")
 
 # What was compiled then still works if everything is where it was: always for
 # adapters, and for programs unless the library has got another name since.
-# shellcheck disable=SC2086
-"$@" -DLAYOUT=1 -I "$source/released" $includes \
+with "$includes" "$@" -DLAYOUT=1 -I "$source/released" \
     -fsyntax-only "$scratch/each/node.c" ||
     fail "adapters compiled for the release would break: see sim/node.h"
-# shellcheck disable=SC2086
 if grep -q "libraftsim\.so\.$soversion\]" "$scratch/needs"; then
-    "$@" -DLAYOUT=1 -I "$source/released" $includes \
+    with "$includes" "$@" -DLAYOUT=1 -I "$source/released" \
         -fsyntax-only "$scratch/all/all.c" ||
         fail "compiled programs would break: see sim_soversion in sim/meson.build"
 fi

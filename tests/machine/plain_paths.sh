@@ -7,8 +7,12 @@ links=$(mktemp -d)
 trap 'rm -rf "$links"' EXIT
 for name in RAFTSIM RAFTSIM_SOURCE RAFTSIM_MUTANTS NODES VARIANTS UNREPEATABLE; do
     path=$(printenv $name) || continue
-    mkdir "$links/$name"
-    ln -s "$path" "$links/$name/"
-    export "$name=$links/$name/${path##*/}"
+    link=$links/$name
+    if [ -f "$path" ]; then # a program keeps its name
+        mkdir "$link"
+        link=$link/${path##*/}
+    fi
+    ln -s "$path" "$link"
+    export "$name=$link"
 done
 "$@"

@@ -14,6 +14,7 @@ if upgrade_missing == ''
   released = custom_target('released',
     input: 'released.sh',
     output: 'released.so',
+    build_by_default: true,
     command: ['sh', '@INPUT@', meson.project_source_root(), release, '@OUTPUT@',
       meson.get_compiler('c').cmd_array()],
   )

@@ -25,6 +25,7 @@ foreach name : variants
     input: ['build.sh', name + '.patch'],
     output: name + '.so',
     depend_files: toy,
+    build_by_default: true,
     command: ['sh', '@INPUT0@', patch_of_variants, '@INPUT1@',
       meson.project_source_root(), '@OUTPUT@',
       meson.get_compiler('c').cmd_array()],
