@@ -74,3 +74,18 @@ void sim_service_look(struct sim_service *service,
         recover(service, cluster->now_us, tip);
     }
 }
+
+uint64_t sim_service_unrecovered(const struct sim_service *service,
+                                 const struct sim_cluster *cluster,
+                                 uint64_t *since_us)
+{
+    bool is_led = cluster->leader != SIM_NONE &&
+                  !cluster->machines[cluster->leader].paused;
+    size_t n_entries = sim_log_tree_count(cluster->tree);
+    size_t n = service->n_open;
+    while (is_led && n > 0 && service->open[n - 1].n_entries == n_entries) {
+        n--;
+    }
+    *since_us = n > 0 ? cluster->now_us - service->open[0].time_us : 0;
+    return n;
+}

@@ -5,7 +5,9 @@
  * that fails, a clock that jumps, ... (what mends, asks for something or
  * compacts is none). The cluster has recovered from it when an entry is
  * committed that did not exist when the damage was done; so that is measured
- * only while there is work, from clients or from new leaders.
+ * only while there is work, from clients or from new leaders. A damage that is
+ * still open at the end counts as unrecovered, unless a leader is running and
+ * has had nothing to commit since.
  *
  * Only looks; the run is the same without it.
  */
@@ -36,5 +38,10 @@ void sim_service_pass(struct sim_service *service,
 /* After each event; `damages`: how many were done so far. */
 void sim_service_look(struct sim_service *service,
                       const struct sim_cluster *cluster, uint64_t damages);
+
+/* How many damages are unrecovered now, and the time since the oldest. */
+uint64_t sim_service_unrecovered(const struct sim_service *service,
+                                 const struct sim_cluster *cluster,
+                                 uint64_t *since_us);
 
 #endif

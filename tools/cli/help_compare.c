@@ -55,7 +55,8 @@ static const struct help_line output[] = {
      "commits, messages and bytes for each commit, the share of time "
      "without a leader, and the recovery time: from a fault (a "
      "crash, a partition, ...) until an entry is committed that did "
-     "not exist when the fault struck"},
+     "not exist when the fault struck. Faults that a run ended without "
+     "recovering from are counted apart"},
     {"failures", "for each scenario that was not as expected, the first seed "
                  "with the worst result, and the reason; 'raftsim run FILE "
                  "--seed N --node NAME' shows the whole run"},

@@ -95,6 +95,8 @@ void explain_put_json(struct sim_json_writer *json, const char *name,
     snprintf(seed, sizeof seed, "%" PRIu64, result->seed);
     sim_json_put_text(json, "seed", seed);
     sim_json_put_text(json, "verdict", result_json_verdict(result));
+    sim_json_put_number(json, "run_steps", result->steps);
+    sim_json_put_number(json, "run_time_us", result->time_us);
     result_json_put_violation(json, "violation", result);
     put_text_or_null(json, "property",
                      result->violated

@@ -38,7 +38,7 @@ export class Page {
   start() {
     const { scene, diagram, past } = this;
     const { explanation, description } = this.film;
-    const sentence = sentenceOf(past, explanation);
+    const sentence = sentenceOf(explanation);
     const title = get("sentence");
     title.textContent = sentence.text;
     title.className = sentence.good ? "good" : "wrong";

@@ -56,31 +56,35 @@ export function unmetOf({ unmet = [] }) {
 }
 
 /**
- * @param {Past} past
  * @param {Explanation} explanation
  * @returns {{good: boolean, text: string}}
  */
-export function sentenceOf(past, explanation) {
-  const { violation, contract, in_the_way: inTheWay } = explanation;
-  const way = inTheWay ? ` In the way: ${inTheWay}` : "";
-  if (violation) {
-    return { good: false, text: `${violation.text}${way}` };
-  }
-  if (contract) {
-    return { good: false, text: `The node broke its contract: ${contract}` };
-  }
-  const [first] = unmetOf(explanation);
-  if (first !== undefined) {
-    const more = first.in_the_way ? `, because ${first.in_the_way}` : "";
-    return { good: false, text: `${first.pointer}: ${first.text}${more}` };
-  }
-  const { records, end_us } = past.run;
-  const steps = records.count === 0 ? 0 : records.step[records.count - 1];
-  const words = explanation.verdict === "as_expected" ? "went as expected" : "was stopped";
-  return {
-    good: explanation.verdict === "as_expected",
-    text: `The run ${words}: ${steps.toLocaleString("en")} steps in ${secondsOf(end_us)}.`,
-  };
+export function sentenceOf(explanation)
+{
+    const {violation, contract, in_the_way : inTheWay} = explanation;
+    const way = inTheWay ? ` In the way: ${inTheWay}` : "";
+    if (violation) {
+        return {good : false, text : `${violation.text}${way}`};
+    }
+    if (contract) {
+        return {
+            good : false,
+            text : `The node broke its contract: ${contract}`
+        };
+    }
+    const [first] = unmetOf(explanation);
+    if (first !== undefined) {
+        const more = first.in_the_way ? `, because ${first.in_the_way}` : "";
+        return {good : false, text : `${first.pointer}: ${first.text}${more}`};
+    }
+    const {run_steps : steps, run_time_us : end_us} = explanation;
+    const words = explanation.verdict === "as_expected" ? "went as expected"
+                                                        : "was stopped";
+    return {
+        good : explanation.verdict === "as_expected",
+        text : `The run ${words}: ${steps.toLocaleString("en")} steps in ${
+            secondsOf(end_us)}.`,
+    };
 }
 
 /**

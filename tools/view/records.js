@@ -121,8 +121,10 @@
  * @property {string} file
  * @property {string} seed
  * @property {string} verdict
- * @property {{step: number, time_us: number, nodes: number[], text: string} | null}
- *   [violation]
+ * @property {number} run_steps
+ * @property {number} run_time_us
+ * @property {{step: number, time_us: number, nodes: number[], text: string} |
+ * null} [violation]
  * @property {string | null} [property]
  * @property {{pointer: string, text: string, in_the_way?: string}[]} [unmet]
  * @property {string} [contract]
