@@ -40,8 +40,8 @@ const struct help_line help_run_exit[] = {
      "part of a scenario tested nothing."},
     {"2", "Wrong usage, a file that cannot be read or written, or an invalid "
           "scenario."},
-    {"3", "A node or the simulator broke its contract, a run was not "
-          "reproducible, or memory ran out."},
+    {"3", "A node or the simulator broke its contract, a node ended its "
+          "process, a run was not reproducible, or memory ran out."},
     {"130", "Interrupted (Ctrl-C). The summary says how far the run came."},
     {NULL, "With several files, the exit status is the highest of theirs."},
     {NULL, NULL},

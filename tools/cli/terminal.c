@@ -71,16 +71,56 @@ static unsigned columns(const char *word, size_t size)
     return count;
 }
 
-/* Control characters, those of one byte and U+0080 to U+009F, could steer the
- * terminal: a question mark stands for each. */
-static void print_word(FILE *stream, const char *word, size_t size)
+/* The bytes of the character at `text` if it could steer a terminal, else 0:
+ * control characters, U+0080 to U+009F, and U+202A to U+202E and U+2066 to
+ * U+2069, which reorder a line. */
+static size_t steering_size(const char *text)
 {
-    for (size_t i = 0; i < size; i++) {
-        unsigned char byte = (unsigned char)word[i];
-        bool wide =
-            byte == 0xc2u && i + 1 < size && (unsigned char)word[i + 1] < 0xa0u;
-        fputc(wide || byte < 0x20u || byte == 0x7fu ? '?' : word[i], stream);
-        i += wide ? 1 : 0;
+    const unsigned char *at = (const unsigned char *)text;
+    if (at[0] < 0x20u || at[0] == 0x7fu) {
+        return 1;
+    }
+    if (at[0] == 0xc2u && at[1] >= 0x80u && at[1] < 0xa0u) {
+        return 2;
+    }
+    bool reorders = at[0] == 0xe2u &&
+                    ((at[1] == 0x80u && at[2] >= 0xaau && at[2] <= 0xaeu) ||
+                     (at[1] == 0x81u && at[2] >= 0xa6u && at[2] <= 0xa9u));
+    return reorders ? 3 : 0;
+}
+
+/* To GitHub's runner; `begins`: only spaces are before it on its line. */
+static bool is_command(const char *text, bool begins)
+{
+    return (begins && strncmp(text, "::", 2) == 0) ||
+           strncmp(text, "##[", 3) == 0;
+}
+
+void terminal_make_plain(char *text, enum terminal_lines lines)
+{
+    char *to = text;
+    bool begins = true; /* only spaces are on this line so far */
+    for (const char *from = text; *from != '\0'; to++) {
+        bool ends_line = *from == '\n' && lines == TERMINAL_LINES;
+        size_t size = ends_line ? 0 : steering_size(from);
+        if (is_command(from, begins)) {
+            size = 1;
+        }
+        begins = ends_line || (begins && *from == ' ');
+        *to = (char)(size > 0 ? '?' : *from);
+        from += size > 0 ? size : 1;
+    }
+    *to = '\0';
+}
+
+static void print_word(FILE *stream, const char *word, size_t size, bool begins)
+{
+    for (size_t i = 0; i < size;) {
+        size_t steering = is_command(word + i, begins && i == 0)
+                              ? 1
+                              : steering_size(word + i);
+        fputc(steering > 0 ? '?' : word[i], stream);
+        i += steering > 0 ? steering : 1;
     }
 }
 
@@ -100,7 +140,7 @@ static void wrap(FILE *stream, const char *text, unsigned column,
             unsigned gap = column == 0 ? indent : begins ? 0 : 1;
             begins = false;
             fprintf(stream, "%*s", (int)gap, "");
-            print_word(stream, word, size);
+            print_word(stream, word, size, column == 0);
             column += gap + wide;
         }
         word += size;

@@ -25,6 +25,13 @@ unsigned terminal_width(FILE *stream);
 /* Prints `text` in a style if `stream` is a terminal that wants colour. */
 void terminal_print(FILE *stream, enum terminal_style style, const char *text);
 
+enum terminal_lines { TERMINAL_ONE_LINE, TERMINAL_LINES };
+
+/* Makes a text from a file safe to print, in place. A '?' stands for each
+ * character that steers a terminal or turns the direction of writing, and for
+ * what would begin a command to GitHub's runner. */
+void terminal_make_plain(char *text, enum terminal_lines lines);
+
 /* Prints a paragraph `indent` columns in, broken at spaces before `width`.
  * Control characters come out as '?': the text may come from a file. */
 void terminal_wrap(FILE *stream, const char *text, unsigned indent,

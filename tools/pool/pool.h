@@ -36,6 +36,9 @@
 #include <stddef.h>
 #include <stdint.h>
 
+/* Set in the environment of a worker: the pool will see how it ends. */
+#define POOL_WORKER_VARIABLE "RAFTSIM_WORKER"
+
 #define POOL_MAX_WORKERS 1024u
 
 /* No report is longer; who writes such a line has lost his mind. */

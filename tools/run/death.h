@@ -25,4 +25,9 @@ void death_watch_steps(const struct sim_simulation *simulation);
 /* The run is over. */
 void death_unwatch(void);
 
+/* From now on, a run that is watched leaves in `place` where it was when the
+ * process ended, by a signal or by exit(). */
+void death_note_in(struct sim_whereabouts *place);
+bool death_is_noted(void);
+
 #endif

@@ -49,6 +49,9 @@ bool failure_is_of_node(const struct sim_result *result);
  * is not the report of a run. */
 void failure_of_death(struct failure *failure, const struct pool_end *end);
 
+/* Whether the process did not end by itself, but was ended for its time. */
+bool failure_is_hang(const struct failure *failure);
+
 /* "SIGSEGV"; NULL for one without a name here. */
 const char *failure_signal_name(int number);
 

@@ -46,7 +46,7 @@ bool run_open_trace(struct run *run)
     return run->trace != NULL;
 }
 
-void run_close_trace(struct run *run)
+static void close_trace(struct run *run)
 {
     if (run->trace == NULL || run->trace == stdout) {
         return;
@@ -54,6 +54,15 @@ void run_close_trace(struct run *run)
     if (fclose(run->trace) != 0 && !run->failed) {
         complain(run, run->trace_path, errno);
     }
+}
+
+enum exit_code run_finish(struct run *run, enum exit_code code)
+{
+    close_trace(run);
+    if (!run->json) {
+        ending_tell_github(&run->ending, stdout);
+    }
+    return run->failed && code < EXIT_BAD_INPUT ? EXIT_BAD_INPUT : code;
 }
 
 /* --- the run -------------------------------------------------------------- */

@@ -77,7 +77,7 @@ static bool read_scenario(struct subject *subject,
     return without_apply(&subject->without, subject->scenario, subject->path);
 }
 
-enum exit_code subject_read(struct subject *subject)
+enum exit_code subject_read(struct subject *subject, const char *command)
 {
     struct artifact_text text;
     subject->path = subject->found = shipped_find(subject->path);
@@ -95,12 +95,11 @@ enum exit_code subject_read(struct subject *subject)
     if (!good) {
         return EXIT_BAD_INPUT;
     }
-    if (subject->runner.node == NULL) {
-        subject->runner.node = subject->artifact.scenario != NULL
-                                   ? subject->artifact.node
-                                   : NODE_BUILTIN;
-    }
-    return node_set(&subject->runner);
+    const char *node = subject->artifact.scenario != NULL
+                           ? subject->artifact.node
+                           : NODE_BUILTIN;
+    return node_set_from(&subject->runner, node, subject->path,
+                         subject->program, command);
 }
 
 char *subject_repeat(const struct subject *subject)

@@ -29,9 +29,9 @@ struct subject {
  * or after saying on stderr what is wrong with its value. */
 bool subject_take(struct subject *subject, int key, const char *value);
 
-/* Reads `path`, and loads the node. EXIT_AS_EXPECTED, or, after saying so on
- * stderr, what to exit with. */
-enum exit_code subject_read(struct subject *subject);
+/* Reads `path`, and loads the node, for the command "explain" or "view".
+ * EXIT_AS_EXPECTED, or, after saying so on stderr, what to exit with. */
+enum exit_code subject_read(struct subject *subject, const char *command);
 
 /* The command that runs the same again, quoted for a shell; to be freed. */
 char *subject_repeat(const struct subject *subject);

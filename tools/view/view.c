@@ -95,14 +95,22 @@ static uint64_t steps_to_decide(const struct runner_options *runner)
                                                          : STEPS_TO_DECIDE / 10;
 }
 
-/* Runs it, and writes all that the page needs. */
+/* Runs it, and writes all that the page needs. After a `death`, the run ends
+ * one step before that, and is not varied: the node may have died in a
+ * variation. */
 static void put_run(struct sim_json_writer *json, struct view *view,
-                    struct camera *camera, struct runner_outcome *outcome)
+                    const struct death *death, struct camera *camera,
+                    struct runner_outcome *outcome)
 {
     struct sim_why_story story;
     struct progress_bar bar;
     struct subject *subject = &view->subject;
+    char *repeat = subject_repeat(subject);
     subject->runner.guest = &camera->base;
+    bool is_cut = death != NULL && death->at.step > 1;
+    if (is_cut) {
+        subject->runner.simulation.max_steps = death->at.step - 1;
+    }
     progress_bar_start(&bar);
     bool told = runner_explain(subject->scenario, &subject->runner, &bar,
                                STORY_LINES, outcome, &story);
@@ -113,9 +121,15 @@ static void put_run(struct sim_json_writer *json, struct view *view,
                           ? subject->scenario->description
                           : "");
     struct decided decided;
-    decided_find(subject->scenario, &subject->runner.simulation,
-                 &outcome->result, steps_to_decide(&subject->runner), &decided);
-    char *repeat = subject_repeat(subject);
+    decided_find(
+        subject->scenario, &subject->runner.simulation, &outcome->result,
+        death == NULL ? steps_to_decide(&subject->runner) : 0, &decided);
+    if (is_cut) {
+        char words[DIED_WORDS_SIZE];
+        outcome->result.verdict = SIM_VERDICT_CONTRACT;
+        snprintf(outcome->result.contract, sizeof outcome->result.contract,
+                 "%.255s", died_words(death, words));
+    }
     explain_put_json(json, "explanation", subject->path, outcome,
                      told ? &story : NULL, NULL, &decided, repeat);
     free(repeat);
@@ -142,13 +156,14 @@ static void tell(const struct camera *camera, const char *path, size_t size)
     }
 }
 
-static enum exit_code write_page(struct view *view, const char *path)
+static enum exit_code write_page(struct view *view, const char *path,
+                                 const struct death *death)
 {
     struct runner_outcome outcome;
     struct sim_json_writer json = {0};
     struct camera camera = {.base = {look}, .limit = view->max_bytes};
     size_t size;
-    put_run(&json, view, &camera, &outcome);
+    put_run(&json, view, death, &camera, &outcome);
     char *page = page_make(json.text, json.size, &size);
     sim_json_writer_clear(&json);
     bool written = atomic_file_write(path, page, size);
@@ -160,18 +175,57 @@ static enum exit_code write_page(struct view *view, const char *path)
     return outcome.interrupted ? EXIT_INTERRUPTED : EXIT_AS_EXPECTED;
 }
 
-enum exit_code view_make(struct view *view)
+struct page_work {
+    struct died_work base;
+    struct view *view;
+    const char *path;
+    const struct death *death;
+};
+
+static enum exit_code go_apart(struct died_work *self)
 {
-    enum exit_code code = subject_read(&view->subject);
-    if (code != EXIT_AS_EXPECTED) {
+    struct page_work *work = (struct page_work *)self;
+    return write_page(work->view, work->path, work->death);
+}
+
+/* If the node ends its process, the page shows the run up to there. A node that
+ * hung would hang again. */
+static enum exit_code write_page_safely(struct view *view, const char *path)
+{
+    const struct subject *subject = &view->subject;
+    struct page_work work = {{go_apart}, view, path, NULL};
+    struct death death;
+    struct death again;
+    char words[DIED_WORDS_SIZE];
+    enum exit_code code;
+    if (!died_is_one(&subject->artifact) &&
+        !died_is_possible(&subject->runner)) {
+        return write_page(view, path, NULL);
+    }
+    if (failure_is_hang(&subject->artifact.failure)) {
+        fprintf(stderr,
+                "raftsim: %s: the node hung, so there are no records to show; "
+                "use 'raftsim explain'\n",
+                input_name(subject->path));
+        return EXIT_BAD_INPUT;
+    }
+    if (died_run(&work.base, &code, &death)) {
         return code;
     }
-    if (died_is_one(&view->subject.artifact)) {
-        fprintf(stderr,
-                "raftsim: %s: the node ended its process, so there are no "
-                "records to show; use 'raftsim explain'\n",
-                input_name(view->subject.path));
-        return EXIT_BAD_INPUT;
+    work.death = &death;
+    if (died_run(&work.base, &code, &again)) {
+        return code;
+    }
+    fprintf(stderr, "raftsim: %s: %s; there are no steps to show before it\n",
+            input_name(subject->path), died_words(&death, words));
+    return EXIT_BROKEN;
+}
+
+enum exit_code view_make(struct view *view)
+{
+    enum exit_code code = subject_read(&view->subject, "view");
+    if (code != EXIT_AS_EXPECTED) {
+        return code;
     }
     char *usual = usual_output(&view->subject);
     const char *path = view->output == NULL             ? usual
@@ -179,7 +233,7 @@ enum exit_code view_make(struct view *view)
                                                         : view->output;
     code = output_may_replace("--output", path, FILE_VIEW) &&
                    atomic_file_probe(path)
-               ? write_page(view, path)
+               ? write_page_safely(view, path)
                : EXIT_BAD_INPUT;
     free(usual);
     return code;

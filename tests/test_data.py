@@ -1,0 +1,242 @@
+#!/usr/bin/env python3
+"""A file is data: nothing in it runs unasked, and what it says stays text.
+
+    test_data.py RAFTSIM NODES
+
+NODES is the folder with the adapters of the tests.
+"""
+
+import json
+import os
+import pty
+import shlex
+import shutil
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+RAFTSIM, NODES = (str(Path(path).resolve()) for path in sys.argv[1:3])
+
+FAILS = {
+    "description": "It asks for too much.",
+    "duration": "300ms",
+    "workload": {"clients": 0},
+    "expect": {"commits_at_least": 1000},
+}
+VIOLATES = {
+    "description": "A follower loses its disk.",
+    "duration": "2s",
+    "workload": {"rate": "20/s"},
+    "faults": [{"at": "1s", "crash": "a follower", "lost_writes": "all", "for": "1ms"}],
+}
+DIES = {"description": "x", "faults": [{"at": "500ms", "crash": "leader"}]}
+
+# Every command that runs the node of a saved failure, here corpus/f.json.
+READERS = (
+    ["replay", "corpus/f.json"],
+    ["explain", "corpus/f.json"],
+    ["view", "corpus/f.json", "-o", "page.html"],
+    ["shrink", "corpus/f.json", "--time", "1s"],
+    ["sweep", "first-election", "--seeds", "1..1", "--corpus", "corpus"],
+)
+
+# It would clear a terminal, start a command, leave the folder, and speak to GitHub.
+HOSTILE = "\x1b[2J\x9b\u202e$(touch marker);`touch marker`/../../out\n::error::x\n"
+
+
+def strings(value, path=()):
+    """The places of the strings in a document; of a list, those of its first item."""
+    if isinstance(value, str):
+        yield path
+    elif isinstance(value, dict):
+        for key, item in value.items():
+            yield from strings(item, (*path, key))
+    elif isinstance(value, list) and value:
+        yield from strings(value[0], (*path, 0))
+
+
+def spoilt(document, path):
+    copy = json.loads(json.dumps(document))
+    holder = copy
+    for key in path[:-1]:
+        holder = holder[key]
+    holder[path[-1]] += HOSTILE
+    return copy
+
+
+class Folder(unittest.TestCase):
+    def setUp(self):
+        self.top = Path(tempfile.mkdtemp()).resolve()
+        self.addCleanup(shutil.rmtree, self.top)
+        for name in "work/corpus", "other", "home", "temporary":
+            (self.top / name).mkdir(parents=True)
+        self.work = self.top / "work"
+        self.environment = {
+            "PATH": os.environ["PATH"],
+            "HOME": str(self.top / "home"),
+            "TMPDIR": str(self.top / "temporary"),
+            **{k: v for k, v in os.environ.items() if k.endswith("SAN_OPTIONS")},
+        }
+
+    def raftsim(self, *words, stdin=subprocess.DEVNULL, stderr=subprocess.STDOUT):
+        done = subprocess.run(
+            [RAFTSIM, *words], cwd=self.work, env=self.environment, stdin=stdin,
+            stdout=subprocess.PIPE, stderr=stderr, check=False, timeout=120,
+        )
+        return done.returncode, done.stdout.decode("utf-8", "replace")
+
+    def write(self, name, document):
+        (self.work / name).write_text(json.dumps(document), "utf-8")
+
+    def failure(self, scenario):
+        self.write("s.json", scenario)
+        self.raftsim("run", "s.json", "--failures", "saved")
+        return json.loads((self.work / "saved/s-1.json").read_text("utf-8"))
+
+    def names(self, node):
+        self.write("corpus/f.json", {**self.failure(FAILS), "node": node})
+
+    def ran(self):
+        marker = self.work / "marker"
+        there = marker.exists()
+        marker.unlink(missing_ok=True)
+        return there
+
+
+class Consent(Folder):
+    def test_no_command_runs_a_node_unasked(self):
+        script = self.work / "node"
+        script.write_text("#!/bin/sh\ntouch marker\n")
+        script.chmod(0o755)
+        nodes = "touch marker", "touch\tmarker", "./node", str(script), f"{NODES}/tick.so"
+        for node in nodes:
+            self.names(node)
+            for words in READERS:
+                with self.subTest(node=node, command=words[0]):
+                    code, said = self.raftsim(*words)
+                    self.assertFalse(self.ran())
+                    self.assertEqual(code, 2, said)
+                    self.assertIn(f"\n    {node.replace(chr(9), '?')}\n", said)
+
+    def test_the_line_to_type_works_and_is_remembered(self):
+        self.names("sh -c 'touch marker'")
+        line = self.raftsim(*READERS[0])[1].splitlines()[-1]
+        self.raftsim(*shlex.split(line)[1:])
+        self.assertTrue(self.ran())
+        for words in READERS[0], READERS[1], READERS[2], READERS[4]:
+            self.raftsim(*words)
+            self.assertTrue(self.ran(), words)
+        self.assertEqual(
+            {path.name for path in self.work.iterdir()},
+            {"corpus", "page.html", "s.json", "saved"},
+        )
+        self.names("sh -c 'touch marker; true'")
+        self.assertEqual(self.raftsim(*READERS[0])[0], 2)
+
+    def sweeps_and_replays(self, node):
+        self.write("s.json", FAILS)
+        self.raftsim("sweep", "s.json", "--seeds", "1..1", "--node", node)
+        return self.replays(self.work / "raftsim-failures/s-1.json")
+
+    def replays(self, file):
+        return "STILL FAILING" in self.raftsim("replay", str(file))[1]
+
+    def test_a_relative_path_counts_in_its_folder_alone(self):
+        for folder in self.work, self.top / "other":
+            shutil.copy(f"{NODES}/tick.so", folder)
+        self.assertTrue(self.sweeps_and_replays("./tick.so"))
+        file, self.work = self.work / "raftsim-failures/s-1.json", self.top / "other"
+        self.assertFalse(self.replays(file))
+
+    def test_an_absolute_path_counts_everywhere_for_this_user(self):
+        self.assertTrue(self.sweeps_and_replays(f"{NODES}/tick.so"))
+        file, self.work = self.work / "raftsim-failures/s-1.json", self.top / "other"
+        self.assertTrue(self.replays(file))
+        self.environment["HOME"] = str(self.top / "other")
+        self.assertFalse(self.replays(file))
+
+    def test_it_is_remembered_without_a_home(self):
+        del self.environment["HOME"]
+        self.environment["XDG_STATE_HOME"] = "state"
+        self.assertTrue(self.sweeps_and_replays(f"{NODES}/tick.so"))
+        self.assertFalse((self.work / "state").exists())
+        (store,) = (self.top / "temporary").iterdir()
+        store.chmod(0o777)  # then anybody may have written it
+        self.assertFalse(self.replays("raftsim-failures/s-1.json"))
+
+    def test_an_installed_node_needs_no_consent(self):
+        self.environment["RAFTSIM_NODES"] = NODES
+        self.names("tick")
+        self.assertTrue(self.replays("corpus/f.json"))
+
+    def test_a_terminal_is_asked(self):
+        self.names("touch marker")
+        for answer, runs in (b"\n", False), (b"no\n", False), (b"y\n", True):
+            ours, theirs = pty.openpty()
+            os.write(ours, answer)
+            self.raftsim(*READERS[0], stdin=theirs, stderr=theirs)
+            self.assertIn(b"touch marker", os.read(ours, 4096))
+            self.assertEqual(self.ran(), runs, answer)
+            os.close(ours)
+            os.close(theirs)
+
+    def test_a_pipe_is_not_asked(self):
+        self.names("touch marker")
+        (self.work / "yes").write_text("y\n")
+        with open(self.work / "yes", "rb") as yes:
+            self.assertEqual(self.raftsim(*READERS[0], stdin=yes)[0], 2)
+        self.assertFalse(self.ran())
+
+
+class Text(Folder):
+    def stays_text(self, name, document, commands, skip=()):
+        for path in strings(document):
+            if path[0] in skip:
+                continue
+            self.write(name, spoilt(document, path))
+            for words in commands:
+                with self.subTest(field=path, command=words[0]):
+                    code, said = self.raftsim(*words)
+                    self.assertIn(code, (0, 1, 2, 3), said)
+                    self.assertNotRegex(said, "[\x1b\x9b\u202e]|(^|\n) *::error")
+                    self.assertNotRegex(said, r"To [^\n']*\$\(touch")
+                    self.assertFalse(self.ran())
+        self.assertEqual(len(list(self.top.iterdir())), 4)
+
+    def test_each_field_of_a_saved_failure(self):
+        commands = [*READERS[:2], READERS[4]]
+        failure = {**self.failure(VIOLATES), "node": "builtin"}
+        self.stays_text("corpus/f.json", failure, commands, ["scenario", "decisions"])
+        only_head = {key: failure[key] for key in failure if key != "decisions"}
+        self.write("corpus/f.json", spoilt(only_head, ["file"]))
+        for words in READERS[2:4]:
+            self.assertNotIn("\x1b", self.raftsim(*words)[1])
+
+    def test_each_field_of_a_death(self):
+        self.environment["STRANGE"] = "abort"
+        self.write("s.json", DIES)
+        node = ["--node", f"{NODES}/dies.so"]
+        self.raftsim("sweep", "s.json", "--seeds", "1..1", *node)
+        file = min((self.work / "raftsim-failures").iterdir())
+        failure = json.loads(file.read_text("utf-8"))
+        self.stays_text("corpus/f.json", failure, READERS[:2], ["scenario"])
+
+    def test_each_field_of_a_report(self):
+        self.write("corpus/f.json", self.failure(VIOLATES))
+        self.raftsim(
+            "sweep", "s.json", "--seeds", "1..2", "--corpus", "corpus", "--json", "r.json"
+        )
+        report = json.loads((self.work / "r.json").read_text("utf-8"))
+        self.stays_text("r.json", report, [["merge", "r.json"]])
+
+    def test_each_field_of_a_scenario(self):
+        commands = [[word, "s.json"] for word in ("check", "run", "explain")]
+        self.stays_text("s.json", VIOLATES, commands)
+        self.write("s.json", {**VIOLATES, HOSTILE: 1})
+        self.assertNotIn("\x1b", self.raftsim("check", "s.json")[1])
+
+
+if __name__ == "__main__":
+    unittest.main(argv=sys.argv[:1])

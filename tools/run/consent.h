@@ -1,0 +1,24 @@
+/* A file is data. A saved failure names its node, which may be a command or the
+ * path of a shared object, and such files come from other people. So that node
+ * runs only if this user has given it with --node, or agrees on a terminal.
+ *
+ * What a user has given is remembered as files in $XDG_STATE_HOME/raftsim, by
+ * default ~/.local/state/raftsim, or if that cannot be written in a private
+ * folder below $TMPDIR. "./mine.so" is another file in another folder, so a
+ * node counts only in the folder in which it was given, unless it names its
+ * files by absolute paths. */
+#ifndef TOOLS_CONSENT_H
+#define TOOLS_CONSENT_H
+
+#include <stdbool.h>
+
+/* The user has given this word of --node. Failing to remember it is no error:
+ * they are asked later. */
+void consent_remember(const char *node);
+
+/* Whether the node that the file at `path` names may run; the built-in one and
+ * those that have a name always may. If not, stderr has the node and the line
+ * to type: `command` with --node added. */
+bool consent_ask(const char *node, const char *path, const char *command);
+
+#endif
