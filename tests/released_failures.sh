@@ -30,6 +30,9 @@ is_in() {
     grep -qF "$1" "$2" || fail "no $1 in: $(cat "$2")"
 }
 
+# A failure's node runs for a user who has given it before.
+"$raftsim" run first-election --node ./dies.so --max-steps 1 >out || true
+
 # Exit codes tell of the failure itself; the output is what counts.
 n=0
 for folder in failures/*/; do

@@ -36,14 +36,17 @@ Test(node_command, finds_an_adapter)
          0, "1\n"},
         {"run crash.json --seed 3 --node ./none.so", 2,
          "raftsim: --node ./none.so: No such file"},
-        {"STRANGE=abort run crash.json --node $dies", 134, " s, in node "},
-        {"STRANGE=abort run crash.json --node $dies", 134,
+        {"STRANGE=abort run crash.json --node $dies", 3,
+         "crash.json, seed 1: node 3 ended its process in step "},
+        {"STRANGE=raise run crash.json --node $dies", 3,
+         " s: killed by SIGABRT"},
+        /* A worker ends with its node, for the sweep to see. */
+        {"RAFTSIM_WORKER=1 STRANGE=abort run crash.json --node $dies", 134,
          "raftsim: seed 1: SIGABRT in step "},
-        {"STRANGE=raise run crash.json --node $dies", 134, "1: SIGABRT in "},
         /* The trace is whole, and ends with the input that did it. */
         {"STRANGE=abort run crash.json --node $dies --trace t >e; "
-         "tail -n 1 t | grep -cF \"$(sed -n 's/.* at \\([0-9.]*\\) s, in node "
-         "\\(.\\)\\.$/\\1] \\2 /p' e)\"",
+         "tail -n 1 t | grep -cF \"$(sed -n 's/.*: node \\(.\\) ended .* at "
+         "\\([0-9.]*\\) s: .*/\\2] \\1 /p' e | grep . || echo none)\"",
          0, "1\n"},
         {"STRANGE=abort $RAFTSIM run crash.json --node $dies --json --trace t "
          "2>/dev/null; run crash.json --node $dies --trace all >/dev/null; "
@@ -153,11 +156,11 @@ Test(node_command, goes_the_whole_way)
         /* What a process ends with is made small. */
         {FAILS "$RAFTSIM shrink f/crash-1.json -o min.json 2>&1; grep -c "
                "nemeses min.json; run min.json --node $dies >/dev/null; "
-               "[ $? -gt 128 ] && run min.json",
+               "[ $? = 3 ] && run min.json",
          0, " steps; some randomness is left; reproduce it with"},
         {FAILS "$RAFTSIM shrink crash.json --seed 2 --node $dies -o min.json "
                "2>/dev/null; run min.json --node $dies >/dev/null; "
-               "[ $? -gt 128 ]",
+               "[ $? = 3 ]",
          0, ""},
         {"STRANGE=exit $RAFTSIM shrink crash.json --node $dies 2>&1", 2,
          "ended its process without a signal"},
