@@ -230,6 +230,10 @@ class Text(Folder):
         )
         report = json.loads((self.work / "r.json").read_text("utf-8"))
         self.stays_text("r.json", report, [["merge", "r.json"]])
+        for key in "hash", "what", "repeat":
+            (failure,) = json.loads(json.dumps(report["corpus"]))
+            self.write("r.json", {**report, "corpus": [{**failure, key: "a; b"}]})
+            self.assertIn("a damaged report", self.raftsim("merge", "r.json")[1], key)
 
     def test_each_field_of_a_scenario(self):
         commands = [[word, "s.json"] for word in ("check", "run", "explain")]

@@ -1,0 +1,44 @@
+/* Any bytes as a saved failure: they are refused, or its first steps can be
+ * replayed from its decisions, and told. */
+#include <stdlib.h>
+
+#include "sim/builtin/raft_node.h"
+#include "tools/run/replay.h"
+
+#define EVENTS 500u
+
+int LLVMFuzzerTestOneInput(const uint8_t *bytes, size_t size);
+
+static void replay(struct artifact *artifact)
+{
+    struct sim_options options = {.seed = artifact->seed,
+                                  .node_type = &sim_raft_node_type,
+                                  .checks = true,
+                                  .max_steps = artifact->max_steps,
+                                  .max_time_us = artifact->max_time_us,
+                                  .recording = artifact->recording};
+    struct replay told = {.end = REPLAY_OTHER,
+                          .follows = artifact->recording != NULL};
+    if (told.follows) {
+        sim_recording_follow(artifact->recording);
+    }
+    struct sim_simulation *simulation =
+        sim_simulation_new(artifact->scenario, &options);
+    sim_simulation_advance(simulation, EVENTS);
+    if (told.follows) {
+        told.parting = artifact->recording->parting;
+    }
+    replay_print(artifact, &told, stdout);
+    sim_simulation_free(simulation);
+}
+
+int LLVMFuzzerTestOneInput(const uint8_t *bytes, size_t size)
+{
+    struct artifact_text text = {(const char *)bytes, size};
+    struct artifact artifact;
+    if (artifact_parse("fuzzed", &text, &artifact)) {
+        replay(&artifact);
+    }
+    artifact_clear(&artifact);
+    return 0;
+}

@@ -1,0 +1,58 @@
+/* Any bytes as the report of a sweep: `raftsim merge` refuses them, or writes a
+ * report that it can read again. */
+#define _GNU_SOURCE
+
+#undef NDEBUG
+#include <assert.h>
+#include <getopt.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/mman.h>
+#include <unistd.h>
+
+#include "tools/sweep/report.h"
+
+int LLVMFuzzerTestOneInput(const uint8_t *bytes, size_t size);
+
+#define PATH_SIZE 32u
+
+/* A file in memory, to be closed. */
+static int file_of(const void *bytes, size_t size, char path[PATH_SIZE])
+{
+    int file = memfd_create("report", 0);
+    ssize_t written = write(file, bytes, size);
+    assert(written == (ssize_t)size);
+    snprintf(path, PATH_SIZE, "/dev/fd/%d", file);
+    return file;
+}
+
+static void read_again(const struct sweep_report *report)
+{
+    char path[PATH_SIZE];
+    struct sweep_report again;
+    char *text = sweep_report_json(report);
+    int file = file_of(text, strlen(text), path);
+    bool good = sweep_report_read(&again, path);
+    assert(good);
+    sweep_report_clear(&again);
+    close(file);
+    free(text);
+}
+
+int LLVMFuzzerTestOneInput(const uint8_t *bytes, size_t size)
+{
+    char path[PATH_SIZE];
+    struct sweep_report report;
+    int file = file_of(bytes, size, path);
+    if (sweep_report_read(&report, path)) {
+        char command[] = "merge";
+        char junit[] = "--junit=-";
+        char *argv[] = {command, junit, path, path, NULL};
+        read_again(&report);
+        optind = 0;
+        cmd_merge("raftsim", 4, argv);
+    }
+    sweep_report_clear(&report);
+    close(file);
+    return 0;
+}

@@ -1,0 +1,53 @@
+/* Any bytes as a scenario: they are refused with a reason, or they expand to a
+ * scenario that is valid as well, and whose run begins in the same way. */
+#undef NDEBUG
+#include <assert.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/builtin/raft_node.h"
+#include "sim/scenario/expand.h"
+#include "sim/simulation.h"
+#include "tools/cli/input.h"
+
+#define EVENTS 300u
+
+int LLVMFuzzerTestOneInput(const uint8_t *bytes, size_t size);
+
+static uint64_t hash_of(const struct sim_scenario *scenario, uint64_t seed)
+{
+    struct sim_options options = {.seed = seed,
+                                  .node_type = &sim_raft_node_type,
+                                  .checks = true,
+                                  .max_steps = SIM_UNLIMITED};
+    struct sim_simulation *simulation = sim_simulation_new(scenario, &options);
+    sim_simulation_advance(simulation, EVENTS);
+    uint64_t hash = sim_simulation_result(simulation)->hash;
+    sim_simulation_free(simulation);
+    return hash;
+}
+
+int LLVMFuzzerTestOneInput(const uint8_t *bytes, size_t size)
+{
+    const char *text = (const char *)bytes;
+    uint64_t seed = size;
+    struct sim_scenario_problems problems = {0};
+    struct sim_scenario *scenario = input_try(text, size, &seed, &problems);
+    assert((scenario == NULL) == (problems.count > 0));
+    sim_scenario_problems_free(&problems);
+    if (scenario == NULL) {
+        return 0;
+    }
+    char *expanded = sim_scenario_expand(text, size, seed);
+    struct sim_scenario *again =
+        sim_scenario_parse(expanded, strlen(expanded), &seed, &problems);
+    assert(again != NULL);
+    sim_scenario_problems_free(&problems);
+    uint64_t hash = hash_of(scenario, seed);
+    uint64_t hash_again = hash_of(again, seed);
+    assert(hash == hash_again);
+    sim_scenario_free(again);
+    sim_scenario_free(scenario);
+    free(expanded);
+    return 0;
+}
