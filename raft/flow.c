@@ -3,16 +3,24 @@
  * replicate), a snapshot where the log does not reach back; each within the
  * limits of bytes (dissertation, 10.2.2).
  *
- * A refusal tells that something before it was lost: that is sent again at once.
- * But a message of twice the usual size, as one large command makes it, and the
- * chunks of snapshots take their time, and hosts often give them a connection of
- * their own, on which small messages overtake them. Those are waited for: for
- * the least election timeout, and a heartbeat for each max_bytes_per_message
- * after the first. That is doubled when an answer shows that one was sent again
- * in vain, and halved when answers come soon. */
+ * A refusal tells that something before it has not arrived: that is sent again
+ * at once. But a small message, such as a heartbeat, may have overtaken a
+ * larger one, on the same link or because the host gives large ones a
+ * connection of their own. So the larger one is waited for, a quarter longer
+ * than the follower last took to acknowledge as many bytes, unless that is
+ * quick.
+ *
+ * Where nothing was measured, and for the chunks of snapshots, the wait is the
+ * least election timeout, and a heartbeat for each max_bytes_per_message after
+ * the first. No wait without progress is longer. That is doubled when an answer
+ * shows that a large message was sent again in vain, and halved when answers
+ * come soon. */
 #include "raft/internal.h"
 
 #define MAX_DOUBLINGS 4
+
+/* To send less than this again costs less than any wait. */
+#define CHEAP_BYTES 1024u
 
 /* A witness gets what a full voter of these members holds durably. More, and it
  * could have entries that nobody else has any more, whom it would then vote for
@@ -147,7 +155,7 @@ static void remember_inflight(struct raft *raft, struct raft__peer *peer,
                               uint64_t last_index, uint64_t bytes)
 {
     *ring_of(raft, peer, peer->inflight_count) = (struct raft__inflight){
-        last_index, bytes, raft->now_us};
+        last_index, bytes, raft->now_us, raft->sequence, false};
     peer->inflight_count++;
     peer->inflight_bytes += bytes;
 }
@@ -157,13 +165,33 @@ static bool is_large(const struct raft *raft, const struct raft__inflight *sent)
     return sent->bytes / 2 >= raft->config.max_bytes_per_message;
 }
 
+/* A smaller message that was quicker says less of the link than the one before,
+ * while that is recent. Of one that was sent again, the first copy may have
+ * been answered. */
+static void note_time(const struct raft *raft, struct raft__peer *peer,
+                      const struct raft__inflight *sent)
+{
+    struct raft__timed *timed = &peer->timed;
+    uint64_t took_us = raft->now_us - sent->sent_us;
+    peer->progress_us = raft->now_us;
+    if (sent->bytes > 0 && peer->answered_sequence >= sent->sequence &&
+        (sent->bytes >= timed->bytes || took_us > timed->took_us ||
+         raft->now_us - timed->at_us > raft->config.election_timeout_min_us)) {
+        *timed = (struct raft__timed){sent->bytes, took_us, raft->now_us};
+    }
+}
+
 void raft__forget_inflight(struct raft *raft, struct raft__peer *peer)
 {
     while (peer->inflight_count > 0) {
         const struct raft__inflight *first = ring_of(raft, peer, 0);
         if (first->last_index > peer->match_index) {
+            if (first->refused) { /* what it had overtaken has arrived */
+                raft__replicate_from_match(raft, peer);
+            }
             return;
         }
+        note_time(raft, peer, first);
         if (is_large(raft, first)) {
             raft__note_arrival(raft, peer, first->sent_us, first->bytes);
         }
@@ -174,13 +202,105 @@ void raft__forget_inflight(struct raft *raft, struct raft__peer *peer)
     }
 }
 
-bool raft__is_underway(const struct raft *raft, const struct raft__peer *peer,
-                       uint64_t index)
+/* The first message on its way that ends at `index` or later, or NULL. */
+static struct raft__inflight *inflight_to(const struct raft *raft,
+                                          const struct raft__peer *peer,
+                                          uint64_t index)
 {
-    const struct raft__inflight *first = ring_of(raft, peer, 0);
-    return peer->inflight_count > 0 && is_large(raft, first) &&
-           first->last_index <= index &&
-           !raft__is_overdue(raft, peer, first->sent_us, first->bytes);
+    for (uint32_t i = 0; i < peer->inflight_count; i++) {
+        if (ring_of(raft, peer, i)->last_index >= index) {
+            return ring_of(raft, peer, i);
+        }
+    }
+    return NULL;
+}
+
+/* The time that so many bytes should take to be acknowledged; UINT64_MAX if
+ * that is not known. */
+static uint64_t expected_us(const struct raft__peer *peer, uint64_t bytes)
+{
+    const struct raft__timed *timed = &peer->timed;
+    if (timed->bytes == 0) {
+        return UINT64_MAX;
+    }
+    uint64_t times = (bytes - 1) / timed->bytes + 1;
+    return timed->took_us > UINT64_MAX / times ? UINT64_MAX
+                                               : timed->took_us * times;
+}
+
+static bool is_late(const struct raft *raft, const struct raft__peer *peer,
+                    const struct raft__inflight *sent)
+{
+    uint64_t progress_us = peer->progress_us;
+    return (raft->now_us - sent->sent_us) / 5 * 4 >
+               expected_us(peer, sent->bytes) ||
+           raft__is_overdue(raft, peer,
+                            sent->sent_us > progress_us ? sent->sent_us
+                                                        : progress_us,
+                            sent->bytes);
+}
+
+/* Entries that were refused have to be sent again anyway, so they count as
+ * overtaking only a large message. NULL: a heartbeat. */
+static bool may_overtake(const struct raft *raft,
+                         const struct raft__inflight *refused,
+                         const struct raft__inflight *missing)
+{
+    return refused == NULL
+               ? missing->bytes > 0
+               : is_large(raft, missing) && refused->bytes < missing->bytes / 2;
+}
+
+/* If it was lost after all, the wait lasts until the next heartbeat. What is
+ * quicker than that is better sent again. */
+static bool is_worth_waiting(const struct raft *raft,
+                             const struct raft__peer *peer,
+                             const struct raft__inflight *missing)
+{
+    return peer->inflight_bytes >= CHEAP_BYTES &&
+           expected_us(peer, missing->bytes) >=
+               raft->config.heartbeat_interval_us / 2;
+}
+
+bool raft__waits_despite(struct raft *raft, struct raft__peer *peer,
+                         const struct raft_message *refusal)
+{
+    uint64_t rejected = refusal->append_response.rejected;
+    const struct raft__inflight *missing =
+        inflight_to(raft, peer, refusal->append_response.conflict.index);
+    struct raft__inflight *refused = inflight_to(raft, peer, rejected + 1);
+    if (refused != NULL &&
+        refused->sequence != refusal->append_response.sequence) {
+        refused = NULL; /* it was a heartbeat */
+    }
+    if (missing == NULL || missing->refused || missing->last_index > rejected ||
+        !may_overtake(raft, refused, missing) ||
+        !is_worth_waiting(raft, peer, missing)) {
+        return false;
+    }
+    if (is_late(raft, peer, missing)) {
+        peer->timed.bytes = 0; /* the link may have become slower */
+        if (is_large(raft, missing)) {
+            raft__note_loss(raft, peer);
+        }
+        return false;
+    }
+    if (refused != NULL) {
+        refused->refused = true;
+    }
+    return true;
+}
+
+/* Before its no-op is stored, a new leader knows little of what is committed.
+ */
+bool raft__keeps_up(const struct raft *raft, const struct raft__peer *peer)
+{
+    return peer->match_index >= raft->term_start &&
+           (peer->match_index >= raft->commit_index ||
+            (peer->inflight_count > 0 &&
+             raft__last_sent(raft, peer) >= raft->commit_index &&
+             raft->now_us - ring_of(raft, peer, 0)->sent_us <
+                 raft->config.heartbeat_interval_us));
 }
 
 uint64_t raft__last_sent(const struct raft *raft, const struct raft__peer *peer)
@@ -271,9 +391,6 @@ void raft__replicate_to_witnesses(struct raft *raft)
 void raft__probe_from(struct raft *raft, struct raft__peer *peer,
                       uint64_t next_index)
 {
-    if (peer->inflight_count > 0 && is_large(raft, ring_of(raft, peer, 0))) {
-        raft__note_loss(raft, peer);
-    }
     peer->state = RAFT_PROBE;
     peer->probe_sequence = raft->sequence;
     peer->next_index = next_index;
@@ -282,13 +399,17 @@ void raft__probe_from(struct raft *raft, struct raft__peer *peer,
     peer->inflight_bytes = 0;
 }
 
+void raft__replicate_from_match(struct raft *raft, struct raft__peer *peer)
+{
+    raft__probe_from(raft, peer, peer->match_index + 1);
+    peer->state = RAFT_REPLICATE;
+}
+
 /* It carries no entries, and asks for what was sent last: where that was lost
- * the follower's refusal says so. But for what may be underway it does not ask. */
+ * the follower's refusal says so. */
 void raft__send_heartbeat(struct raft *raft, struct raft__peer *peer)
 {
-    uint64_t place = raft__is_underway(raft, peer, UINT64_MAX)
-                         ? peer->match_index
-                         : raft__last_sent(raft, peer);
+    uint64_t place = raft__last_sent(raft, peer);
     send_append(raft, peer, raft__log_knows(&raft->log, place) ? place : 0, 0);
 }
 

@@ -231,10 +231,17 @@ void raft__note_loss(const struct raft *raft, struct raft__peer *peer);
 void raft__note_arrival(const struct raft *raft, struct raft__peer *peer,
                         uint64_t sent_us, uint64_t bytes);
 
-/* The oldest message on its way is large, not overdue, and ends at `index` or
- * before. */
-bool raft__is_underway(const struct raft *raft, const struct raft__peer *peer,
-                       uint64_t index);
+/* Whether what the refusal misses may only have been overtaken. If so, the
+ * message that was refused is sent again when that has arrived. */
+bool raft__waits_despite(struct raft *raft, struct raft__peer *peer,
+                         const struct raft_message *refusal);
+
+/* Whether it has all that is committed, or lacks only what was sent within the
+ * last heartbeat interval. */
+bool raft__keeps_up(const struct raft *raft, const struct raft__peer *peer);
+
+/* The logs agree up to the match index; all after it is to be sent. */
+void raft__replicate_from_match(struct raft *raft, struct raft__peer *peer);
 
 /* Where the logs agree is to be found out, from here on. */
 void raft__probe_from(struct raft *raft, struct raft__peer *peer,

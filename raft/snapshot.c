@@ -273,17 +273,16 @@ static uint64_t needed_from(const struct raft__peer *peer)
                                       : peer->match_index);
 }
 
-/* A follower that needed a snapshot, and is alive, gets what comes after it from
- * the log: else it could need one snapshot after the other. That much is kept as
- * long as it is less than the snapshot itself. */
+/* A follower that needed a snapshot gets what comes after it from the log: else
+ * it could need one snapshot after the other. That much is kept as long as it
+ * is less than the snapshot itself, also if the follower is silent: its answers
+ * wait while it stores the snapshot. */
 static uint64_t first_to_keep(const struct raft *raft, uint64_t keep_from)
 {
-    uint64_t recently_us = 2 * raft->config.election_timeout_max_us;
     uint64_t first = keep_from;
     for (uint32_t i = 0; raft->role == RAFT_LEADER && i < raft->n_peers; i++) {
         const struct raft__peer *peer = &raft->peers[i];
-        if (peer->was_behind && raft->now_us - peer->heard_us < recently_us &&
-            needed_from(peer) < first &&
+        if (peer->was_behind && needed_from(peer) < first &&
             needed_from(peer) > raft->log.base.index) {
             first = needed_from(peer);
         }

@@ -41,6 +41,15 @@ struct raft__inflight {
     uint64_t last_index;
     uint64_t bytes; /* of payload */
     uint64_t sent_us;
+    uint64_t sequence; /* the step that sent it */
+    bool refused;      /* it came before one that is still waited for */
+};
+
+/* A recent message that a follower acknowledged, and how long that took. */
+struct raft__timed {
+    uint64_t bytes; /* of payload; 0: nothing is known */
+    uint64_t took_us;
+    uint64_t at_us;
 };
 
 /* A member, and a leader's view of it (paper, Figure 2, "volatile state on
@@ -70,6 +79,8 @@ struct raft__peer {
     uint32_t inflight_first;
     uint32_t inflight_count;
     uint64_t inflight_bytes;
+    struct raft__timed timed;
+    uint64_t progress_us;    /* when it last acknowledged one of them */
     uint8_t doublings;       /* of the patience with large messages: flow.c */
     uint64_t again_sequence; /* the step that sent such a one again, or 0 */
     uint64_t told_commit;    /* the commit index that it was sent last */

@@ -25,17 +25,28 @@ static void say_timeout_now(struct raft *raft, raft_id to)
     raft__send(raft, to, RAFT__AT_ONCE, &message);
 }
 
-/* Whether `a` is the better successor: it was heard lately, is further, has a
- * higher priority. */
-static bool is_better(const struct raft__peer *a, const struct raft__peer *b)
+/* A period of the quorum check may have only just begun. */
+static bool was_heard(const struct raft *raft, const struct raft__peer *peer)
 {
-    if (a->heard != b->heard) {
-        return a->heard;
+    return peer->heard ||
+           (peer->heard_us > 0 && raft->now_us - peer->heard_us <
+                                      2 * raft->config.heartbeat_interval_us);
+}
+
+/* Whether `a` is the better successor: it was heard lately; it has a higher
+ * priority, and keeps up or is as far; it is further. */
+static bool is_better(const struct raft *raft, const struct raft__peer *a,
+                      const struct raft__peer *b)
+{
+    if (was_heard(raft, a) != was_heard(raft, b)) {
+        return was_heard(raft, a);
     }
-    if (a->match_index != b->match_index) {
-        return a->match_index > b->match_index;
+    if (a->priority != b->priority &&
+        (a->match_index == b->match_index ||
+         raft__keeps_up(raft, a->priority > b->priority ? a : b))) {
+        return a->priority > b->priority;
     }
-    return a->priority > b->priority;
+    return a->match_index > b->match_index;
 }
 
 /* Of those that could lead; RAFT_NONE if there is none. */
@@ -45,7 +56,7 @@ static raft_id best_suited(const struct raft *raft)
     for (uint32_t i = 0; i < raft->n_peers; i++) {
         const struct raft__peer *peer = &raft->peers[i];
         if (i != raft->self && raft__may_lead_on(peer) &&
-            (best == NULL || is_better(peer, best))) {
+            (best == NULL || is_better(raft, peer, best))) {
             best = peer;
         }
     }

@@ -309,8 +309,7 @@ Test(raft_install_leader, a_late_success_ends_it)
 /* --- compaction meanwhile ------------------------------------------------- */
 
 /* What was begun is sent to its end, whatever newer snapshots there are; then
- * comes the log, which is kept for it, unless it fell silent: then a newer one
- * if the log does not reach back so far. */
+ * comes the log, which is kept for it, also while it is silent. */
 Test(raft_install_leader, the_leader_compacts_while_it_sends)
 {
     for (uint64_t keep = 11; keep <= 14; keep++)
@@ -332,17 +331,7 @@ Test(raft_install_leader, the_leader_compacts_while_it_sends)
             }
             say_installed(&h, 10);
             cr_assert_eq(harness_progress(&h, 3).match_index, 10);
-            if (keep == 11 || !silent) {
-                cr_assert_eq(harness_progress(&h, 3).state, RAFT_REPLICATE);
-            } else {
-                cr_assert(sent_chunk(&h, &m));
-                cr_assert_eq(m.install_request.position.index, 13);
-                cr_assert_eq(m.install_request.position.term, 2);
-                cr_assert_eq(m.install_request.offset, 0);
-                say_installed(&h, 13);
-                cr_assert_eq(harness_progress(&h, 3).state, RAFT_REPLICATE);
-                cr_assert_eq(harness_progress(&h, 3).match_index, 13);
-            }
+            cr_assert_eq(harness_progress(&h, 3).state, RAFT_REPLICATE);
             harness_free(&h);
         }
 }

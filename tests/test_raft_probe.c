@@ -274,8 +274,7 @@ Test(raft_probe, a_large_message_takes_its_time)
         refuses(&h, 10, 10, after);
         cr_assert_eq(count_to(&h, 2), 0);
         harness_timer(&h);
-        cr_assert_eq(last_to(&h, 2).append_request.prev.index, 9);
-        accepts(&h, 9, last_to(&h, 2).append_request.sequence);
+        refuses(&h, 11, 10, last_to(&h, 2).append_request.sequence);
         cr_assert_eq(count_to(&h, 2), 0);
     }
     harness_timer(&h);
@@ -284,6 +283,29 @@ Test(raft_probe, a_large_message_takes_its_time)
     refuses(&h, 11, 10, last_to(&h, 2).append_request.sequence);
     cr_assert_eq(count_to(&h, 2), 1);
     cr_assert_eq(last_to(&h, 2).append_request.prev.index, 9);
+    harness_free(&h);
+}
+
+/* The small one was dropped by the follower. It is sent again as soon as the
+ * large one has arrived, and the large one is not. */
+Test(raft_probe, what_overtook_a_large_message_follows_it_at_once)
+{
+    static char large[10001];
+    struct raft_config config = harness_config(1);
+    struct harness h;
+    config.max_bytes_per_message = 100;
+    start_leader(&h, &config);
+    accepts(&h, 9, 0);
+    memset(large, 'x', sizeof large - 1);
+    harness_propose(&h, 1, large);
+    uint64_t first = last_to(&h, 2).append_request.sequence;
+    harness_propose(&h, 2, "small");
+    refuses(&h, 10, 10, last_to(&h, 2).append_request.sequence);
+    cr_assert_eq(count_to(&h, 2), 0);
+    accepts(&h, 10, first);
+    cr_assert_eq(count_to(&h, 2), 1);
+    cr_assert_eq(last_to(&h, 2).append_request.prev.index, 10);
+    cr_assert_eq(last_to(&h, 2).append_request.n_entries, 1);
     harness_free(&h);
 }
 

@@ -290,6 +290,29 @@ Test(raft_transfer, the_leader_picks)
     }
 }
 
+/* Priority decides among those that keep up, whoever was the first to answer;
+ * one that has been silent about an entry for a heartbeat does not. */
+Test(raft_transfer, the_leader_prefers_who_keeps_up)
+{
+    static const struct raft_member members[] = {
+        {1, VOTER, 9}, {2, VOTER, 0}, {3, VOTER, 5}};
+    for (int lags = 0; lags < 2; lags++) {
+        struct harness h;
+        start_with(&h, members, 3);
+        harness_written(&h);
+        match(&h, 2, 4);
+        match(&h, 3, 4);
+        harness_propose(&h, 1, "a");
+        harness_written(&h);
+        match(&h, 2, 5);
+        cr_assert_eq(harness_view(&h).commit_index, 5);
+        h.now_us += lags ? harness_config(1).heartbeat_interval_us : 0;
+        harness_transfer(&h, 70, RAFT_NONE);
+        cr_assert_eq(harness_view(&h).transfer_to, lags ? 2 : 3);
+        harness_free(&h);
+    }
+}
+
 /* Of those in reach: where check-quorum counts who answers, an old answer says
  * nothing of now. */
 Test(raft_transfer, the_leader_picks_who_is_in_reach)

@@ -3,6 +3,7 @@
 release = import('fs').read('../../tools/lint').split('\nrelease=')[1].split('\n')[0]
 git = find_program('git', required: false)
 upgrade_missing = ''
+paces = []
 if not git.found()
   upgrade_missing = 'git is missing'
 elif run_command(git, '-C', meson.project_source_root(), 'cat-file', '-e',
@@ -23,6 +24,14 @@ if upgrade_missing == ''
     c_args: '-Dsim_raft_node_type=raftsim_node_type',
     dependencies: [sim, raft],
   )
+  second = custom_target('second',
+    input: 'released.sh',
+    output: 'second.so',
+    command: ['sh', '@INPUT@', meson.project_source_root(), '30b4cc7bab583aac30b4175a0a4d57e0164c2e46', '@OUTPUT@',
+      meson.get_compiler('c').cmd_array()],
+  )
+  paces = [today, released, second]
+
   # What a server runs at first, and after a restart.
   upgrades = {
     'upgrade': [released, today],
@@ -51,6 +60,23 @@ if upgrade_missing == ''
       suite: name == 'upgrade' ? [] : 'long',
       timeout: 900,
       workdir: meson.project_source_root(),
+    )
+  endforeach
+endif
+
+# Without the releases, today's library is held to its share alone.
+pace_nodes = paces.length() > 0 ? [] : ['builtin']
+foreach node : paces
+  pace_nodes += node.full_path()
+endforeach
+if get_option('b_sanitize') == 'none'
+  foreach name, options : {'pace': [], 'pace_whole': ['--whole']}
+    test(name, find_program('pace.py'),
+      args: options + [raftsim] + pace_nodes,
+      depends: paces,
+      priority: 5,
+      suite: name == 'pace' ? [] : 'long',
+      timeout: 1800,
     )
   endforeach
 endif

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Builds the Raft library of the first release, with its own adapter, into OUTPUT,
+# Builds the Raft library of a release, with its own adapter, into OUTPUT,
 # which --node takes.
 # usage: released.sh SOURCE RELEASE OUTPUT CC [OPTION...]
 set -eu
@@ -12,9 +12,15 @@ room=$(mktemp -d)
 trap 'rm -rf "$room"' EXIT
 git -C "$source" archive -o "$room/tree.tar" "$release" raft sim
 tar -x -f "$room/tree.tar" -C "$room"
+output=$(realpath "$output")
+cd "$room"
+if [ -d sim/builtin ]; then
+    adapter="sim/builtin/*.c sim/base/*.c sim/node/*.c sim/random/*.c"
+else
+    adapter="sim/raft_node*.c sim/configuration.c sim/memory.c"
+fi
 # What an adapter exports is named so. The warnings of later compilers are not for
 # a release.
-"$@" -std=c11 -O1 -g -w -shared -fPIC -Wl,-Bsymbolic,--no-undefined -I "$room" \
-    -Dsim_raft_node_type=raftsim_node_type "$room"/raft/*.c \
-    "$room"/sim/raft_node*.c "$room"/sim/configuration.c "$room"/sim/memory.c \
-    -o "$output"
+# shellcheck disable=SC2086  # patterns
+"$@" -std=c11 -O1 -g -w -shared -fPIC -Wl,-Bsymbolic,--no-undefined -I . \
+    -Dsim_raft_node_type=raftsim_node_type raft/*.c $adapter -o "$output"
