@@ -7,7 +7,9 @@ import pathlib
 import signal
 import socket
 import subprocess
+import tempfile
 import time
+import unittest
 
 
 class Refused(Exception):
@@ -105,6 +107,11 @@ class Server:
             return {}
         return dict(line.split(":", 1) for line in lines if ":" in line)
 
+    def wait_until_it_leads(self):
+        Cluster.wait(lambda: self.info().get("role") == "leader"
+                     or self.process.poll() is not None, "it leads")
+        assert self.process.poll() is None, self.said()
+
     def said(self):
         return self.log.read_text("utf-8")
 
@@ -170,3 +177,25 @@ class Cluster:
             if time.monotonic() > end:
                 raise TimeoutError(f"not within {seconds} s: {what}")
             time.sleep(0.02)
+
+
+class Case(unittest.TestCase):
+    """A test with a folder of its own, whose servers and clients end with it."""
+
+    program = None  # raftkv
+
+    def setUp(self):
+        self.folder = pathlib.Path(self.enter(tempfile.TemporaryDirectory()))
+
+    def enter(self, what):
+        entered = what.__enter__()
+        self.addCleanup(what.__exit__, None, None, None)
+        return entered
+
+    def cluster(self, count, network=None):
+        return self.enter(Cluster(self.program, self.folder, count, network))
+
+    def raftkv(self, *words):
+        """Runs a command that is to end by itself."""
+        return subprocess.run([self.program, *words], capture_output=True, text=True,
+                              check=False, timeout=30, preexec_fn=end_with_parent)

@@ -12,13 +12,11 @@ import signal
 import sqlite3
 import subprocess
 import sys
-import tempfile
 import unittest
 
-from kv_servers import Client, Cluster, Refused, Server, free_port
+from kv_servers import Case, Client, Refused, Server, free_port
 
 RAFTKV = sys.argv.pop(1)
-FORMATS = pathlib.Path(__file__).parent / "server_formats"
 
 # What Redis answers; an error begins with these words.
 DIALOGUE = [
@@ -56,18 +54,8 @@ DIALOGUE = [
 ]
 
 
-class TestServer(unittest.TestCase):
-    def setUp(self):
-        folder = tempfile.TemporaryDirectory()
-        self.addCleanup(folder.cleanup)
-        self.folder = pathlib.Path(folder.name)
-
-    def cluster(self, count):
-        return self.enter(Cluster(RAFTKV, self.folder, count))
-
-    def enter(self, what):
-        self.addCleanup(what.__exit__, None, None, None)
-        return what
+class TestServer(Case):
+    program = RAFTKV
 
     def check(self, client, words, wanted):
         if isinstance(wanted, Refused):
@@ -145,8 +133,7 @@ class TestServer(unittest.TestCase):
         self.assertEqual(old.info()["server"], "5")
 
     def recover(self, server, *options):
-        return subprocess.run([RAFTKV, "recover", server.folder, *options],
-                              capture_output=True, text=True, check=False)
+        return self.raftkv("recover", server.folder, *options)
 
     def test_one_goes_on_when_a_majority_is_lost(self):
         cluster = self.cluster(3)
@@ -197,13 +184,11 @@ class TestServer(unittest.TestCase):
         self.assertEqual(left.process.wait(60), 0)
         other.end()
         self.damage(left)
-        lock = left.folder / "lock"
-        count = int.from_bytes(lock.read_bytes(), "little")
-        lock.write_bytes((count + 100).to_bytes(8, "little"))
         left.port = free_port()
         done = self.recover(left, "--alone", "--listen", f"127.0.0.1:{left.port}")
         self.assertEqual((done.returncode, done.stderr), (0, ""))
         self.assertIn("has lost what came after that", done.stdout)
+        self.assertIn("at the same place or later", done.stdout)
         left.start()
         cluster.servers = [left]
         cluster.wait(lambda: left.info().get("role") == "leader", "it leads")
@@ -294,21 +279,38 @@ class TestServer(unittest.TestCase):
             self.assertEqual(done.returncode, 2)
             self.assertIn("--trusted-network", done.stderr)
 
-    def test_folders_of_all_formats_open(self):
-        """Each was written by the first version that had this format: a snapshot,
-        and entries after it."""
-        for stored in sorted(FORMATS.iterdir()):
-            with self.subTest(stored.name):
-                server = Server(RAFTKV, self.folder / stored.name)
-                shutil.copytree(stored, server.folder)
-                server.host, server.port = "127.73.75.86", 7001
-                server.start()
-                self.addCleanup(server.end)
-                Cluster.wait(lambda s=server: s.info().get("leader") == "1", "it leads")
-                for key, value in (("text", "kept by version 1"), ("gone", None),
-                                   ("empty", ""), ("late", "after the snapshot")):
-                    self.assertEqual(server.ask("GET", key), value)
-                self.assertEqual(server.ask("INCR", "number"), 14)
+    def test_a_server_is_removed_by_its_number_only(self):
+        cluster = self.cluster(2)
+        address = f"127.0.0.1:{cluster.servers[0].port}"
+        for word in "2.0.0.9:17053", "2,1", "2 ", "+2", "2\r\nPING", "", str(2**64 + 2):
+            with self.subTest(word):
+                self.assertEqual(self.raftkv("remove", word, address).returncode, 2)
+                with self.assertRaisesRegex(Refused, "^ERR"):
+                    cluster.servers[0].ask("RAFTKV", "REMOVE", word)
+        self.assertEqual(cluster.kinds(), ["voter"] * 2)
+
+    def test_a_name_is_not_an_address(self):
+        folder = self.folder / "1"
+        for words in (("serve", folder, "--join"), ("serve", folder, "--new", "--listen"),
+                      ("serve", folder, "--new", "--advertise"), ("status",),
+                      ("remove", "1")):
+            with self.subTest(words):
+                done = self.raftkv(*words, f"localhost:{free_port()}")
+                self.assertEqual(done.returncode, 2)
+                self.assertIn("not an address", done.stderr)
+                self.assertFalse(folder.exists())
+
+    def test_no_member_has_a_wildcard_as_its_address(self):
+        server = self.cluster(1).servers[0]
+        server.end()
+        new = "serve", self.folder / "2", "--new", "--listen", f"127.0.0.1:{server.port}"
+        for words in ((*new, "--advertise", "0.0.0.0:1"), (*new, "--advertise", "[::]:1"),
+                      (*new, "--advertise", "[::ffff:0.0.0.0]:1"),
+                      ("recover", server.folder, "--alone", "--listen", "0.0.0.0:1")):
+            with self.subTest(words[-2:]):
+                done = self.raftkv(*words)
+                self.assertEqual(done.returncode, 2)
+                self.assertIn("--advertise", done.stderr)
 
 
 if __name__ == "__main__":

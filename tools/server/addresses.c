@@ -37,3 +37,14 @@ bool address_is_loopback(const struct sockaddr_storage *address)
     const struct sockaddr_in *ip4 = (const struct sockaddr_in *)address;
     return ntohl(ip4->sin_addr.s_addr) >> 24 == 127;
 }
+
+bool address_is_wildcard(const struct sockaddr_storage *address)
+{
+    if (address->ss_family == AF_INET6) {
+        const struct in6_addr *ip6 =
+            &((const struct sockaddr_in6 *)address)->sin6_addr;
+        return IN6_IS_ADDR_UNSPECIFIED(ip6) ||
+               (IN6_IS_ADDR_V4MAPPED(ip6) && ip6->s6_addr32[3] == 0);
+    }
+    return ((const struct sockaddr_in *)address)->sin_addr.s_addr == INADDR_ANY;
+}

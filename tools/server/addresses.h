@@ -11,4 +11,7 @@ bool address_parse(const char *text, struct sockaddr_storage *address);
 /* Whether only this machine reaches it. */
 bool address_is_loopback(const struct sockaddr_storage *address);
 
+/* Whether it stands for all addresses of a machine, as 0.0.0.0 does. */
+bool address_is_wildcard(const struct sockaddr_storage *address);
+
 #endif

@@ -9,6 +9,9 @@
 
 #include "raft/bytes.h"
 
+/* Thousands of idle connections keep a few buffers of this size each. */
+#define SMALL ((size_t)4 << 10)
+
 void *memory_resize(void *block, size_t size)
 {
     if (size == 0) {
@@ -26,6 +29,11 @@ void *memory_resize(void *block, size_t size)
 void *memory_new(size_t size)
 {
     return memset(memory_resize(NULL, size), 0, size);
+}
+
+struct slice slice_of_text(const char *text)
+{
+    return (struct slice){(const uint8_t *)text, strlen(text)};
 }
 
 /* Each step can be taken back: a number that differs leads to another sum,
@@ -112,6 +120,19 @@ void buffer_drop(struct buffer *buffer, size_t size)
     buffer->size -= size;
     if (buffer->size > 0 && size > 0) {
         memmove(buffer->bytes, buffer->bytes + size, buffer->size);
+    }
+}
+
+struct slice buffer_slice(const struct buffer *buffer)
+{
+    return (struct slice){buffer->bytes, buffer->size};
+}
+
+void buffer_clear(struct buffer *buffer)
+{
+    buffer->size = 0;
+    if (buffer->capacity > SMALL) {
+        buffer_free(buffer);
     }
 }
 

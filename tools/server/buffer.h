@@ -23,6 +23,8 @@ struct slice {
     size_t size;
 };
 
+struct slice slice_of_text(const char *text);
+
 /* 64 bits that tell whether bytes, and the numbers that were put in before
  * them, have changed. Any change within 8 bytes is seen, others by chance are
  * not once in 2^64. */
@@ -53,6 +55,12 @@ buffer_print(struct buffer *buffer, const char *format, ...);
 
 /* Drops bytes from the front. */
 void buffer_drop(struct buffer *buffer, size_t size);
+
+/* What it holds, until it changes. */
+struct slice buffer_slice(const struct buffer *buffer);
+
+/* Empties it, and keeps its memory only if that is little. */
+void buffer_clear(struct buffer *buffer);
 
 void buffer_free(struct buffer *buffer);
 

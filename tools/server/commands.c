@@ -114,19 +114,12 @@ static enum commands_kind take_incr(const struct server *server,
 
 /* --- between servers, and for raftkv itself ------------------------------- */
 
-static uint64_t number_of(struct slice text)
-{
-    char digits[24];
-    snprintf(digits, sizeof digits, "%.*s",
-             (int)(text.size < 23 ? text.size : 23), (const char *)text.bytes);
-    return strtoull(digits, NULL, 10);
-}
-
 static enum commands_kind take_own(const struct server *server,
                                    const struct resp_request *request,
                                    struct buffer *out)
 {
     struct slice which = request->arguments[1];
+    uint64_t number;
     if (resp_is(which, "LINK")) {
         return COMMANDS_LINK;
     }
@@ -135,15 +128,17 @@ static enum commands_kind take_own(const struct server *server,
         return COMMANDS_NOW;
     }
     if (resp_is(which, "JOIN") && request->n_arguments == 4 &&
-        request->arguments[2].size < MACHINE_MAX_ADDRESS) {
+        request->arguments[2].size < MACHINE_MAX_ADDRESS &&
+        resp_unsigned(request->arguments[3], &number)) {
         machine_command(out, MACHINE_JOIN, 0, 2);
         buffer_add_slice(out, request->arguments[2]);
-        add_number(out, number_of(request->arguments[3]));
+        add_number(out, number);
         return COMMANDS_WRITE;
     }
-    if (resp_is(which, "REMOVE") && request->n_arguments == 3) {
+    if (resp_is(which, "REMOVE") && request->n_arguments == 3 &&
+        resp_unsigned(request->arguments[2], &number)) {
         machine_command(out, MACHINE_LEAVE, 0, 1);
-        add_number(out, number_of(request->arguments[2]));
+        add_number(out, number);
         return COMMANDS_WRITE;
     }
     return refuse(out, "RAFTKV is what servers say to each other; to use it, "

@@ -9,6 +9,7 @@
 
 #include "tools/server/ask.h"
 #include "tools/server/command.h"
+#include "tools/server/folder.h"
 
 #define SERVERS 3
 
@@ -28,9 +29,9 @@ static const char guide[] =
 
 static bool is_new(const char *folder, int i)
 {
-    char lock[4200];
-    snprintf(lock, sizeof lock, "%s/%d/lock", folder, i + 1);
-    return access(lock, F_OK) != 0;
+    char path[4200];
+    snprintf(path, sizeof path, "%s/%d", folder, i + 1);
+    return !folder_is_used(path);
 }
 
 /* Starts the server in this folder. */

@@ -5,6 +5,7 @@
 #include <fcntl.h>
 #include <inttypes.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/file.h>
 #include <sys/stat.h>
@@ -27,6 +28,11 @@ static bool fail_table(struct folder *folder, const struct table *table)
     return false;
 }
 
+static bool sync_file(struct folder *folder, int file)
+{
+    return fsync(file) == 0 || fail(folder, "cannot sync a file");
+}
+
 /* Makes names durable. */
 static bool sync_folder(struct folder *folder, const char *path)
 {
@@ -42,31 +48,47 @@ static bool sync_folder(struct folder *folder, const char *path)
 /* The N of table-N, or of a file that SQLite has beside it; 0 for others. */
 static uint64_t generation_of(const char *name, bool *is_table)
 {
-    uint64_t generation = 0;
-    int size = 0;
-    if (sscanf(name, "table-%" SCNu64 "%n", &generation, &size) != 1) {
+    static const char *const endings[] = {"", "-wal", "-shm", "-journal"};
+    char own[64];
+    if (strncmp(name, "table-", 6) != 0) {
         return 0;
     }
-    *is_table = name[size] == '\0';
-    return generation;
+    uint64_t generation = strtoull(name + 6, NULL, 10);
+    for (size_t i = 0; i < sizeof endings / sizeof endings[0]; i++) {
+        snprintf(own, sizeof own, "table-%" PRIu64 "%s", generation,
+                 endings[i]);
+        if (strcmp(name, own) == 0) {
+            *is_table = i == 0;
+            return generation;
+        }
+    }
+    return 0;
 }
 
-static bool find_table(struct folder *folder)
+/* The highest N, or 0; false if the folder cannot be read. */
+static bool find_table(const char *path, uint64_t *highest)
 {
-    DIR *files = opendir(folder->path);
+    DIR *files = opendir(path);
+    *highest = 0;
     if (files == NULL) {
-        return fail(folder, "cannot read the folder");
+        return false;
     }
     for (const struct dirent *file = readdir(files); file != NULL;
          file = readdir(files)) {
         bool is_table = false;
         uint64_t generation = generation_of(file->d_name, &is_table);
-        if (is_table && generation > folder->generation) {
-            folder->generation = generation;
+        if (is_table && generation > *highest) {
+            *highest = generation;
         }
     }
     closedir(files);
     return true;
+}
+
+bool folder_is_used(const char *path)
+{
+    uint64_t generation;
+    return find_table(path, &generation) && generation > 0;
 }
 
 /* What is left does no harm: the next start tries again. */
@@ -86,21 +108,52 @@ static void remove_older_tables(const struct folder *folder)
     }
 }
 
-static uint64_t counted(const struct folder *folder)
+static uint64_t sum_of_count(uint64_t commits)
 {
-    uint8_t bytes[8];
-    return pread(folder->lock, bytes, sizeof bytes, 0) == (ssize_t)sizeof bytes
-               ? raft__get64(bytes)
-               : 0;
+    return checksum_number(2, commits); /* the format that has it first */
+}
+
+/* False if the count is damaged. In format 1 that cannot be told, and the file
+ * is empty before the first commit. */
+static bool read_count(struct folder *folder, uint64_t format)
+{
+    uint8_t bytes[16] = {0};
+    ssize_t size = pread(folder->lock, bytes, sizeof bytes, 0);
+    uint64_t commits = raft__get64(bytes);
+    bool is_sound = format == 1
+                        ? size == 0 || size >= 8
+                        : size == (ssize_t)sizeof bytes &&
+                              raft__get64(bytes + 8) == sum_of_count(commits);
+    folder->counted = is_sound ? commits : 0;
+    return is_sound;
 }
 
 bool folder_count(struct folder *folder, uint64_t commits)
 {
-    uint8_t bytes[8];
+    uint8_t bytes[16];
     raft__put64(bytes, commits);
+    raft__put64(bytes + 8, sum_of_count(commits));
     return pwrite(folder->lock, bytes, sizeof bytes, 0) ==
                (ssize_t)sizeof bytes ||
            fail(folder, "cannot count a commit");
+}
+
+/* It is made only where there is no table: an empty one counts no commits. */
+static bool open_lock(struct folder *folder)
+{
+    char name[MAX_FILE];
+    bool is_used = folder_is_used(folder->path);
+    snprintf(name, sizeof name, "%s/lock", folder->path);
+    folder->lock =
+        open(name, O_RDWR | O_CLOEXEC | (is_used ? 0 : O_CREAT), 0600);
+    if (folder->lock < 0 && is_used && errno == ENOENT) {
+        snprintf(folder->problem, sizeof folder->problem,
+                 "the file 'lock' is missing, so the table may lack commits. "
+                 "Use a copy of the whole folder. If there is none, make an "
+                 "empty 'lock' and run 'raftkv recover'");
+        return false;
+    }
+    return folder->lock >= 0 || fail(folder, "cannot open the file 'lock'");
 }
 
 bool folder_open(struct folder *folder, const char *path)
@@ -118,10 +171,8 @@ bool folder_open(struct folder *folder, const char *path)
     } else if (errno != EEXIST) {
         return fail(folder, "cannot make the folder");
     }
-    snprintf(name, sizeof name, "%s/lock", path);
-    folder->lock = open(name, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
-    if (folder->lock < 0) {
-        return fail(folder, "cannot open the file 'lock'");
+    if (!open_lock(folder)) {
+        return false;
     }
     /* One that was killed may take a moment to be gone. */
     int locked = flock(folder->lock, LOCK_EX | LOCK_NB);
@@ -137,7 +188,8 @@ bool folder_open(struct folder *folder, const char *path)
         }
         return false;
     }
-    return find_table(folder);
+    return find_table(path, &folder->generation) ||
+           fail(folder, "cannot read the folder");
 }
 
 void folder_table(const struct folder *folder,
@@ -156,12 +208,22 @@ bool folder_load(struct folder *folder, struct table_content *content)
         table_open(&table, path, TABLE_READ) && table_load(&table, content);
     table_close(&table);
     folder->n_lost = 0;
-    if ((loaded || content->n_damaged > 0) &&
-        content->commits < counted(folder)) {
-        folder->n_lost = counted(folder) - content->commits;
+    folder->is_uncounted = false;
+    if (loaded || content->n_damaged > 0) {
+        folder->is_uncounted = !read_count(folder, content->format);
+        if (content->commits < folder->counted) {
+            folder->n_lost = folder->counted - content->commits;
+        }
     }
     if (!loaded) {
         return fail_table(folder, &table);
+    }
+    if (folder->is_uncounted) {
+        snprintf(folder->problem, sizeof folder->problem,
+                 "the count in the file 'lock' is damaged, so the table may "
+                 "lack commits. To go on, remove this server from the cluster, "
+                 "and let one with a new folder join");
+        return false;
     }
     if (folder->n_lost > 0) {
         snprintf(folder->problem, sizeof folder->problem,
@@ -216,8 +278,11 @@ bool folder_save(struct folder *folder, const struct table_content *content)
         close(file);
         return fail(folder, "cannot give a file to the folder's owner");
     }
-    bool done = build(folder, new_path, content) &&
-                (fsync(file) == 0 || fail(folder, "cannot sync a file"));
+    /* The count has its checksum before a table asks for that. Beside a table
+     * of format 1 it means the same, so a crash in between does no harm. */
+    bool done = build(folder, new_path, content) && sync_file(folder, file) &&
+                folder_count(folder, folder->counted) &&
+                sync_file(folder, folder->lock);
     close(file);
     if (!done) {
         unlink(new_path);

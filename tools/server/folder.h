@@ -1,9 +1,11 @@
 /* A server's folder, used by one process at a time:
  *
- *   lock     held by the process; its 8 bytes count the commits that were
- *            reported as durable
+ *   lock     held by the process. It counts the commits that were reported as
+ *            durable, in 8 bytes; since format 2, their checksum follows
  *   table-N  what is durable (table.h), with SQLite's table-N-wal beside it; of
  *            several, the highest N counts
+ *
+ * Files of other names, except for new-table, are left alone.
  *
  * Each start reads the table, writes what it holds into a new one, and syncs
  * that. So a start after a failed write, after a crash, and any other are the
@@ -20,9 +22,17 @@ struct folder {
     char path[FOLDER_MAX_PATH];
     int lock;            /* a file */
     uint64_t generation; /* N; 0: there is no table yet */
-    uint64_t n_lost;     /* commits that were durable, when it was loaded */
+
+    /* As of the last time that it was loaded: */
+    uint64_t counted;  /* commits that were durable, */
+    uint64_t n_lost;   /* and are not in the table */
+    bool is_uncounted; /* the count is damaged, so neither is known */
+
     char problem[PROBLEM_SIZE];
 };
+
+/* Whether a server has stored something at this path. */
+bool folder_is_used(const char *path);
 
 /* Makes the folder if need be, and locks it. */
 bool folder_open(struct folder *folder, const char *path);

@@ -1,4 +1,6 @@
 /* The command raftkv. */
+#include <fcntl.h>
+#include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -47,6 +49,17 @@ int usage_error(const char *what, const char *which)
     return 2;
 }
 
+/* Otherwise the next file that is opened would receive the messages. */
+static bool open_standard_files(void)
+{
+    for (int file = 0; file <= 2; file++) {
+        if (fcntl(file, F_GETFD) < 0 && open("/dev/null", O_RDWR) != file) {
+            return false;
+        }
+    }
+    return true;
+}
+
 int main(int argc, char **argv)
 {
     static const struct {
@@ -57,6 +70,10 @@ int main(int argc, char **argv)
         {"remove", command_remove}, {"recover", command_recover},
         {"demo", command_demo},
     };
+    if (!open_standard_files()) {
+        perror("raftkv: cannot open /dev/null");
+        return 1;
+    }
     if (argc < 2) {
         return usage_error("no command given", NULL);
     }

@@ -42,14 +42,33 @@ int options_read(int argc, char **argv, const struct command_option *options,
     return 0;
 }
 
-int options_set_address(char *present, const char *given, const char *option)
+int options_check_address(const char *given)
 {
     struct sockaddr_storage address;
-    if (given == NULL) {
-        return 0;
+    return given == NULL ||
+                   (address_parse(given, &address) && strlen(given) < 64)
+               ? 0
+               : usage_error("not an address, as in 127.0.0.1:7001", given);
+}
+
+int options_check_advertised(const char *text)
+{
+    struct sockaddr_storage address;
+    if (address_parse(text, &address) && address_is_wildcard(&address)) {
+        fprintf(stderr,
+                "raftkv: other servers cannot connect to %s; give the address "
+                "at which they reach this one with --advertise\n",
+                text);
+        return 2;
     }
-    if (!address_parse(given, &address) || strlen(given) >= 64) {
-        return usage_error("not an address, as in 127.0.0.1:7001", given);
+    return 0;
+}
+
+int options_set_address(char *present, const char *given, const char *option)
+{
+    int code = options_check_address(given);
+    if (code != 0 || given == NULL) {
+        return code;
     }
     if (present[0] != '\0' && strcmp(present, given) != 0) {
         fprintf(stderr,

@@ -1,4 +1,4 @@
-/* Options of the commands that take a folder. What is wrong is said, and the
+/* Options and addresses on the command line. What is wrong is said, and the
  * exit code given; 0: all is well. */
 #ifndef SERVER_OPTIONS_H
 #define SERVER_OPTIONS_H
@@ -16,6 +16,12 @@ struct command_option {
 
 int options_read(int argc, char **argv, const struct command_option *options,
                  const char **folder);
+
+/* Whether it is an address, if one was given. */
+int options_check_address(const char *given);
+
+/* Whether an address can become that of a member. */
+int options_check_advertised(const char *text);
 
 /* Takes an address over, if one was given. One that is there already has to be
  * the same. `present` has room for 64 bytes. */

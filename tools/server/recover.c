@@ -57,6 +57,9 @@ static int set_addresses(struct table_facts *facts,
         facts->address[0] = '\0';
     }
     int code = options_set_address(facts->listen, options->listen, "--listen");
+    if (code == 0 && advertise != NULL) {
+        code = options_check_advertised(advertise);
+    }
     return code != 0
                ? code
                : options_set_address(facts->address, advertise, "--advertise");
@@ -74,17 +77,15 @@ static struct raft_position last_of(const struct raft_image *image)
 static bool load(struct folder *folder, const char *path,
                  struct table_content *content)
 {
-    char lock[FOLDER_MAX_PATH + 8];
     struct raft_image *image = &content->image;
     snprintf(folder->path, sizeof folder->path, "%s", path);
-    snprintf(lock, sizeof lock, "%s/lock", path);
-    if (access(lock, F_OK) != 0) { /* no server's: nothing is made there */
+    if (!folder_is_used(path)) { /* no server's: nothing is made there */
         snprintf(folder->problem, sizeof folder->problem, "%s", no_data);
         return false;
     }
     if (!folder_open(folder, path) ||
-        (folder->generation > 0 && !folder_load(folder, content) &&
-         folder->n_lost == 0 && content->n_damaged == 0)) {
+        (!folder_load(folder, content) && folder->n_lost == 0 &&
+         !folder->is_uncounted && content->n_damaged == 0)) {
         return false;
     }
     if (image->n_entries > 0 &&
@@ -161,9 +162,11 @@ static void tell(const struct folder *folder,
     printf("The data of server %" PRIu64 " end in term %" PRIu64
            " with entry %" PRIu64 ".\n",
            content->facts.id, last.term, last.index);
-    if (folder->n_lost > 0 || content->n_damaged > 0) {
-        puts("Its disk has lost what came after that. Prefer another server "
-             "only if its data\nend at the same place.");
+    bool has_lost = folder->n_lost > 0 || content->n_damaged > 0;
+    if (has_lost || folder->is_uncounted) {
+        printf("Its disk %s lost what came after that. Prefer another server "
+               "only if its\ndata end at the same place or later.\n",
+               has_lost ? "has" : "may have");
     }
 }
 

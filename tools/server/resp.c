@@ -160,6 +160,20 @@ bool resp_number(struct slice argument, int64_t *number)
     return true;
 }
 
+bool resp_unsigned(struct slice argument, uint64_t *number)
+{
+    *number = 0;
+    for (size_t i = 0; i < argument.size; i++) {
+        uint8_t digit = argument.bytes[i];
+        if (digit < '0' || digit > '9' ||
+            __builtin_mul_overflow(*number, 10, number) ||
+            __builtin_add_overflow(*number, digit - '0', number)) {
+            return false;
+        }
+    }
+    return argument.size > 0;
+}
+
 void resp_line(struct buffer *out, const char *text)
 {
     buffer_add_8(out, '+');

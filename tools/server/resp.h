@@ -33,6 +33,9 @@ bool resp_is(struct slice argument, const char *word);
  * leading 0. */
 bool resp_number(struct slice argument, int64_t *number);
 
+/* Reads a number from 0 to 2^64 - 1: digits, and nothing else. */
+bool resp_unsigned(struct slice argument, uint64_t *number);
+
 /* Answers. An error begins with a word in capitals: "ERR no such command". */
 void resp_line(struct buffer *out, const char *text);
 __attribute__((format(printf, 2, 3))) void resp_error(struct buffer *out,

@@ -34,6 +34,11 @@ static int read_options(int argc, char **argv, struct options *options)
     if (code == 0 && options->is_new && options->join != NULL) {
         return usage_error("--new and --join exclude each other", NULL);
     }
+    const char *addresses[] = {options->join, options->listen,
+                               options->advertise};
+    for (size_t i = 0; i < 3 && code == 0; i++) {
+        code = options_check_address(addresses[i]);
+    }
     return code;
 }
 
@@ -63,7 +68,10 @@ static int set_addresses(struct table_facts *facts,
             facts->listen);
         return 2;
     }
-    return code;
+    /* A member keeps the address that the cluster knows it by. */
+    return code == 0 && facts->id == RAFT_NONE
+               ? options_check_advertised(facts->address)
+               : code;
 }
 
 static bool fail(const struct folder *folder)

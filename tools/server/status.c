@@ -1,10 +1,13 @@
 /* raftkv status and remove: asks the servers. */
+#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "tools/server/ask.h"
 #include "tools/server/command.h"
+#include "tools/server/options.h"
+#include "tools/server/resp.h"
 
 /* The value of a line "name:value" of INFO; "" if there is none. */
 static void value_of(const char *info, const char *name, char *value,
@@ -50,6 +53,9 @@ int command_status(int argc, char **argv)
     if (argc > 2) {
         return usage_error("'status' takes one address", NULL);
     }
+    if (options_check_address(address) != 0) {
+        return 2;
+    }
     if (!ask(address, &info, "INFO")) {
         fprintf(stderr, "raftkv: %s: %s\n", address, (const char *)info.bytes);
         return 1;
@@ -74,15 +80,22 @@ int command_remove(int argc, char **argv)
 {
     const char *address = argc > 2 ? argv[2] : DEFAULT_ADDRESS;
     struct buffer answer = {0};
-    if (argc < 2 || argc > 3 || strspn(argv[1], "0123456789") == 0) {
+    uint64_t id;
+    if (argc < 2 || argc > 3) {
         return usage_error(
             "'remove' takes the number of a server, and an address", NULL);
     }
-    if (!ask(address, &answer, "RAFTKV REMOVE %s", argv[1])) {
+    if (!resp_unsigned(slice_of_text(argv[1]), &id)) {
+        return usage_error("not the number of a server", argv[1]);
+    }
+    if (options_check_address(address) != 0) {
+        return 2;
+    }
+    if (!ask(address, &answer, "RAFTKV REMOVE %" PRIu64, id)) {
         fprintf(stderr, "raftkv: %s\n", (const char *)answer.bytes);
         return 1;
     }
-    printf("server %s leaves the cluster\n", argv[1]);
+    printf("server %" PRIu64 " leaves the cluster\n", id);
     buffer_free(&answer);
     return 0;
 }

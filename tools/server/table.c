@@ -3,6 +3,7 @@
 
 #include <assert.h>
 #include <inttypes.h>
+#include <limits.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -27,27 +28,24 @@ static const char *const statement_texts[TABLE_N_STATEMENTS] = {
     [TABLE_ENTRY] = "INSERT INTO entries VALUES (?, ?, ?, ?, ?, ?, ?, ?)",
 };
 
-static struct slice text_slice(const char *text)
-{
-    return (struct slice){(const uint8_t *)text, strlen(text)};
-}
+/* What the checksums of rows but the facts begin with, in all formats. */
+#define SEED 1u
 
 /* --- checksums ------------------------------------------------------------ */
 
-uint64_t table__sum_facts(const struct table_facts *facts)
+uint64_t table__sum_facts(uint64_t format, const struct table_facts *facts)
 {
-    uint64_t sum = checksum_number(TABLE__FORMAT, facts->cluster);
+    uint64_t sum = checksum_number(format, facts->cluster);
     sum = checksum_number(sum, facts->identity);
     sum = checksum_number(sum, facts->id);
-    sum = checksum(sum, text_slice(facts->listen));
-    sum = checksum(sum, text_slice(facts->address));
-    return checksum(sum, text_slice(facts->others));
+    sum = checksum(sum, slice_of_text(facts->listen));
+    sum = checksum(sum, slice_of_text(facts->address));
+    return checksum(sum, slice_of_text(facts->others));
 }
 
 uint64_t table__sum_state(const struct table_state *state)
 {
-    uint64_t sum =
-        checksum_number(TABLE__FORMAT, state->hard_state.current_term);
+    uint64_t sum = checksum_number(SEED, state->hard_state.current_term);
     sum = checksum_number(sum, state->hard_state.voted_for);
     sum = checksum_number(sum, state->first_index);
     sum = checksum_number(sum, state->last_index);
@@ -56,7 +54,7 @@ uint64_t table__sum_state(const struct table_state *state)
 
 uint64_t table__sum_snapshot(const struct raft_snapshot *snapshot)
 {
-    uint64_t sum = checksum_number(TABLE__FORMAT, snapshot->position.term);
+    uint64_t sum = checksum_number(SEED, snapshot->position.term);
     sum = checksum_number(sum, snapshot->position.index);
     sum = checksum(sum, (struct slice){snapshot->meta, snapshot->meta_size});
     return checksum(sum, (struct slice){snapshot->image, snapshot->image_size});
@@ -64,7 +62,7 @@ uint64_t table__sum_snapshot(const struct raft_snapshot *snapshot)
 
 uint64_t table__sum_entry(uint64_t index, const struct raft_entry *entry)
 {
-    uint64_t sum = checksum_number(TABLE__FORMAT, index);
+    uint64_t sum = checksum_number(SEED, index);
     sum = checksum_number(sum, entry->term);
     sum = checksum_number(sum, (uint64_t)entry->kind * 2 + entry->omitted);
     sum = checksum_number(sum, entry->session);
@@ -112,7 +110,10 @@ bool table_open(struct table *table, const char *path, enum table_use use)
     *table = (struct table){.state.first_index = 1};
     int flags = SQLITE_OPEN_READWRITE | SQLITE_OPEN_NOMUTEX |
                 (use == TABLE_BUILD ? SQLITE_OPEN_CREATE : 0);
-    if (sqlite3_open_v2(path, &table->file, flags, NULL) != SQLITE_OK ||
+    /* SQLite would take a name that begins with "file:" for a URI. */
+    char name[PATH_MAX];
+    snprintf(name, sizeof name, "%s%s", path[0] == '/' ? "" : "./", path);
+    if (sqlite3_open_v2(name, &table->file, flags, NULL) != SQLITE_OK ||
         sqlite3_db_config(table->file, SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, 1,
                           NULL) != SQLITE_OK ||
         sqlite3_exec(table->file, settings_of(use), NULL, NULL, NULL) !=
@@ -188,14 +189,14 @@ bool table_begin(struct table *table)
 bool table_put_facts(struct table *table, const struct table_facts *facts)
 {
     sqlite3_stmt *row = table->statements[TABLE_FACTS];
-    bind_number(row, 1, TABLE__FORMAT);
+    bind_number(row, 1, TABLE_FORMAT);
     bind_number(row, 2, facts->cluster);
     bind_number(row, 3, facts->identity);
     bind_number(row, 4, facts->id);
     sqlite3_bind_text(row, 5, facts->listen, -1, SQLITE_STATIC);
     sqlite3_bind_text(row, 6, facts->address, -1, SQLITE_STATIC);
     sqlite3_bind_text(row, 7, facts->others, -1, SQLITE_STATIC);
-    bind_number(row, 8, table__sum_facts(facts));
+    bind_number(row, 8, table__sum_facts(TABLE_FORMAT, facts));
     return run(table, TABLE_FACTS);
 }
 

@@ -13,6 +13,11 @@
 #include "raft/raft.h"
 #include "tools/server/buffer.h"
 
+/* Of the whole folder. Tables of format 1 have the same rows; beside them, the
+ * count of commits has no checksum (folder.h), and their logs hold batches of
+ * format 1 only. */
+#define TABLE_FORMAT 2u
+
 /* Room for eight addresses and their servers' numbers. */
 #define TABLE_MAX_OTHERS 1024u
 
@@ -83,6 +88,7 @@ bool table_checkpoint(struct table *table);
 
 /* What a file holds. `image` points to the rest. */
 struct table_content {
+    uint64_t format; /* as it was read; TABLE_FORMAT is written */
     struct table_facts facts;
     uint64_t commits;
     struct raft_image image;

@@ -51,13 +51,14 @@ static int next_row(sqlite3_stmt *rows)
 
 static bool load_facts(struct table *table, sqlite3_stmt *row, void *to)
 {
-    struct table_facts *facts = to;
-    if (number_of(row, 1) != TABLE__FORMAT) {
+    struct table_content *content = to;
+    struct table_facts *facts = &content->facts;
+    content->format = number_of(row, 1);
+    if (content->format < 1 || content->format > TABLE_FORMAT) {
         snprintf(table->problem, sizeof table->problem,
-                 "the folder has format %" PRIu64
-                 ", and this version of raftkv "
-                 "reads %d; use the version that wrote it",
-                 number_of(row, 1), TABLE__FORMAT);
+                 "the folder has format %" PRIu64 ", and this version of "
+                 "raftkv reads 1 to %u; use the version that wrote it",
+                 content->format, TABLE_FORMAT);
         return false;
     }
     facts->cluster = number_of(row, 2);
@@ -66,7 +67,7 @@ static bool load_facts(struct table *table, sqlite3_stmt *row, void *to)
     text_of(row, 5, facts->listen, sizeof facts->listen);
     text_of(row, 6, facts->address, sizeof facts->address);
     text_of(row, 7, facts->others, sizeof facts->others);
-    return number_of(row, 8) == table__sum_facts(facts) ||
+    return number_of(row, 8) == table__sum_facts(content->format, facts) ||
            damaged(table, "the facts about this server");
 }
 
@@ -177,7 +178,7 @@ bool table_load(struct table *table, struct table_content *content)
 {
     sqlite3_stmt *rows;
     *content = (struct table_content){0};
-    if (!load_row(table, "SELECT * FROM facts", load_facts, &content->facts) ||
+    if (!load_row(table, "SELECT * FROM facts", load_facts, content) ||
         !load_row(table, "SELECT * FROM state", load_state, &table->state) ||
         !load_row(table, "SELECT * FROM snapshot", load_snapshot, content)) {
         return false;
