@@ -6,6 +6,7 @@ import itertools
 import pathlib
 import signal
 import socket
+import sqlite3
 import subprocess
 import tempfile
 import time
@@ -14,6 +15,12 @@ import unittest
 
 class Refused(Exception):
     """A server's error."""
+
+
+def request(*words):
+    parts = [word if isinstance(word, bytes) else str(word).encode() for word in words]
+    return b"*%d\r\n" % len(parts) + b"".join(
+        b"$%d\r\n%s\r\n" % (len(part), part) for part in parts)
 
 
 class Client:
@@ -35,24 +42,33 @@ class Client:
         self.socket.close()
 
     def send(self, *words):
-        parts = [word if isinstance(word, bytes) else str(word).encode()
-                 for word in words]
-        self.socket.sendall(b"*%d\r\n" % len(parts) + b"".join(
-            b"$%d\r\n%s\r\n" % (len(part), part) for part in parts))
+        self.socket.sendall(request(*words))
 
-    def receive(self):
+    def answer(self):
+        """The next answer; an error is given as a Refused, not raised."""
         line = self.file.readline()
         if not line.endswith(b"\r\n"):
             raise ConnectionError("the connection has ended")
         kind, text = line[:1], line[1:-2].decode()
-        if kind == b"-":
-            raise Refused(text)
-        if kind == b":":
-            return int(text)
-        if kind == b"$":
-            size = int(text)
-            return None if size < 0 else self.file.read(size + 2)[:-2].decode()
-        return text
+        if kind == b"*":
+            return [self.answer() for _ in range(int(text))]
+        if kind == b"$" and text != "-1":
+            string = self.file.read(int(text) + 2)
+            if len(string) < int(text) + 2:
+                raise ConnectionError("the connection has ended")
+            return string[:-2].decode()
+        return {b"-": Refused, b":": int, b"+": str, b"$": lambda _: None}[kind](text)
+
+    def receive(self):
+        answer = self.answer()
+        if isinstance(answer, Refused):
+            raise answer
+        return answer
+
+    def pipeline(self, requests):
+        """Sends all before it reads any answer, as redis-py does."""
+        self.socket.sendall(b"".join(request(*words) for words in requests))
+        return [self.answer() for _ in requests]
 
     def __call__(self, *words):
         self.send(*words)
@@ -111,6 +127,24 @@ class Server:
         Cluster.wait(lambda: self.info().get("role") == "leader"
                      or self.process.poll() is not None, "it leads")
         assert self.process.poll() is None, self.said()
+
+    def peak_mib(self):
+        """The most memory that it has had; 0 if a sanitizer hides that."""
+        process = pathlib.Path(f"/proc/{self.process.pid}")
+        if b"__asan_init" in pathlib.Path(self.program).read_bytes():
+            return 0
+        status = (process / "status").read_text("utf-8")
+        return int(status.split("VmHWM:")[1].split()[0]) >> 10
+
+    def table(self):
+        """The path of its table-N."""
+        return max((path for path in self.folder.glob("table-*")
+                    if path.name[6:].isdigit()), key=lambda path: int(path.name[6:]))
+
+    def entries(self):
+        """The data of the entries in its log; it does not run."""
+        with contextlib.closing(sqlite3.connect(self.table())) as file:
+            return [data for data, in file.execute("SELECT data FROM entries")]
 
     def said(self):
         return self.log.read_text("utf-8")

@@ -5,10 +5,9 @@
 """
 
 import contextlib
-import pathlib
 import re
-import shutil
 import signal
+import socket
 import sqlite3
 import subprocess
 import sys
@@ -50,6 +49,11 @@ DIALOGUE = [
     (("GET",), Refused("ERR wrong number of arguments for 'GET' command")),
     (("SET", "a", "1", "EX", "5"), Refused("ERR syntax error")),
     (("SET", "a", "1", "NX", "XX"), Refused("ERR syntax error")),
+    (("SET", "d", "1", "GET", "NX", "NX", "NX"), None),
+    (("ECHO", "back"), "back"),
+    (("SELECT", "0"), "OK"),
+    (("SELECT", "1"), Refused("ERR DB index is out of range")),
+    (("INFO", "none"), ""),
     (("HGETALL", "a"), Refused("ERR unknown command 'HGETALL'")),
 ]
 
@@ -80,10 +84,15 @@ class TestServer(Case):
                         client.receive()
                 else:
                     client.receive()
-        if shutil.which("redis-cli"):
-            done = subprocess.run(["redis-cli", "-p", str(server.port), "incr",
-                                   "cli"], capture_output=True, check=True)
-            self.assertEqual(done.stdout, b"1\n")
+
+    def test_info_has_sections(self):
+        server = self.cluster(1).servers[0]
+        self.assertIn("redis_version", server.info())
+        for names, sections in (((), "Server Raft Members Data"), (("RAFT",), "Raft"),
+                                (("data", "server"), "Server Data"),
+                                (("all",), "Server Raft Members Data")):
+            self.assertEqual(re.findall(r"# (\w+)", server.ask("INFO", *names)),
+                             sections.split())
 
     def test_three_lose_nothing_when_the_leader_is_killed(self):
         cluster = self.cluster(3)
@@ -169,8 +178,7 @@ class TestServer(Case):
     @staticmethod
     def damage(server):
         """Changes the last entry of its log."""
-        table = max(server.folder.glob("table-?"))
-        with contextlib.closing(sqlite3.connect(table)) as file, file:
+        with contextlib.closing(sqlite3.connect(server.table())) as file, file:
             file.execute("UPDATE entries SET term = term + 1 WHERE position = "
                          "(SELECT max(position) FROM entries)")
 
@@ -223,7 +231,7 @@ class TestServer(Case):
     def test_broken_and_endless_requests_are_refused(self):
         server = self.cluster(1).servers[0]
         for request in (b"*1\r\n$-5\r\n", b"*x\r\n", b"*1\r\nGET\r\n",
-                        b"*99999\r\n", b"*2\r\n$3\r\nGET\r\n$2000000\r\n",
+                        b"*9999999999\r\n", b"*2\r\n$3\r\nGET\r\n$2000000000\r\n",
                         b"*1\r\n$4\r\nPINGPONG\r\n", b"x" * 100000):
             with self.subTest(request[:30]), Client(server.port) as client:
                 client.socket.sendall(request)
@@ -235,21 +243,6 @@ class TestServer(Case):
             for byte in b"*2\r\n$4\r\nPING\r\n$1\r\nx\r\nPING y\r\n":
                 client.socket.sendall(bytes([byte]))
             self.assertEqual([client.receive(), client.receive()], ["x", "y"])
-
-    def test_a_client_that_never_reads_costs_little(self):
-        server = self.cluster(1).servers[0]
-        server.ask("SET", "x", "x" * 500000)
-        with Client(server.port) as idle:
-            idle.socket.settimeout(0.5)
-            with self.assertRaises(TimeoutError):
-                for _ in range(10**6):
-                    idle.socket.sendall(b"GET x\r\n" * 1000)
-            with Client(server.port) as client:
-                self.assertEqual(client("INCR", "n"), 1)
-            status = pathlib.Path(f"/proc/{server.process.pid}/status")
-            size = next(line for line in status.read_text("ascii").splitlines()
-                        if line.startswith("VmRSS"))
-            self.assertLess(int(size.split()[1]), 100000)
 
     def test_too_many_clients_are_told_so(self):
         cluster = self.cluster(2)
@@ -288,6 +281,18 @@ class TestServer(Case):
                 with self.assertRaisesRegex(Refused, "^ERR"):
                     cluster.servers[0].ask("RAFTKV", "REMOVE", word)
         self.assertEqual(cluster.kinds(), ["voter"] * 2)
+
+    def test_a_server_listens_before_it_joins(self):
+        cluster = self.cluster(1)
+        join = "--join", f"127.0.0.1:{cluster.servers[0].port}"
+        new = Server(RAFTKV, self.folder / "new")
+        with socket.create_server((new.host, new.port)):
+            self.assertEqual(new.start(*join).process.wait(60), 1)
+        self.assertIn("cannot listen", new.said())
+        self.assertEqual(cluster.kinds(), ["voter"])
+        new.port = free_port()
+        cluster.servers.append(new.start(*join))
+        cluster.wait(lambda: cluster.kinds() == ["voter"] * 2, "it has joined")
 
     def test_a_name_is_not_an_address(self):
         folder = self.folder / "1"

@@ -4,6 +4,9 @@ each other; `raftsim check-history` judges what the clients saw.
 
     test_server_faults.py RAFTKV RAFTSIM [SECONDS [SEED]]
 
+Clients pipeline, with values of mixed sizes. Those that share keys record a history;
+those with keys of their own, and those with transactions, check each answer themselves.
+
 One run in three has no network that can be cut: there, servers notice at once when the
 leader's process is gone.
 
@@ -14,6 +17,7 @@ limited. After a failure, the folder with the history and the servers' logs is k
 
 import bisect
 import collections
+import contextlib
 import itertools
 import json
 import pathlib
@@ -28,10 +32,13 @@ import threading
 import time
 
 from kv_network import Network
-from kv_servers import Client, Cluster, Refused
+from kv_servers import Client, Cluster, Refused, request
+from kv_streams import Stream, padded, unpadded
 
 SERVERS = 5
 CLIENTS = 6
+DEPTHS = 1, 1, 1, 1, 2, 3, 8  # of their pipelines
+STREAMS = 3
 MOST_WAIT_S = 5  # for a write, while a majority is whole
 KEYS = 6  # at a time; others every KEYS_S seconds
 KEYS_S = 15
@@ -68,25 +75,52 @@ class Recorder:
         except OSError:
             time.sleep(0.05)
             return
+        calls = [self.draw(place) for place in range(self.chance.choice(DEPTHS))]
+        answers = self.ask([words for words, _ in calls])
+        for (_, operation), (answer, end) in zip(calls, answers):
+            if not isinstance(answer, Refused):
+                self.record(dict(operation, end=end), answer)
+                continue
+            code = str(answer).split()[0]
+            self.errors[code] += 1
+            if code != "TRYAGAIN":  # which was certainly not applied
+                self.record(operation, None)
+
+    def draw(self, place):
+        """A request, and its operation. The operations of a pipeline overlap, so
+        each place in it counts as a client."""
         epoch = int(time.monotonic() / KEYS_S)
         key = f"{epoch}-{self.chance.randrange(KEYS)}"
         value = f"{self.number}.{next(self.values)}"
         kind = self.chance.choice(("write", "write", "read", "read", "read",
                                    "compare_and_set", "delete", "count"))
-        operation = {"client": self.number, "kind": kind, "key": key,
-                     "start": time.monotonic()}
         words = {
             "read": ("GET", key),
-            "write": ("SET", key, value),
-            "compare_and_set": ("SET", key, value, "NX"),
+            "write": ("SET", key, padded(value)),
+            "compare_and_set": ("SET", key, padded(value), "NX"),
             "delete": ("DEL", key),
             "count": ("INCR", "count"),
         }[kind]
-        answer, is_known = self.ask(words)
-        if is_known is None:  # certainly not applied
-            return
-        if is_known:
-            operation["end"] = time.monotonic()
+        return words, {"client": self.number + CLIENTS * place, "kind": kind,
+                       "key": key, "value": value, "start": time.monotonic()}
+
+    def ask(self, requests):
+        """Each answer, with the time at which it came."""
+        answers = []
+        try:
+            self.client.socket.sendall(b"".join(request(*words) for words in requests))
+            for _ in requests:
+                answers.append((self.client.answer(), time.monotonic()))
+            if self.chance.random() > 0.01:  # else it goes to another server
+                return answers
+        except OSError:
+            answers += [(Refused("connection"), None)] * (len(requests) - len(answers))
+        self.client.close()
+        self.client = None
+        return answers
+
+    def record(self, operation, answer):
+        kind, is_known = operation["kind"], "end" in operation
         if kind == "count":
             if is_known:
                 self.counted.append(answer)
@@ -94,33 +128,41 @@ class Recorder:
                 self.maybe_counted += 1
             return
         if kind == "read":
-            operation["value"] = answer
+            operation["value"] = unpadded(answer)
         elif kind == "delete":
             operation.update(kind="write", value=None)
-        else:
-            operation["value"] = value
-        if kind == "compare_and_set":
-            operation.update(expected=None, succeeded=answer == "OK")
-            if not is_known:
-                del operation["succeeded"]
+        elif kind == "compare_and_set":
+            operation["expected"] = None
+            if is_known:
+                operation["succeeded"] = answer == "OK"
         self.history.write(json.dumps(operation) + "\n")
 
-    def ask(self, words):
-        """The answer, and whether it is one; None: nothing was applied."""
+
+def stream(ports, end, chance, verdicts):
+    """Streams, one after the other, each until its connection ends."""
+    while time.monotonic() < end:
         try:
-            answer = self.client(*words)
-            if self.chance.random() < 0.01:  # it goes to another server
-                self.client.close()
-                self.client = None
-            return answer, True
-        except Refused as refused:
-            self.errors[str(refused).split()[0]] += 1
-            return None, None if str(refused).startswith("TRYAGAIN") else False
+            flow = Stream(chance.choice(ports), chance)
         except OSError:
-            self.errors["connection"] += 1
-            self.client.close()
-            self.client = None
-            return None, False
+            time.sleep(0.05)
+            continue
+        flow.run(lambda: time.monotonic() < end)
+        verdicts += flow.verdicts
+
+
+def count_twice(ports, end, chance, verdicts):
+    """Transactions that keep two counters equal."""
+    requests = ("MULTI",), ("INCR", "left"), ("INCR", "right"), ("EXEC",)
+    while time.monotonic() < end:
+        with contextlib.suppress(OSError), Client(chance.choice(ports)) as client:
+            while time.monotonic() < end:
+                answer = client.pipeline(requests)[-1]
+                if isinstance(answer, list) and answer[0] == answer[1]:
+                    verdicts.append(None)
+                elif not str(answer).startswith(("TRYAGAIN", "UNKNOWN", "LOST")):
+                    verdicts.append(f"EXEC: {answer}")
+                time.sleep(0.02)
+        time.sleep(0.05)
 
 
 def feel_pulse(place, ports, end, beats):
@@ -313,6 +355,10 @@ def run(raftkv, raftsim, folder, seconds, chance):
                      for n in range(CLIENTS)]
         threads = [threading.Thread(target=each.run) for each in recorders]
         threads.append(threading.Thread(target=fill, args=(ports, end)))
+        verdicts = []
+        threads += [threading.Thread(target=work, args=(
+            ports, end, random.Random(chance.random()), verdicts))
+            for work in [stream] * STREAMS + [count_twice] * 2]
         beats = []
         threads += [threading.Thread(target=feel_pulse, args=(n, ports, end, beats))
                     for n in range(SERVERS)]
@@ -331,6 +377,11 @@ def run(raftkv, raftsim, folder, seconds, chance):
     errors = sum((each.errors for each in recorders), collections.Counter())
     print(f"errors: {dict(errors)}; snapshots up to {snapshots}")
     code = judge(raftsim, folder)
+    wrong = [verdict for verdict in verdicts if verdict]
+    print(f"of {len(verdicts)} answers that clients checked, {len(wrong)} were wrong",
+          *wrong[:10], sep="\n  ")
+    if wrong or not verdicts:
+        code = 1
     if wait > MOST_WAIT_S:
         print(f"no write was answered for {wait:.2f} s")
         code = 1

@@ -48,7 +48,7 @@ class TestFolders(Case):
     def test_folders_of_all_formats_open(self):
         """Each was written by the first version that had this format: a snapshot,
         and entries after it. The second start reads what the first made of it."""
-        for name in "1",:
+        for name in "1", "2":
             server = self.stored(name)
             for number in 14, 15:
                 with self.subTest(name=name, number=number):
@@ -57,7 +57,17 @@ class TestFolders(Case):
                                        ("empty", ""), ("late", "after the snapshot")):
                         self.assertEqual(server.ask("GET", key), value)
                     self.assertEqual(server.ask("INCR", "number"), number)
+                    if name == "2":
+                        self.assertEqual(server.ask("GET", "both"), "in a transaction")
                     server.end()
+
+    def test_an_old_entry_with_huge_answers_is_applied_whole(self):
+        """Format 1, and in one entry: SET k to 100 KB, 4000 times SET k y NX GET, and
+        then SET k last GET and INCR after."""
+        server = self.start(self.stored("1-answers"))
+        self.assertEqual(server.ask("GET", "k"), "last")
+        self.assertEqual(server.ask("GET", "after"), "1")
+        self.assertLess(server.peak_mib(), 100)
 
     def test_a_crash_during_the_migration_does_no_harm(self):
         """The count gets its checksum first, and the new table its name last."""

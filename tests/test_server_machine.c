@@ -13,13 +13,13 @@ static struct slice text(const char *string)
 }
 
 /* A batch of one command, with up to two arguments. */
-static struct buffer batch(enum machine_command command, struct slice first,
+static struct buffer batch(enum batch_kind command, struct slice first,
                            struct slice second)
 {
     struct buffer commands = {0};
     uint32_t n = second.bytes == NULL ? 1 : 2;
-    machine_batch(&commands);
-    machine_command(&commands, command, 0, n);
+    batch_begin(&commands, 1);
+    batch_command(&commands, command, 0, n);
     buffer_add_slice(&commands, first);
     if (n == 2) {
         buffer_add_slice(&commands, second);
@@ -60,7 +60,7 @@ static void check(struct machine *machine, enum raft_verdict verdict,
 
 static struct buffer add_to(const char *key)
 {
-    return batch(MACHINE_ADD, text(key), (struct slice){0});
+    return batch(BATCH_ADD, text(key), (struct slice){0});
 }
 
 /* The machine of another server, which gets a snapshot. */
@@ -107,19 +107,19 @@ Test(server_machine, takes_no_more_than_it_may_hold)
     struct machine machine = {0};
     char key[16];
     open_session(&machine, 1, 0);
-    for (uint64_t i = 1; i <= MACHINE_MAX_BYTES >> 20; i++) {
+    for (uint64_t i = 1; i <= KEYS_MAX_BYTES >> 20; i++) {
         snprintf(key, sizeof key, "%" PRIu64, i);
-        check(&machine, RAFT_FRESH, i, batch(MACHINE_SET, text(key), large),
+        check(&machine, RAFT_FRESH, i, batch(BATCH_SET, text(key), large),
               "+OK\r\n");
     }
-    check(&machine, RAFT_FRESH, 100, batch(MACHINE_SET, text("x"), large),
+    check(&machine, RAFT_FRESH, 100, batch(BATCH_SET, text("x"), large),
           "-OOM the cluster holds 64 MiB, its limit; delete keys\r\n");
     /* What is there may be replaced, and room be made. */
-    check(&machine, RAFT_FRESH, 101, batch(MACHINE_SET, text("2"), large),
+    check(&machine, RAFT_FRESH, 101, batch(BATCH_SET, text("2"), large),
           "+OK\r\n");
     check(&machine, RAFT_FRESH, 102,
-          batch(MACHINE_DELETE, text("1"), text("none")), ":1\r\n");
-    check(&machine, RAFT_FRESH, 103, batch(MACHINE_SET, text("x"), large),
+          batch(BATCH_DELETE, text("1"), text("none")), ":1\r\n");
+    check(&machine, RAFT_FRESH, 103, batch(BATCH_SET, text("x"), large),
           "+OK\r\n");
     machine_free(&machine);
 }
@@ -129,7 +129,7 @@ static struct buffer join(const char *address, uint64_t identity, uint8_t flags)
     uint8_t number[8];
     raft__put64(number, identity);
     struct buffer commands =
-        batch(MACHINE_JOIN, text(address), (struct slice){number, 8});
+        batch(BATCH_JOIN, text(address), (struct slice){number, 8});
     commands.bytes[5] = flags;
     return commands;
 }
@@ -138,7 +138,7 @@ static struct buffer leave(uint64_t id)
 {
     uint8_t number[8];
     raft__put64(number, id);
-    return batch(MACHINE_LEAVE, (struct slice){number, 8}, (struct slice){0});
+    return batch(BATCH_LEAVE, (struct slice){number, 8}, (struct slice){0});
 }
 
 Test(server_machine, gives_no_number_twice)
@@ -147,7 +147,7 @@ Test(server_machine, gives_no_number_twice)
     open_session(&machine, 1, 0);
     check(&machine, RAFT_FRESH, 1, join("b:1", 20, 0),
           "-TRYAGAIN the cluster is being founded\r\n");
-    check(&machine, RAFT_FRESH, 2, join("a:1", 10, MACHINE_FOUNDS), ":1\r\n");
+    check(&machine, RAFT_FRESH, 2, join("a:1", 10, BATCH_FOUNDS), ":1\r\n");
     check(&machine, RAFT_FRESH, 3, leave(1),
           "-ERR server 1 is the only one\r\n");
     check(&machine, RAFT_FRESH, 4, join("b:1", 20, 0), ":2\r\n");
@@ -171,23 +171,23 @@ Test(server_machine, gives_no_number_twice)
 static void expect_known(struct buffer commands, bool is_known)
 {
     struct slice batch = {commands.bytes, commands.size};
-    cr_expect_eq(machine_knows(batch), is_known);
+    cr_expect_eq(batch_is_known(batch), is_known);
     batch.size--;
-    cr_expect_not(machine_knows(batch));
+    cr_expect_not(batch_is_known(batch));
     buffer_free(&commands);
 }
 
 Test(server_machine, knows_what_it_can_apply)
 {
     struct slice none = {0};
-    expect_known(batch(MACHINE_SET, text("x"), text("y")), true);
-    expect_known(batch(MACHINE_SET, text("x"), none), false);
-    expect_known(batch(MACHINE_ADD, text("x"), text("12345678")), true);
-    expect_known(batch(MACHINE_ADD, text("x"), text("1")), false);
-    expect_known(batch(MACHINE_LEAVE, text("x"), none), false);
-    expect_known(batch((enum machine_command)9, text("x"), none), false);
+    expect_known(batch(BATCH_SET, text("x"), text("y")), true);
+    expect_known(batch(BATCH_SET, text("x"), none), false);
+    expect_known(batch(BATCH_ADD, text("x"), text("12345678")), true);
+    expect_known(batch(BATCH_ADD, text("x"), text("1")), false);
+    expect_known(batch(BATCH_LEAVE, text("x"), none), false);
+    expect_known(batch((enum batch_kind)9, text("x"), none), false);
     expect_known(join("a:1", 10, 0), true);
-    cr_expect_not(machine_knows(none));
+    cr_expect_not(batch_is_known(none));
 }
 
 Test(server_machine, keeps_every_key_of_many)
@@ -223,6 +223,68 @@ Test(server_machine, keeps_every_key_of_many)
     map_free(&map);
 }
 
+/* Adds a command to the arguments of a transaction. */
+static void queue(struct buffer *transaction, enum batch_kind kind,
+                  struct slice first, struct slice second)
+{
+    struct buffer one = batch(kind, first, second);
+    buffer_add_slice(transaction, (struct slice){one.bytes + 4, one.size - 4});
+    buffer_free(&one);
+}
+
+static struct buffer transaction_of(uint32_t format, uint32_t n_commands)
+{
+    struct buffer commands = {0};
+    batch_begin(&commands, format);
+    batch_command(&commands, BATCH_TRANSACTION, 0, n_commands);
+    return commands;
+}
+
+Test(server_machine, knows_what_a_transaction_may_hold)
+{
+    static const struct {
+        uint32_t format;
+        enum batch_kind kind;
+        bool is_known;
+    } cases[] = {
+        {2, BATCH_GET, true},          {2, BATCH_SAY, true},
+        {2, BATCH_ADD, true},          {1, BATCH_ADD, false},
+        {3, BATCH_ADD, false},         {2, BATCH_LEAVE, false},
+        {2, BATCH_TRANSACTION, false}, {2, BATCH_SET, false},
+    };
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        struct buffer commands = transaction_of(cases[i].format, 1);
+        queue(&commands, cases[i].kind, text("12345678"), (struct slice){0});
+        expect_known(commands, cases[i].is_known);
+    }
+    expect_known(batch(BATCH_GET, text("x"), (struct slice){0}), false);
+}
+
+Test(server_machine, applies_no_part_of_a_transaction_without_room)
+{
+    static uint8_t bytes[1 << 20];
+    struct slice large = {bytes, sizeof bytes - 1000};
+    struct slice none = {0};
+    struct machine machine = {0};
+    open_session(&machine, 1, 0);
+    for (size_t i = 0; i < KEYS_MAX_BYTES >> 20; i++) {
+        const uint8_t key = (uint8_t)('0' + i);
+        map_set(&machine.map, (struct slice){&key, 1}, large);
+    }
+    struct buffer commands = transaction_of(2, 3);
+    queue(&commands, BATCH_ADD, text("count"), none);
+    queue(&commands, BATCH_SET, text("new"), large);
+    queue(&commands, BATCH_DELETE, text("1"), none);
+    check(&machine, RAFT_FRESH, 1, commands,
+          "-OOM the cluster holds 64 MiB, its limit; delete keys\r\n");
+    commands = transaction_of(2, 3);
+    queue(&commands, BATCH_ADD, text("count"), none);
+    queue(&commands, BATCH_DELETE, text("none"), text("1"));
+    queue(&commands, BATCH_SET, text("new"), large);
+    check(&machine, RAFT_FRESH, 2, commands, "*3\r\n:1\r\n:1\r\n+OK\r\n");
+    machine_free(&machine);
+}
+
 /* The list of one whose log ends early, or late, is no matter. */
 Test(server_machine, knows_the_only_one_that_is_left)
 {
@@ -237,20 +299,20 @@ Test(server_machine, knows_the_only_one_that_is_left)
             snprintf(address, sizeof address, "a:%" PRIu64, i);
             raft__put64(identity, i);
             struct buffer join =
-                batch(MACHINE_JOIN, text(address), (struct slice){identity, 8});
-            join.bytes[5] = i == 1 ? MACHINE_FOUNDS : 0;
+                batch(BATCH_JOIN, text(address), (struct slice){identity, 8});
+            join.bytes[5] = i == 1 ? BATCH_FOUNDS : 0;
             char wanted[8];
             snprintf(wanted, sizeof wanted, ":%" PRIu64 "\r\n", i);
             check(&machine, RAFT_FRESH, i, join, wanted);
         }
         raft__put64(identity, 77);
         raft__put64(id, 3);
-        machine_batch(&alone);
-        machine_command(&alone, MACHINE_ALONE, 0, 3);
+        batch_begin(&alone, 1);
+        batch_command(&alone, BATCH_ALONE, 0, 3);
         buffer_add_slice(&alone, text("b:1"));
         buffer_add_slice(&alone, (struct slice){identity, 8});
         buffer_add_slice(&alone, (struct slice){id, 8});
-        cr_expect_not(machine_knows((struct slice){alone.bytes, alone.size}));
+        cr_expect_not(batch_is_known((struct slice){alone.bytes, alone.size}));
         check(&machine, RAFT_FRESH, 9, alone, "+OK\r\n");
         struct machine copy = copy_of(&machine);
         cr_expect_eq(copy.n_servers, known < 3 ? 3 : known);

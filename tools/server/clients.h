@@ -1,12 +1,19 @@
 /* Connections: of clients, and of other servers, which connect in the same way
- * and then identify themselves. */
+ * and then identify themselves.
+ *
+ * Whatever happens to a client, it is served: its requests are taken up as far
+ * as they can be (requests.h), its answers are sent, and it is weighed. What it
+ * waits for next is then derived from its state alone, so no event is missed.
+ */
 #ifndef SERVER_CLIENTS_H
 #define SERVER_CLIENTS_H
 
 #include <uv.h>
 
 #include "raft/raft.h"
-#include "tools/server/buffer.h"
+#include "tools/server/connection.h"
+#include "tools/server/queue.h"
+#include "tools/server/requests.h"
 
 /* At most, if the system allows for so many open files. */
 #define CLIENTS_MAX 4096u
@@ -14,75 +21,62 @@
 /* Beyond that, so many may connect for a moment: they may be other servers. */
 #define CLIENTS_GUESTS 16u
 
-/* Bytes that all connections together may hold. */
+/* What the buffers of all clients together may hold. A client is weighed each
+ * time that it has grown, and the heaviest ones are closed until the sum fits.
+ */
 #define CLIENTS_MAX_BYTES ((size_t)256 << 20)
 
 struct server;
 
-/* What a client waits for: the same for all of its requests that are not
- * answered yet, so that the answers come in their order. */
-enum clients_wait { CLIENTS_WRITES, CLIENTS_READS };
-
 struct client {
-    uv_tcp_t tcp; /* first: libuv gives it back */
     struct server *server;
-    struct client *next_busy;
-    struct client *next_blocked;
-    struct buffer received; /* requests, the first perhaps begun */
-    struct buffer answers;  /* not yet handed to the system */
-    struct buffer written;  /* being written */
-    uv_write_t writing;
-    size_t weight;          /* bytes of all buffers, as counted */
-    uint32_t lane;          /* of its writes */
-    uint32_t waiting;       /* requests without an answer */
-    size_t expected;        /* bytes of their answers, as far as is known */
-    enum clients_wait wait; /* for what */
-    raft_id peer; /* the server that sends messages here; or RAFT_NONE */
-    uint64_t guest_since_us; /* 0: it is none */
-    bool is_busy;            /* in the list */
-    bool is_blocked;         /* in the other one: its lane is full */
-    bool has_news; /* something came, or was answered, since it was served */
-    bool is_writing;
-    bool is_ending; /* closed as soon as its answers are written */
-    bool is_closing;
-    bool is_closed; /* freed as soon as nothing waits */
+    struct connection connection;
+    struct requests requests;
+    struct queue_place of_all; /* in no queue: it is closed */
+    struct queue_place of_busy;
+    size_t weight; /* bytes of its buffers, as counted */
+    raft_id peer;  /* the server that sends messages here; or RAFT_NONE */
+    uint64_t guest_since_us; /* 0: it is not a guest */
 };
 
 struct clients {
-    uv_tcp_t listener;
+    int socket; /* that listens */
+    uv_poll_t listener;
+    struct queue all;
+    struct queue busy; /* those that are to be served */
     size_t count;
     size_t most; /* without guests */
-    struct client *guests[CLIENTS_GUESTS];
-    size_t weight;       /* of all */
-    size_t n_waiting;    /* requests of all */
-    struct client *busy; /* those that have something to do */
-    struct client *blocked;
-    bool have_news; /* one of them was not served yet */
+    size_t n_guests;
+    size_t weight;     /* of all */
+    uint64_t n_opened; /* since the start */
     bool are_leaving;
-    uint32_t next_lane;
-    struct buffer command; /* what is being taken up */
-    char room[65536];      /* for what is read */
+    bool has_said_http;
+    struct resp_request request; /* that is being taken up */
 };
 
-/* Listens; false after saying why not. */
-bool clients_open(struct server *server);
+/* Accepts connections at this socket, which listens already. */
+void clients_open(struct server *server, int socket);
 
-/* Takes up the requests whose turn it is. */
+/* Takes over a connected socket. */
+void clients_add(struct server *server, int socket);
+
+/* Something has happened to it: it is weighed now, which may close it or
+ * others, and served in this round of the loop. */
+void clients_touch(struct client *client);
+
+/* Serves those that were touched. */
 void clients_serve(struct server *server);
 
-/* A lane has room again. */
-void clients_unblock(struct server *server);
-
-/* Answers the oldest request that waits. NULL: no client waits. */
-void clients_answer(struct client *client, struct slice answer);
-
-/* Writes what was answered. */
-void clients_flush(struct server *server);
-
-/* Ends guests that do not say that they are servers. */
+/* Ends what takes too long. */
 void clients_tick(struct server *server);
 
-/* Takes no further connections or requests. */
+/* Takes no further connections, and asks the cluster for nothing new. */
 void clients_leave(struct server *server);
+
+/* Whether a client waits for the cluster. */
+bool clients_are_waiting(const struct server *server);
+
+/* Its struct stays until the end of this round of the loop. */
+void clients_close(struct client *client);
 
 #endif

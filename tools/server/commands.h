@@ -2,19 +2,31 @@
 #ifndef SERVER_COMMANDS_H
 #define SERVER_COMMANDS_H
 
-#include "tools/server/resp.h"
+#include "tools/server/dialogue.h"
 
 struct server;
 
 enum commands_kind {
     COMMANDS_NOW,   /* `out` is the answer */
+    COMMANDS_LAST,  /* the same, and the connection ends */
     COMMANDS_READ,  /* the value of the key that is the first argument */
     COMMANDS_WRITE, /* `out` is a command for a batch */
     COMMANDS_LINK,  /* another server begins to speak */
 };
 
+/* Takes up a request with one argument or more; `out` is empty. A READ changes
+ * nothing, so it may be taken up again. */
 enum commands_kind commands_take(const struct server *server,
+                                 struct dialogue *dialogue,
                                  const struct resp_request *request,
                                  struct buffer *out);
+
+/* The same for a valid SET, DEL or INCR outside of a transaction. False for any
+ * other request. Changes nothing but `out`. */
+bool commands_take_write(const struct resp_request *request,
+                         struct buffer *out);
+
+/* Whether it is a server's greeting. */
+bool commands_is_link(const struct resp_request *request);
 
 #endif

@@ -6,7 +6,9 @@
 
 #include "tools/server/machine.h"
 
-#define SERVER_SIZE ((size_t)8 + 1 + MACHINE_MAX_ADDRESS)
+#define FORMAT 1u
+
+#define SERVER_SIZE ((size_t)8 + 1 + BATCH_MAX_ADDRESS)
 
 size_t machine_image_size(const struct machine *machine)
 {
@@ -21,7 +23,7 @@ size_t machine_image_size(const struct machine *machine)
 
 void machine_image(const struct machine *machine, struct buffer *out)
 {
-    buffer_add_32(out, MACHINE_FORMAT);
+    buffer_add_32(out, FORMAT);
     buffer_add_64(out, machine->map.n_items);
     for (const struct map_item *item = map_next(&machine->map, NULL);
          item != NULL; item = map_next(&machine->map, item)) {
@@ -91,7 +93,7 @@ void machine_load(struct machine *machine, struct slice image)
     if (image.size == 0) {
         return;
     }
-    bool is_known = read_32(&reader) == MACHINE_FORMAT;
+    bool is_known = read_32(&reader) == FORMAT;
     uint64_t n_items = read_64(&reader);
     for (uint64_t i = 0; i < n_items && is_known && !reader.failed; i++) {
         struct slice key = read_slice(&reader);

@@ -80,26 +80,66 @@ static void print_members(const struct server *server, struct buffer *out)
     }
 }
 
-void info_print(const struct server *server, struct buffer *out)
+static void print_server(const struct server *server, struct buffer *out)
+{
+    buffer_print(out,
+                 "raftkv_version:%s\r\nredis_version:%s\r\nprocess_id:%ld\r\n"
+                 "server:%" PRIu64 "\r\naddress:%s\r\ncluster:%" PRIu64 "\r\n",
+                 RAFTKV_VERSION, DIALOGUE_REDIS_VERSION, (long)getpid(),
+                 server->facts.id, server->facts.address,
+                 server->facts.cluster);
+    print_disk(server, out);
+}
+
+static void print_raft(const struct server *server, struct buffer *out)
 {
     const struct raft_view *view = &server->view;
     buffer_print(out,
-                 "# Server\r\nraftkv_version:%s\r\nprocess_id:%ld\r\n"
-                 "server:%" PRIu64 "\r\naddress:%s\r\ncluster:%" PRIu64 "\r\n",
-                 RAFTKV_VERSION, (long)getpid(), server->facts.id,
-                 server->facts.address, server->facts.cluster);
-    print_disk(server, out);
-    buffer_print(out,
-                 "\r\n# Raft\r\nrole:%s\r\nterm:%" PRIu64 "\r\nleader:%" PRIu64
+                 "role:%s\r\nterm:%" PRIu64 "\r\nleader:%" PRIu64
                  "\r\nlast_index:%" PRIu64 "\r\ncommit_index:%" PRIu64
                  "\r\napplied_index:%" PRIu64 "\r\nsnapshot_index:%" PRIu64
                  "\r\n",
                  role_of(server), view->hard_state.current_term, view->leader,
                  view->last.index, view->commit_index, view->last_applied,
                  view->snapshot.index);
-    buffer_print(out, "\r\n# Members\r\n");
-    print_members(server, out);
-    buffer_print(out, "\r\n# Data\r\nkeys:%zu\r\nbytes:%zu\r\nclients:%zu\r\n",
+}
+
+static void print_data(const struct server *server, struct buffer *out)
+{
+    buffer_print(out, "keys:%zu\r\nbytes:%zu\r\nclients:%zu\r\n",
                  server->machine.map.n_items, server->machine.map.n_bytes,
                  server->clients.count);
+}
+
+static bool is_wanted(const char *section, const struct slice *names, size_t n)
+{
+    for (size_t i = 0; i < n; i++) {
+        if (resp_is(names[i], section) || resp_is(names[i], "default") ||
+            resp_is(names[i], "all") || resp_is(names[i], "everything")) {
+            return true;
+        }
+    }
+    return n == 0;
+}
+
+void info_print(const struct server *server, const struct slice *names,
+                size_t n_names, struct buffer *out)
+{
+    static const struct {
+        const char *name;
+        void (*print)(const struct server *, struct buffer *);
+    } sections[] = {
+        {"Server", print_server},
+        {"Raft", print_raft},
+        {"Members", print_members},
+        {"Data", print_data},
+    };
+    const char *gap = "";
+    for (size_t i = 0; i < sizeof sections / sizeof sections[0]; i++) {
+        if (is_wanted(sections[i].name, names, n_names)) {
+            buffer_print(out, "%s# %s\r\n", gap, sections[i].name);
+            sections[i].print(server, out);
+            gap = "\r\n";
+        }
+    }
 }

@@ -7,6 +7,8 @@
 
 struct server;
 
-void info_print(const struct server *server, struct buffer *out);
+/* The sections with these names; without a name, all. */
+void info_print(const struct server *server, const struct slice *names,
+                size_t n_names, struct buffer *out);
 
 #endif

@@ -69,7 +69,7 @@ void leader_receive(struct server *server, raft_id from, uint8_t kind,
     uint64_t sequence = read_64(&reader);
     struct slice commands = {reader.at, reader.left};
     if (!reader.failed && session != 0 && sequence != 0 &&
-        commands.size <= RAFT_MAX_COMMAND_BYTES && machine_knows(commands)) {
+        commands.size <= RAFT_MAX_COMMAND_BYTES && batch_is_known(commands)) {
         leader_propose(server, from, lane, session, sequence, commands);
     }
 }
@@ -105,10 +105,11 @@ static void look(struct server *server, struct leader_wish *wish,
     bool is_command =
         entry->kind == RAFT_ENTRY_COMMAND && wish->session == entry->session &&
         wish->sequence == entry->sequence && entry->verdict != RAFT_EXPIRED;
-    /* The own lanes see their commands themselves, and what is long can wait.
-     */
+    /* Each server applies the entry itself as well. The own lanes need no more,
+     * long answers can wait for that, and answers that the leader has not kept
+     * may be found there. */
     if (!opens && (!is_command || wish->from == server->facts.id ||
-                   answers.size > RESP_MAX_BYTES)) {
+                   answers.size == 0 || answers.size > RESP_MAX_BYTES)) {
         return;
     }
     buffer_add_32(&frame, wish->lane);

@@ -13,115 +13,6 @@
 /* Longer answers are not kept; a repeated request gets an error. */
 #define MAX_KEPT_ANSWERS ((size_t)64 << 10)
 
-/* One command of a batch. */
-struct command {
-    uint8_t kind;
-    uint8_t flags;
-    uint32_t n_arguments;
-    struct reader arguments;
-};
-
-void machine_batch(struct buffer *batch)
-{
-    buffer_add_32(batch, MACHINE_FORMAT);
-}
-
-void machine_command(struct buffer *batch, enum machine_command command,
-                     uint8_t flags, uint32_t n_arguments)
-{
-    buffer_add_8(batch, (uint8_t)command);
-    buffer_add_8(batch, flags);
-    buffer_add_32(batch, n_arguments);
-}
-
-/* --- keys ----------------------------------------------------------------- */
-
-/* False, with an error as answer, if there is no room for a new value. */
-static bool has_room(const struct map *map, struct slice key, size_t size,
-                     struct buffer *out)
-{
-    struct slice old = {0};
-    bool is_new = !map_get(map, key, &old);
-    size_t bytes = map->n_bytes + 64 * map->n_items - old.size + size +
-                   (is_new ? key.size + 64 : 0);
-    if (bytes <= MACHINE_MAX_BYTES || (!is_new && size <= old.size)) {
-        return true;
-    }
-    resp_error(out, "OOM the cluster holds %zu MiB, its limit; delete keys",
-               MACHINE_MAX_BYTES >> 20);
-    return false;
-}
-
-static void set(struct machine *machine, struct command *command,
-                struct buffer *out)
-{
-    struct slice key = read_slice(&command->arguments);
-    struct slice value = read_slice(&command->arguments);
-    struct slice old;
-    bool is_present = map_get(&machine->map, key, &old);
-    bool applies = ((command->flags & MACHINE_IF_ABSENT) == 0 || !is_present) &&
-                   ((command->flags & MACHINE_IF_PRESENT) == 0 || is_present);
-    if (applies && !has_room(&machine->map, key, value.size, out)) {
-        return;
-    }
-    if ((command->flags & MACHINE_GIVE_OLD) == 0 && applies) {
-        resp_line(out, "OK");
-    } else if ((command->flags & MACHINE_GIVE_OLD) != 0 && is_present) {
-        resp_string(out, old);
-    } else {
-        resp_null(out);
-    }
-    if (applies) {
-        map_set(&machine->map, key, value);
-    }
-}
-
-static void delete_keys(struct machine *machine, struct command *command,
-                        struct buffer *out)
-{
-    int64_t deleted = 0;
-    for (uint32_t i = 0; i < command->n_arguments; i++) {
-        struct slice key = read_slice(&command->arguments);
-        deleted += map_remove(&machine->map, key) ? 1 : 0;
-    }
-    resp_integer(out, deleted);
-}
-
-/* The number to add; false if the sum would not be one. */
-static bool add_to(int64_t *number, struct command *command)
-{
-    int64_t more = 1;
-    if (command->n_arguments == 2) {
-        struct slice bytes = read_slice(&command->arguments);
-        assert(bytes.size == 8);
-        more = (int64_t)raft__get64(bytes.bytes);
-    }
-    return !__builtin_add_overflow(*number, more, number);
-}
-
-static void add(struct machine *machine, struct command *command,
-                struct buffer *out)
-{
-    char text[24];
-    int64_t number = 0;
-    struct slice key = read_slice(&command->arguments);
-    struct slice old;
-    if (map_get(&machine->map, key, &old) && !resp_number(old, &number)) {
-        resp_error(out, "ERR value is not an integer or out of range");
-        return;
-    }
-    if (!add_to(&number, command)) {
-        resp_error(out, "ERR increment or decrement would overflow");
-        return;
-    }
-    int size = snprintf(text, sizeof text, "%" PRId64, number);
-    if (has_room(&machine->map, key, (size_t)size, out)) {
-        struct slice value = {(const uint8_t *)text, (size_t)size};
-        map_set(&machine->map, key, value);
-        resp_integer(out, number);
-    }
-}
-
 /* --- servers -------------------------------------------------------------- */
 
 const struct machine_server *machine_server(const struct machine *machine,
@@ -169,7 +60,7 @@ static bool is_known(const struct machine *machine,
     return false;
 }
 
-static void join(struct machine *machine, struct command *command,
+static void join(struct machine *machine, struct batch_command *command,
                  struct buffer *out)
 {
     struct machine_server server = {0};
@@ -181,7 +72,7 @@ static void join(struct machine *machine, struct command *command,
     if (is_known(machine, &server, out)) {
         return;
     }
-    if ((machine->n_servers == 0) != ((command->flags & MACHINE_FOUNDS) != 0)) {
+    if ((machine->n_servers == 0) != ((command->flags & BATCH_FOUNDS) != 0)) {
         resp_error(out, "TRYAGAIN the cluster is being founded");
         return;
     }
@@ -198,7 +89,7 @@ static void join(struct machine *machine, struct command *command,
     resp_integer(out, (int64_t)machine->n_servers);
 }
 
-static void leave(struct machine *machine, struct command *command,
+static void leave(struct machine *machine, struct batch_command *command,
                   struct buffer *out)
 {
     struct slice bytes = read_slice(&command->arguments);
@@ -218,7 +109,7 @@ static void leave(struct machine *machine, struct command *command,
 
 /* Whatever the list says of it: the log may end before this server had joined,
  * or after it was removed. */
-static void stay_alone(struct machine *machine, struct command *command,
+static void stay_alone(struct machine *machine, struct batch_command *command,
                        struct buffer *out)
 {
     struct machine_server server = {0};
@@ -247,28 +138,29 @@ static void stay_alone(struct machine *machine, struct command *command,
 
 /* --- entries -------------------------------------------------------------- */
 
-static void apply_command(struct machine *machine, struct command *command,
+static void apply_command(struct machine *machine,
+                          struct batch_command *command, size_t *room,
                           struct buffer *out)
 {
-    switch ((enum machine_command)command->kind) {
-    case MACHINE_SET:
-        set(machine, command, out);
+    switch ((enum batch_kind)command->kind) {
+    case BATCH_SET:
+    case BATCH_DELETE:
+    case BATCH_ADD:
+    case BATCH_TRANSACTION:
+        keys_apply(&machine->map, command, room, out);
         return;
-    case MACHINE_DELETE:
-        delete_keys(machine, command, out);
-        return;
-    case MACHINE_ADD:
-        add(machine, command, out);
-        return;
-    case MACHINE_JOIN:
+    case BATCH_JOIN:
         join(machine, command, out);
         return;
-    case MACHINE_LEAVE:
+    case BATCH_LEAVE:
         leave(machine, command, out);
         return;
-    case MACHINE_ALONE:
+    case BATCH_ALONE:
         stay_alone(machine, command, out);
         return;
+    case BATCH_GET:
+    case BATCH_SAY:
+        break;
     }
     command->arguments.failed = true;
 }
@@ -283,33 +175,22 @@ static void refuse_entry(uint64_t index)
     exit(EXIT_FAILURE);
 }
 
-/* The next command of a batch. */
-static struct command read_command(struct reader *reader)
-{
-    struct command command = {.kind = read_8(reader)};
-    command.flags = read_8(reader);
-    command.n_arguments = read_32(reader);
-    command.arguments = *reader;
-    for (uint32_t i = 0; i < command.n_arguments && !reader->failed; i++) {
-        read_slice(reader);
-    }
-    return command;
-}
-
 static void apply_batch(struct machine *machine, uint64_t index,
                         struct slice batch)
 {
     struct reader reader = {.at = batch.bytes, .left = batch.size};
     struct buffer *out = &machine->answers;
-    if (read_32(&reader) != MACHINE_FORMAT) {
+    size_t room = BATCH_MAX_VALUE_BYTES;
+    uint32_t format = read_32(&reader);
+    if (format < 1 || format > BATCH_FORMAT) {
         refuse_entry(index);
     }
     while (reader.left > 0 && !reader.failed) {
-        struct command command = read_command(&reader);
+        struct batch_command command = batch_read(&reader);
         size_t begin = out->size;
         buffer_add_32(out, 0);
         if (!reader.failed) {
-            apply_command(machine, &command, out);
+            apply_command(machine, &command, &room, out);
         }
         reader.failed = reader.failed || command.arguments.failed;
         raft__put32(out->bytes + begin, (uint32_t)(out->size - begin - 4));
@@ -317,41 +198,6 @@ static void apply_batch(struct machine *machine, uint64_t index,
     if (reader.failed) {
         refuse_entry(index);
     }
-}
-
-/* Whether a command has these arguments. */
-static bool fits(const struct command *command)
-{
-    struct reader arguments = command->arguments;
-    uint32_t n = command->n_arguments;
-    size_t first = read_slice(&arguments).size;
-    size_t second = n > 1 ? read_slice(&arguments).size : 0;
-    switch ((enum machine_command)command->kind) {
-    case MACHINE_SET:
-        return n == 2;
-    case MACHINE_DELETE:
-        return n >= 1;
-    case MACHINE_ADD:
-        return n == 1 || (n == 2 && second == 8);
-    case MACHINE_JOIN:
-        return n == 2 && first < MACHINE_MAX_ADDRESS && second == 8;
-    case MACHINE_LEAVE:
-        return n == 1 && first == 8;
-    case MACHINE_ALONE: /* no server asks for that */
-        break;
-    }
-    return false;
-}
-
-bool machine_knows(struct slice batch)
-{
-    struct reader reader = {.at = batch.bytes, .left = batch.size};
-    bool is_known = read_32(&reader) == MACHINE_FORMAT && reader.left > 0;
-    while (reader.left > 0 && is_known) {
-        struct command command = read_command(&reader);
-        is_known = !reader.failed && fits(&command);
-    }
-    return is_known;
 }
 
 static struct machine_session *find_session(struct machine *machine,

@@ -118,7 +118,7 @@ const struct map_item *map_next(const struct map *map,
         slot++;
     }
     /* Items lie anywhere: fetched one by one, they take four times as long. */
-    if (slot + 16 < map->n_slots) {
+    if (slot + 16 < map->n_slots && map->slots[slot + 16] != NULL) {
         __builtin_prefetch(map->slots[slot + 16]);
         __builtin_prefetch((const char *)map->slots[slot + 16] + 64);
     }

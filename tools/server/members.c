@@ -2,7 +2,6 @@
 
 #include <string.h>
 
-#include "raft/bytes.h"
 #include "tools/server/server.h"
 
 /* The members as they are to be next. */
@@ -130,14 +129,10 @@ static bool add(const struct server *server, struct wish *wish)
 static void join_first(struct server *server)
 {
     struct buffer command = {0};
-    uint8_t identity[8];
-    raft__put64(identity, server->facts.identity);
-    machine_command(&command, MACHINE_JOIN, MACHINE_FOUNDS, 2);
-    buffer_add_slice(&command,
-                     (struct slice){(const uint8_t *)server->facts.address,
-                                    strlen(server->facts.address)});
-    buffer_add_slice(&command, (struct slice){identity, sizeof identity});
-    writes_add(server, 0, NULL, (struct slice){command.bytes, command.size});
+    batch_command(&command, BATCH_JOIN, BATCH_FOUNDS, 2);
+    buffer_add_slice(&command, slice_of_text(server->facts.address));
+    batch_number(&command, server->facts.identity);
+    writes_offer(server, buffer_slice(&command));
     buffer_free(&command);
 }
 
@@ -153,10 +148,7 @@ void members_tick(struct server *server)
         return;
     }
     if (server->machine.n_servers == 0) {
-        if (server->writes.lanes[0].next.n_clients == 0 &&
-            server->writes.lanes[0].sent.commands.size == 0) {
-            join_first(server);
-        }
+        join_first(server);
         return;
     }
     const struct raft_member *members = raft_members(server->raft, &wish.n);

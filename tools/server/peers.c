@@ -227,7 +227,7 @@ void peers_open(struct server *server)
 {
     uint64_t id;
     int size = 0;
-    char address[MACHINE_MAX_ADDRESS];
+    char address[BATCH_MAX_ADDRESS];
     for (const char *at = server->facts.others;
          sscanf(at, "%" SCNu64 "=%63s %n", &id, address, &size) == 2;
          at += size) {
@@ -251,7 +251,7 @@ static void note_others(struct server *server)
     for (const struct peer *peer = server->peers.first; peer != NULL;
          peer = peer->next) {
         if (!has_left(server, peer->id) &&
-            sizeof others - size > MACHINE_MAX_ADDRESS + 24) {
+            sizeof others - size > BATCH_MAX_ADDRESS + 24) {
             size +=
                 (size_t)snprintf(others + size, sizeof others - size,
                                  "%" PRIu64 "=%s ", peer->id, peer->address);
@@ -320,7 +320,7 @@ raft_id peers_greet(struct server *server, const struct slice *words, size_t n,
     } else if (!resp_number(words[2], &from) || !resp_number(words[3], &to) ||
                from < 1 || from > UINT32_MAX ||
                (uint64_t)to != server->facts.id || from == to ||
-               words[4].size >= MACHINE_MAX_ADDRESS) {
+               words[4].size >= BATCH_MAX_ADDRESS) {
         resp_error(answer, "ERR this is server %" PRIu64, server->facts.id);
     } else if (members_is_gone(server, (raft_id)from)) {
         resp_error(answer,

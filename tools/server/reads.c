@@ -1,111 +1,78 @@
 #include "tools/server/reads.h"
 
-#include "tools/server/resp.h"
 #include "tools/server/server.h"
+
+/* Questions on their way at a time; meanwhile, further clients gather. */
+#define MAX_OPEN 8u
 
 #define PAUSE_US ((uint64_t)20000)
 
-void reads_add(struct server *server, struct client *client, struct slice key)
+uint64_t reads_wait(struct server *server, struct client *client)
 {
-    struct reads_group *group = &server->reads.next;
-    if (group->n_clients == 0) {
-        group->keys.size = 0;
-        group->since_us = server_now_us();
-    }
-    if (group->n_clients == group->capacity) {
-        group->capacity = group->capacity == 0 ? 16 : group->capacity * 2;
-        group->clients = memory_resize(
-            group->clients, group->capacity * sizeof(struct client *));
-    }
-    buffer_add_slice(&group->keys, key);
-    group->clients[group->n_clients] = client;
-    group->n_clients++;
+    queue_add(&server->reads.waiting, &client->requests.of_waiting);
+    return server->reads.asked + 1;
 }
 
-static void ask(struct server *server, uint32_t place)
+bool reads_are_permitted(const struct server *server, uint64_t question)
 {
-    struct raft_input input = {.kind = RAFT_INPUT_READ};
-    input.read.tag = server_tag(SERVER_READ, server->facts.id, place);
-    server->reads.groups[place].again_us = 0;
-    server_give(server, &input);
+    return question > server->reads.forgotten &&
+           question <= server->reads.permitted;
 }
 
 void reads_send(struct server *server)
 {
-    struct reads_group *next = &server->reads.next;
-    for (uint32_t i = 0; i < READS_GROUPS && server->raft != NULL; i++) {
-        struct reads_group *group = &server->reads.groups[i];
-        if (group->n_clients == 0 && next->n_clients > 0) {
-            struct reads_group empty = *group;
-            *group = *next;
-            *next = empty;
-            ask(server, i);
-        } else if (group->n_clients > 0 && group->again_us != 0 &&
-                   server_now_us() >= group->again_us) {
-            ask(server, i);
-        }
+    struct reads *reads = &server->reads;
+    if (server->raft == NULL || reads->waiting.last == NULL ||
+        reads->n_open == MAX_OPEN) {
+        return;
+    }
+    if (reads->was_rejected
+            ? server_now_us() >= reads->again_us
+            : reads->waiting.last->client->requests.question > reads->asked) {
+        struct raft_input input = {.kind = RAFT_INPUT_READ};
+        reads->asked++;
+        reads->n_open++;
+        reads->was_rejected = false;
+        input.read.tag = server_tag(SERVER_READ, 0, 0) | reads->asked;
+        server_give(server, &input);
     }
 }
 
-static void answer_all(struct server *server, struct reads_group *group)
+static uint64_t question_of(uint64_t tag)
 {
-    struct reader keys = {.at = group->keys.bytes, .left = group->keys.size};
-    struct buffer answer = {0};
-    for (size_t i = 0; i < group->n_clients; i++) {
-        struct slice value;
-        answer.size = 0;
-        if (map_get(&server->machine.map, read_slice(&keys), &value)) {
-            resp_string(&answer, value);
-        } else {
-            resp_null(&answer);
-        }
-        clients_answer(group->clients[i],
-                       (struct slice){answer.bytes, answer.size});
-    }
-    group->n_clients = 0;
-    buffer_free(&answer);
+    return tag & ~server_tag(SERVER_READ, 0, 0);
 }
 
 void reads_ready(struct server *server, uint64_t tag)
 {
-    answer_all(server, &server->reads.groups[tag & 255]);
+    struct reads *reads = &server->reads;
+    reads->n_open--;
+    if (question_of(tag) > reads->permitted) {
+        reads->permitted = question_of(tag);
+    }
+    while (reads->waiting.first != NULL &&
+           queue_first(&reads->waiting)->requests.question <=
+               reads->permitted) {
+        requests_permit(queue_first(&reads->waiting));
+    }
 }
 
 void reads_rejected(struct server *server, uint64_t tag)
 {
-    server->reads.groups[tag & 255].again_us = server_now_us() + PAUSE_US;
-}
-
-static void give_up(struct reads_group *group, const char *why)
-{
-    struct buffer answer = {0};
-    resp_error(&answer, "TRYAGAIN %s", why);
-    for (size_t i = 0; i < group->n_clients; i++) {
-        clients_answer(group->clients[i],
-                       (struct slice){answer.bytes, answer.size});
-    }
-    group->n_clients = 0;
-    buffer_free(&answer);
-}
-
-void reads_tick(struct server *server)
-{
-    uint64_t now_us = server_now_us();
-    for (size_t i = 0; i <= READS_GROUPS; i++) {
-        struct reads_group *group =
-            i < READS_GROUPS ? &server->reads.groups[i] : &server->reads.next;
-        /* One that the node was asked for stays until it has answered. */
-        bool is_free = i == READS_GROUPS || group->again_us != 0;
-        if (is_free && group->n_clients > 0 &&
-            now_us - group->since_us >= SERVER_PATIENCE_US) {
-            give_up(group, "the cluster has no leader");
-        }
+    struct reads *reads = &server->reads;
+    reads->n_open--;
+    if (question_of(tag) == reads->asked) {
+        reads->was_rejected = true;
+        reads->again_us = server_now_us() + PAUSE_US;
     }
 }
 
 void reads_reset(struct server *server)
 {
-    for (size_t i = 0; i < READS_GROUPS; i++) {
-        give_up(&server->reads.groups[i], "the disk of this server has failed");
+    struct reads *reads = &server->reads;
+    reads->n_open = 0;
+    reads->forgotten = reads->asked;
+    while (reads->waiting.first != NULL) {
+        requests_fail(queue_first(&reads->waiting), SERVER_DISK_FAILED);
     }
 }

@@ -1,32 +1,36 @@
-/* GETs. This server answers them itself, as soon as the node says that its
- * state machine is as new as what any client was told before the GET came.
- * Those that come together share the question. */
+/* Permission to read. This server answers a GET itself, once the node has said
+ * that its state machine is as new as what any client was told before the GET
+ * came.
+ *
+ * Questions to the node are numbered. A client needs a yes to any question that
+ * was asked after its GETs came, so clients share questions, and a question
+ * that fails is made up for by any later one. */
 #ifndef SERVER_READS_H
 #define SERVER_READS_H
 
-#include "tools/server/buffer.h"
+#include <stdbool.h>
+#include <stdint.h>
 
-/* Questions on their way at a time; meanwhile, further GETs gather. */
-#define READS_GROUPS 8u
+#include "tools/server/queue.h"
 
 struct server;
-struct client;
-
-struct reads_group {
-    struct buffer keys;      /* each with its size */
-    struct client **clients; /* one for each key */
-    size_t n_clients;        /* 0: the group is free */
-    size_t capacity;
-    uint64_t since_us; /* when the first one came */
-    uint64_t again_us; /* when the node is asked again; 0: it was asked */
-};
 
 struct reads {
-    struct reads_group next;
-    struct reads_group groups[READS_GROUPS];
+    struct queue waiting; /* by rising question */
+    uint64_t asked;       /* the latest question, */
+    bool was_rejected;    /* whether that one failed, */
+    uint64_t again_us;    /* and when the next may be asked then */
+    uint64_t permitted;   /* the latest that got a yes */
+    uint64_t forgotten;   /* the latest to an earlier node of this process */
+    uint32_t n_open;      /* without an answer */
 };
 
-void reads_add(struct server *server, struct client *client, struct slice key);
+/* The client waits for requests_permit(). Gives the number of its question. */
+uint64_t reads_wait(struct server *server, struct client *client);
+
+/* Whether the state machine is new enough for a client with this question. That
+ * lasts until the disk fails, which sets the state machine back. */
+bool reads_are_permitted(const struct server *server, uint64_t question);
 
 /* Asks the node for those that wait. */
 void reads_send(struct server *server);
@@ -35,8 +39,7 @@ void reads_send(struct server *server);
 void reads_ready(struct server *server, uint64_t tag);
 void reads_rejected(struct server *server, uint64_t tag);
 
-/* Tells clients that wait for too long, or all if the node is gone. */
-void reads_tick(struct server *server);
+/* The node is gone: tells all that wait. */
 void reads_reset(struct server *server);
 
 #endif

@@ -12,7 +12,6 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "raft/bytes.h"
 #include "tools/server/command.h"
 #include "tools/server/options.h"
 #include "tools/server/server.h"
@@ -97,16 +96,11 @@ static bool load(struct folder *folder, const char *path,
 
 static void stay_alone(const struct table_facts *facts, struct buffer *command)
 {
-    uint8_t identity[8];
-    uint8_t id[8];
-    raft__put64(identity, facts->identity);
-    raft__put64(id, facts->id);
-    machine_batch(command);
-    machine_command(command, MACHINE_ALONE, 0, 3);
-    buffer_add_slice(command, (struct slice){(const uint8_t *)facts->address,
-                                             strlen(facts->address)});
-    buffer_add_slice(command, (struct slice){identity, sizeof identity});
-    buffer_add_slice(command, (struct slice){id, sizeof id});
+    batch_begin(command, 1);
+    batch_command(command, BATCH_ALONE, 0, 3);
+    buffer_add_slice(command, slice_of_text(facts->address));
+    batch_number(command, facts->identity);
+    batch_number(command, facts->id);
 }
 
 /* Appends to the stored log what makes this server the only one. */

@@ -6,129 +6,6 @@
 #include <string.h>
 #include <strings.h>
 
-/* A line ends after so many bytes, or is broken. */
-#define MAX_LINE ((size_t)64 << 10)
-
-/* Where a request is read, and how far that came. */
-struct cursor {
-    struct slice bytes;
-    size_t at;
-};
-
-/* The line at the cursor, without its end. */
-static enum resp_status take_line(struct cursor *cursor, struct slice *line)
-{
-    const uint8_t *begin = cursor->bytes.bytes + cursor->at;
-    size_t left = cursor->bytes.size - cursor->at;
-    const uint8_t *end = left == 0 ? NULL : memchr(begin, '\n', left);
-    if (end == NULL) {
-        return left > MAX_LINE ? RESP_BROKEN : RESP_PARTIAL;
-    }
-    size_t size = (size_t)(end - begin);
-    cursor->at += size + 1;
-    if (size > 0 && begin[size - 1] == '\r') {
-        size--;
-    }
-    *line = (struct slice){begin, size};
-    return size > MAX_LINE ? RESP_BROKEN : RESP_WHOLE;
-}
-
-/* A line with a sign and a number of 0 to `most`. */
-static enum resp_status take_count(struct cursor *cursor, char sign,
-                                   size_t most, size_t *count)
-{
-    struct slice line;
-    int64_t number;
-    enum resp_status status = take_line(cursor, &line);
-    if (status != RESP_WHOLE) {
-        return status;
-    }
-    if (line.size < 2 || line.bytes[0] != (uint8_t)sign ||
-        !resp_number((struct slice){line.bytes + 1, line.size - 1}, &number) ||
-        number < 0 || (uint64_t)number > most) {
-        return RESP_BROKEN;
-    }
-    *count = (size_t)number;
-    return RESP_WHOLE;
-}
-
-static enum resp_status take_string(struct cursor *cursor, struct slice *string)
-{
-    size_t size;
-    enum resp_status status = take_count(cursor, '$', RESP_MAX_BYTES, &size);
-    if (status != RESP_WHOLE) {
-        return status;
-    }
-    if (cursor->at + size > RESP_MAX_BYTES) {
-        return RESP_BROKEN;
-    }
-    if (cursor->bytes.size - cursor->at < size + 2) {
-        return RESP_PARTIAL;
-    }
-    *string = (struct slice){cursor->bytes.bytes + cursor->at, size};
-    cursor->at += size + 2;
-    return memcmp(string->bytes + size, "\r\n", 2) == 0 ? RESP_WHOLE
-                                                        : RESP_BROKEN;
-}
-
-static enum resp_status parse_array(struct cursor *cursor,
-                                    struct resp_request *request)
-{
-    size_t count = 0;
-    enum resp_status status =
-        take_count(cursor, '*', RESP_MAX_ARGUMENTS, &count);
-    for (size_t i = 0; i < count && status == RESP_WHOLE; i++) {
-        status = take_string(cursor, &request->arguments[i]);
-        request->n_arguments = i + 1;
-    }
-    return status;
-}
-
-static enum resp_status parse_words(struct cursor *cursor,
-                                    struct resp_request *request)
-{
-    struct slice line;
-    enum resp_status status = take_line(cursor, &line);
-    if (status != RESP_WHOLE) {
-        return status;
-    }
-    size_t begin = 0;
-    for (size_t i = 0; i <= line.size; i++) {
-        if (i < line.size && line.bytes[i] != ' ') {
-            continue;
-        }
-        if (i > begin) {
-            if (request->n_arguments == RESP_MAX_ARGUMENTS) {
-                return RESP_BROKEN;
-            }
-            request->arguments[request->n_arguments] =
-                (struct slice){line.bytes + begin, i - begin};
-            request->n_arguments++;
-        }
-        begin = i + 1;
-    }
-    return RESP_WHOLE;
-}
-
-enum resp_status resp_parse(struct slice bytes, struct resp_request *request,
-                            const char **problem)
-{
-    struct cursor cursor = {.bytes = bytes};
-    request->n_arguments = 0;
-    if (bytes.size == 0) {
-        return RESP_PARTIAL;
-    }
-    enum resp_status status = bytes.bytes[0] == '*'
-                                  ? parse_array(&cursor, request)
-                                  : parse_words(&cursor, request);
-    request->size = cursor.at;
-    if (status == RESP_BROKEN) {
-        *problem = "ERR Protocol error: not a request, or one of more than "
-                   "1024 arguments or 1 MiB";
-    }
-    return status;
-}
-
 bool resp_is(struct slice argument, const char *word)
 {
     return argument.size == strlen(word) &&
@@ -204,11 +81,72 @@ void resp_integer(struct buffer *out, int64_t number)
 void resp_string(struct buffer *out, struct slice string)
 {
     buffer_print(out, "$%zu\r\n", string.size);
-    buffer_add(out, string.bytes, string.size);
+    /* In one piece: the line end would double a buffer that the string fills.
+     */
+    uint8_t *to = buffer_grow(out, string.size + 2);
+    if (string.size > 0) {
+        memcpy(to, string.bytes, string.size);
+    }
+    to[string.size] = '\r';
+    to[string.size + 1] = '\n';
+}
+
+void resp_null(struct buffer *out, enum resp_protocol protocol)
+{
+    const char *null = protocol == RESP_3 ? "_\r\n" : "$-1\r\n";
+    buffer_add(out, null, strlen(null));
+}
+
+void resp_text(struct buffer *out, struct slice text,
+               enum resp_protocol protocol)
+{
+    if (protocol == RESP_2) {
+        resp_string(out, text);
+        return;
+    }
+    buffer_print(out, "=%zu\r\ntxt:", text.size + 4);
+    buffer_add(out, text.bytes, text.size);
     buffer_add(out, "\r\n", 2);
 }
 
-void resp_null(struct buffer *out)
+void resp_array(struct buffer *out, size_t n)
 {
-    buffer_add(out, "$-1\r\n", 5);
+    buffer_print(out, "*%zu\r\n", n);
+}
+
+void resp_map(struct buffer *out, size_t n_pairs, enum resp_protocol protocol)
+{
+    if (protocol == RESP_2) {
+        resp_array(out, 2 * n_pairs);
+    } else {
+        buffer_print(out, "%%%zu\r\n", n_pairs);
+    }
+}
+
+/* The size of the first line, with the string that it announces. */
+static size_t element_size(struct slice answer)
+{
+    const uint8_t *end = memchr(answer.bytes, '\n', answer.size);
+    size_t size = end == NULL ? answer.size : (size_t)(end - answer.bytes) + 1;
+    uint64_t string;
+    if ((answer.bytes[0] == '$' || answer.bytes[0] == '=') && size > 3 &&
+        resp_unsigned((struct slice){answer.bytes + 1, size - 3}, &string)) {
+        size += string < answer.size ? (size_t)string + 2 : answer.size;
+    }
+    return size < answer.size ? size : answer.size;
+}
+
+void resp_translate(struct buffer *out, struct slice answer,
+                    enum resp_protocol protocol)
+{
+    while (answer.size > 0) {
+        size_t size = protocol == RESP_2 ? answer.size : element_size(answer);
+        if (resp_is((struct slice){answer.bytes, size}, "$-1\r\n")) {
+            resp_null(out, protocol);
+        } else {
+            buffer_add(out, answer.bytes, size);
+        }
+        answer.bytes += size;
+        answer.size -= size;
+    }
 }

@@ -1,5 +1,5 @@
-/* The protocol of Redis (RESP 2): requests as they come from a client, and
- * answers. */
+/* The protocol of Redis, RESP 2 and 3: requests as they come from a client
+ * (resp_parse.c), and answers. */
 #ifndef SERVER_RESP_H
 #define SERVER_RESP_H
 
@@ -9,22 +9,37 @@
 #define RESP_MAX_ARGUMENTS 1024u
 #define RESP_MAX_BYTES ((size_t)1 << 20)
 
+/* A line ends after so many bytes, or is broken. */
+#define RESP_MAX_LINE ((size_t)64 << 10)
+
+/* What is still to come of a request that is too large, and is dropped as it
+ * comes. All zero: nothing. */
+struct resp_rest {
+    size_t n_bytes;   /* of the present string, with its line end */
+    size_t n_strings; /* after that one */
+};
+
 struct resp_request {
     struct slice arguments[RESP_MAX_ARGUMENTS]; /* the first is the command */
-    size_t n_arguments; /* 0: an empty line, to be passed over */
-    size_t size;        /* of the whole request */
+    size_t n_arguments;           /* 0: bytes that get no answer */
+    size_t size;                  /* of what was read */
+    struct resp_rest rest;        /* after that */
+    const char *problem;          /* the answer, if it is too large or broken */
+    uint8_t words[RESP_MAX_LINE]; /* those of a line, without their quotes */
 };
 
 enum resp_status {
     RESP_WHOLE,
-    RESP_PARTIAL, /* more has to come */
-    RESP_BROKEN,  /* `*problem` says why; what follows cannot be read */
+    RESP_PARTIAL,   /* more has to come */
+    RESP_TOO_LARGE, /* the requests after it can be read */
+    RESP_BROKEN,    /* what follows cannot be read */
+    RESP_HTTP, /* what follows must not be: a stranger may have chosen it */
 };
 
 /* Reads the request at the front of `bytes`: an array of strings, or a line of
- * words, as people type it. */
-enum resp_status resp_parse(struct slice bytes, struct resp_request *request,
-                            const char **problem);
+ * words, as people type it. `rest` is that of the request before. */
+enum resp_status resp_parse(struct slice bytes, struct resp_rest rest,
+                            struct resp_request *request);
 
 /* Whether an argument is this word, in capitals or not. */
 bool resp_is(struct slice argument, const char *word);
@@ -36,12 +51,26 @@ bool resp_number(struct slice argument, int64_t *number);
 /* Reads a number from 0 to 2^64 - 1: digits, and nothing else. */
 bool resp_unsigned(struct slice argument, uint64_t *number);
 
+enum resp_protocol { RESP_2 = 2, RESP_3 };
+
 /* Answers. An error begins with a word in capitals: "ERR no such command". */
 void resp_line(struct buffer *out, const char *text);
 __attribute__((format(printf, 2, 3))) void resp_error(struct buffer *out,
                                                       const char *format, ...);
 void resp_integer(struct buffer *out, int64_t number);
 void resp_string(struct buffer *out, struct slice string);
-void resp_null(struct buffer *out);
+void resp_null(struct buffer *out, enum resp_protocol protocol);
+
+/* A string that is meant for people. */
+void resp_text(struct buffer *out, struct slice text,
+               enum resp_protocol protocol);
+
+/* The elements follow; of a map, each key and then its value. */
+void resp_array(struct buffer *out, size_t n);
+void resp_map(struct buffer *out, size_t n_pairs, enum resp_protocol protocol);
+
+/* Adds an answer of the state machine, whose nulls are those of RESP 2. */
+void resp_translate(struct buffer *out, struct slice answer,
+                    enum resp_protocol protocol);
 
 #endif

@@ -1,4 +1,5 @@
 /* raftkv serve: from a folder to a running server. */
+#include <errno.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -137,13 +138,26 @@ static bool join(struct folder *folder, struct table_content *content,
            save(folder, content);
 }
 
+static int listen_at(const char *address, int *socket)
+{
+    *socket = connection_listen(address);
+    if (*socket < 0) {
+        fprintf(stderr, "raftkv: cannot listen on %s: %s\n", address,
+                strerror(errno));
+        return 1;
+    }
+    return 0;
+}
+
 static const char no_server[] =
     "the folder has no server yet; a first one needs --new, another one --join "
     "ADDRESS";
 
-/* Makes sure that the folder has a server, and gives what it is. */
+/* Makes sure that the folder has a server, and gives what it is and where it
+ * listens. It listens first, so that no member has an address that it cannot
+ * use. */
 static int prepare(struct folder *folder, const struct options *options,
-                   struct table_facts *facts)
+                   struct table_facts *facts, int *socket)
 {
     struct table_content content = {0};
     bool makes_one = options->is_new || options->join != NULL;
@@ -162,6 +176,9 @@ static int prepare(struct folder *folder, const struct options *options,
                            options->folder);
     } else if (code == 0 && !is_server && !makes_one) {
         code = usage_error(no_server, options->folder);
+    }
+    if (code == 0) {
+        code = listen_at(content.facts.listen, socket);
     }
     if (code == 0 && !is_server) {
         uint64_t chance[2];
@@ -188,6 +205,7 @@ int command_serve(int argc, char **argv)
     if (code != 0) {
         return code;
     }
-    code = prepare(&server.folder, &options, &server.facts);
-    return code == 0 ? server_run(&server) : code;
+    int socket = -1;
+    code = prepare(&server.folder, &options, &server.facts, &socket);
+    return code == 0 ? server_run(&server, socket) : code;
 }

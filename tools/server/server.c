@@ -60,17 +60,20 @@ void server_receive(struct server *server, raft_id from, uint8_t kind,
 
 /* --- the loop ------------------------------------------------------------- */
 
-static void on_settle(uv_prepare_t *handle)
+void server_settle(struct server *server)
 {
-    struct server *server = handle->data;
     do {
         clients_serve(server);
         writes_send(server);
         reads_send(server);
-    } while (server->clients.have_news);
+    } while (server->clients.busy.first != NULL);
     node_compact(server);
-    clients_flush(server);
     peers_flush(server);
+}
+
+static void on_settle(uv_prepare_t *handle)
+{
+    server_settle(handle->data);
 }
 
 static void on_news(uv_async_t *handle)
@@ -88,7 +91,7 @@ static void leave(struct server *server)
     if (!is_handing_over) {
         clients_leave(server);
     }
-    if ((!is_handing_over && server->clients.n_waiting == 0) ||
+    if ((!is_handing_over && !clients_are_waiting(server)) ||
         since_us > FAREWELL_US) {
         uv_stop(&server->loop);
     }
@@ -98,8 +101,6 @@ static void on_tick(uv_timer_t *handle)
 {
     struct server *server = handle->data;
     node_tick(server);
-    writes_tick(server);
-    reads_tick(server);
     peers_tick(server);
     succession_tick(server);
     clients_tick(server);
@@ -157,15 +158,17 @@ static void open_loop(struct server *server)
     }
 }
 
-int server_run(struct server *server)
+int server_run(struct server *server, int socket)
 {
     open_loop(server);
     peers_open(server);
-    if (!clients_open(server) || !node_start(server)) {
+    clients_open(server, socket);
+    if (!node_start(server)) {
         return 1;
     }
     server_say(server, "listens on %s", server->facts.listen);
     uv_run(&server->loop, UV_RUN_DEFAULT);
+    clients_serve(server); /* sends the last answers */
     node_look_at_disk(server);
     if (server->disk.busy_since_us != 0 &&
         server_now_us() - server->disk.busy_since_us > FAREWELL_US) {

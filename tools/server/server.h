@@ -1,12 +1,14 @@
 /* A server: a Raft node, and what it needs of the world. All of it runs in one
  * libuv loop, except for the disk (store.h).
  *
- *   clients.c    connections, and the requests that come over them
+ *   clients.c    connections, and the memory that they hold
+ *   requests.c   a connection's requests, in their order
  *   commands.c   what a request asks for
+ *   dialogue.c   what a connection remembers, such as a transaction
  *   writes.c     commands on their way to the leader and back, in batches
  *   leader.c     the same, at the leader, for all servers
  *   reads.c      GETs that wait until this server may answer them
- *   server.c     the node: its inputs, and its outputs carried out
+ *   node.c       the node: its inputs, and its outputs carried out
  *   machine.c    the state machine
  *   store.c      the disk
  *   peers.c      links to the other servers
@@ -34,6 +36,8 @@
 
 /* A client gets an answer within this time, if only that there is none yet. */
 #define SERVER_PATIENCE_US ((uint64_t)5000000)
+
+#define SERVER_DISK_FAILED "the disk of this server has failed"
 
 /* So many sessions are kept: far more than the servers have lanes. */
 #define SERVER_SESSIONS 1024u
@@ -94,8 +98,11 @@ uint64_t server_now_us(void);
 void server_give(struct server *server, struct raft_input *input);
 
 /* Serves until it is told to end, by a signal or by the cluster. The folder is
- * open, and `facts` are its own. Gives the exit code. */
-int server_run(struct server *server);
+ * open, `facts` are its own, and `socket` listens. Gives the exit code. */
+int server_run(struct server *server, int socket);
+
+/* The end of a round of the loop. */
+void server_settle(struct server *server);
 
 /* A frame came from another server. */
 void server_receive(struct server *server, raft_id from, uint8_t kind,

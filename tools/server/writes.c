@@ -1,82 +1,81 @@
-#undef NDEBUG
 #include "tools/server/writes.h"
 
-#include <assert.h>
-#include <string.h>
-
 #include "raft/bytes.h"
-#include "tools/server/resp.h"
 #include "tools/server/server.h"
 
-/* A batch is closed when it has so many bytes. */
+/* A run and a batch grow to so many bytes; their first command may be larger.
+ */
+#define MAX_RUN ((size_t)512 << 10)
 #define MAX_BATCH ((size_t)1 << 20)
 
 /* After a refusal, and where nothing is heard. */
 #define PAUSE_US ((uint64_t)20000)
 #define SILENCE_US ((uint64_t)1000000)
 
-#define UNKNOWN                                                                \
-    "UNKNOWN the command may have been applied, may yet be, or never: %s"
+/* --- runs and batches ----------------------------------------------------- */
 
-/* --- batches -------------------------------------------------------------- */
-
-static void add_client(struct writes_batch *batch, struct client *client)
+bool writes_extend(struct writes_run *run, struct slice command)
 {
-    if (batch->n_clients == batch->capacity) {
-        batch->capacity = batch->capacity == 0 ? 16 : batch->capacity * 2;
-        batch->clients = memory_resize(
-            batch->clients, batch->capacity * sizeof(struct client *));
+    if ((run->n_commands > 0 && run->commands.size + command.size > MAX_RUN) ||
+        !batch_add_needs(&run->needs, batch_needs_of(command))) {
+        return false;
     }
-    batch->clients[batch->n_clients] = client;
-    batch->n_clients++;
+    buffer_add(&run->commands, command.bytes, command.size);
+    run->n_commands++;
+    return true;
 }
 
-bool writes_have_room(const struct server *server, uint32_t lane)
+void writes_clear(struct writes_run *run)
 {
-    return server->writes.lanes[lane].next.commands.size < MAX_BATCH;
+    buffer_clear(&run->commands);
+    *run = (struct writes_run){.commands = run->commands};
 }
 
-void writes_add(struct server *server, uint32_t lane, struct client *client,
-                struct slice command)
+void writes_wait(struct server *server, struct client *client)
 {
-    struct writes_batch *batch = &server->writes.lanes[lane].next;
-    if (batch->n_clients == 0) {
-        batch->since_us = server_now_us();
-        batch->commands.size = 0;
-        machine_batch(&batch->commands);
+    queue_add(&server->writes.lanes[client->requests.lane].waiting,
+              &client->requests.of_waiting);
+}
+
+static void begin_batch(struct writes_lane *lane)
+{
+    batch_begin(&lane->batch, 1);
+    lane->sequence++;
+    lane->again_us = 0;
+    lane->was_passed_over = false;
+}
+
+void writes_offer(struct server *server, struct slice command)
+{
+    struct writes_lane *lane = &server->writes.lanes[0];
+    if (lane->batch.size == 0) {
+        begin_batch(lane);
+        buffer_add(&lane->batch, command.bytes, command.size);
     }
-    buffer_add(&batch->commands, command.bytes, command.size);
-    add_client(batch, client);
 }
 
-/* Answers all its clients with an error. */
-static void tell_all(struct writes_batch *batch, const char *code,
-                     const char *why)
+/* Makes the next batch of the first runs that wait. */
+static void gather(struct writes_lane *lane)
 {
-    struct buffer answer = {0};
-    resp_error(&answer, code, why);
-    for (size_t i = 0; i < batch->n_clients; i++) {
-        clients_answer(batch->clients[i],
-                       (struct slice){answer.bytes, answer.size});
-    }
-    batch->n_clients = 0;
-    buffer_free(&answer);
-}
-
-static void tell_answers(struct writes_batch *batch, struct slice answers)
-{
-    struct reader reader = {.at = answers.bytes, .left = answers.size};
-    struct buffer lost = {0};
-    resp_error(&lost, "LOST the command was applied, but its answer is lost");
-    for (size_t i = 0; i < batch->n_clients; i++) {
-        struct slice answer = read_slice(&reader);
-        if (answer.size == 0) {
-            answer = (struct slice){lost.bytes, lost.size};
+    struct batch_needs needs = {0};
+    uint32_t n_commands = 0;
+    begin_batch(lane);
+    while (lane->waiting.first != NULL) {
+        struct requests *requests = &queue_first(&lane->waiting)->requests;
+        struct writes_run *run = &requests->run;
+        if ((n_commands > 0 &&
+             lane->batch.size + run->commands.size > MAX_BATCH) ||
+            !batch_add_needs(&needs, run->needs)) {
+            break;
         }
-        clients_answer(batch->clients[i], answer);
+        buffer_add(&lane->batch, run->commands.bytes, run->commands.size);
+        buffer_clear(&run->commands);
+        run->is_sent = true;
+        run->n_before = n_commands;
+        n_commands += run->n_commands;
+        queue_add(&lane->sent, &requests->of_waiting);
     }
-    batch->n_clients = 0;
-    buffer_free(&lost);
+    raft__put32(lane->batch.bytes, needs.format);
 }
 
 /* --- to the leader -------------------------------------------------------- */
@@ -84,8 +83,7 @@ static void tell_answers(struct writes_batch *batch, struct slice answers)
 static void send_batch(struct server *server, uint32_t place)
 {
     struct writes_lane *lane = &server->writes.lanes[place];
-    struct slice commands = {lane->sent.commands.bytes,
-                             lane->sent.commands.size};
+    struct slice commands = buffer_slice(&lane->batch);
     if (lane->leader == server->facts.id) {
         leader_propose(server, lane->leader, place, lane->session,
                        lane->sequence, commands);
@@ -114,30 +112,15 @@ static void ask_for_session(struct server *server, uint32_t place)
                (struct slice){frame, sizeof frame});
 }
 
-/* The next batch is on its way from now on. */
-static void take_next(struct server *server, struct writes_lane *lane)
-{
-    if (lane->next.commands.size >= MAX_BATCH) {
-        clients_unblock(server);
-    }
-    struct writes_batch done = lane->sent;
-    lane->sent = lane->next;
-    lane->next = done;
-    lane->next.commands.size = 0;
-    lane->sequence++;
-    lane->again_us = 0;
-    lane->was_passed_over = false;
-}
-
 static void send_lane(struct server *server, uint32_t place)
 {
     struct writes_lane *lane = &server->writes.lanes[place];
-    bool is_idle = lane->sent.commands.size == 0;
-    if (is_idle && lane->next.n_clients == 0) {
+    bool is_idle = lane->batch.size == 0;
+    if (is_idle && lane->waiting.first == NULL) {
         return;
     }
     if (is_idle && lane->session != 0) {
-        take_next(server, lane);
+        gather(lane);
     }
     const struct raft_view *view = &server->view;
     uint64_t now_us = server_now_us();
@@ -167,12 +150,12 @@ void writes_send(struct server *server)
 
 /* --- back ----------------------------------------------------------------- */
 
-static void end_batch(struct writes_lane *lane)
+static void give_up(struct writes_lane *lane, const char *why)
 {
-    lane->sent.commands.size = 0;
-    if (lane->sent.commands.capacity > 2 * MAX_BATCH) {
-        buffer_free(&lane->sent.commands);
+    while (lane->sent.first != NULL) {
+        requests_fail(queue_first(&lane->sent), why);
     }
+    buffer_clear(&lane->batch);
 }
 
 /* The session was closed: nothing more is applied in it. What was sent is sent
@@ -183,8 +166,7 @@ static void expired(struct writes_lane *lane)
     lane->session = 0;
     lane->again_us = 0;
     if (lane->was_passed_over) {
-        tell_all(&lane->sent, UNKNOWN, "its session has expired");
-        end_batch(lane);
+        give_up(lane, "a session has expired");
     } else {
         lane->sequence = 1;
     }
@@ -194,7 +176,7 @@ static void opened(struct writes_lane *lane, uint64_t session)
 {
     if (lane->session == 0) {
         lane->session = session;
-        lane->sequence = lane->sent.commands.size > 0 ? 1 : 0;
+        lane->sequence = lane->batch.size > 0 ? 1 : 0;
         lane->again_us = 0;
     }
 }
@@ -204,13 +186,24 @@ static bool is_sent(const struct writes_lane *lane, uint64_t session,
                     uint64_t sequence)
 {
     return lane->session != 0 && lane->session == session &&
-           lane->sequence == sequence && lane->sent.commands.size > 0;
+           lane->sequence == sequence && lane->batch.size > 0;
 }
 
+/* Clients that have left or given up have answers as well, which are dropped.
+ */
 static void applied(struct writes_lane *lane, struct slice answers)
 {
-    tell_answers(&lane->sent, answers);
-    end_batch(lane);
+    struct reader reader = {.at = answers.bytes, .left = answers.size};
+    uint32_t n_read = 0;
+    while (lane->sent.first != NULL) {
+        struct client *client = queue_first(&lane->sent);
+        for (; n_read < client->requests.run.n_before; n_read++) {
+            read_slice(&reader);
+        }
+        n_read += client->requests.run.n_commands;
+        requests_answer(client, &reader);
+    }
+    buffer_clear(&lane->batch);
 }
 
 void writes_applied(struct server *server, const struct raft_entry *entry,
@@ -263,32 +256,11 @@ void writes_restored(struct server *server)
     }
 }
 
-void writes_tick(struct server *server)
-{
-    uint64_t now_us = server_now_us();
-    for (size_t i = 0; i < WRITES_LANES; i++) {
-        struct writes_lane *lane = &server->writes.lanes[i];
-        if (lane->sent.n_clients > 0 &&
-            now_us - lane->sent.since_us >= SERVER_PATIENCE_US) {
-            tell_all(&lane->sent, UNKNOWN,
-                     "the cluster did not answer in time");
-        }
-        if (lane->next.n_clients > 0 &&
-            now_us - lane->next.since_us >= SERVER_PATIENCE_US) {
-            tell_all(&lane->next, "TRYAGAIN the command was not applied: %s",
-                     "the cluster has no leader, or no room");
-            lane->next.commands.size = 0;
-            clients_unblock(server);
-        }
-    }
-}
-
 void writes_reset(struct server *server)
 {
     for (size_t i = 0; i < WRITES_LANES; i++) {
         struct writes_lane *lane = &server->writes.lanes[i];
-        tell_all(&lane->sent, UNKNOWN, "the disk of this server has failed");
-        end_batch(lane);
+        give_up(lane, SERVER_DISK_FAILED);
         lane->session = 0;
         lane->again_us = 0;
     }

@@ -1,51 +1,58 @@
 /* Commands on their way into the log.
  *
- * A few lanes lead to the leader, each a session of the Raft library: it has
- * one batch on its way, and meanwhile gathers the next. What was sent is sent
- * again if the leader changes, or nothing is heard for a while; its session
- * sees to it that it is applied once. Each connection keeps to one lane, and so
- * its commands are applied in their order. */
+ * A few lanes lead to the leader, each a session of the Raft library with one
+ * batch on its way. Clients queue at a lane, each with a run of commands; the
+ * next batch is made of the first runs that fit. What was sent is sent again if
+ * the leader changes, or nothing is heard for a while; its session sees to it
+ * that it is applied once. Each connection keeps to one lane, so a command that
+ * it has given up waiting for is not applied after its later ones. */
 #ifndef SERVER_WRITES_H
 #define SERVER_WRITES_H
 
 #include "raft/raft.h"
-#include "tools/server/buffer.h"
+#include "tools/server/batch.h"
+#include "tools/server/queue.h"
 
 #define WRITES_LANES 4u
 
 struct server;
-struct client;
 
-struct writes_batch {
-    struct buffer commands;  /* as machine.h describes them */
-    struct client **clients; /* one for each command; NULL: no client waits */
-    size_t n_clients;
-    size_t capacity;
-    uint64_t since_us; /* when the first command came */
+/* Commands of one client that follow each other. All zero is an empty one. */
+struct writes_run {
+    struct buffer commands; /* until it is sent */
+    uint32_t n_commands;
+    struct batch_needs needs;
+    bool is_sent;
+    uint32_t n_before; /* commands of others before it in its batch */
 };
 
 struct writes_lane {
-    uint64_t session;  /* 0: none yet */
-    uint64_t sequence; /* of `sent` */
-    struct writes_batch next;
-    struct writes_batch sent; /* without commands: nothing is on its way */
-    raft_id leader;           /* to which that, or the wish for a session, */
-    uint64_t term;            /* was sent last, in this term */
-    uint64_t again_us;        /* when it is sent again */
-    bool was_passed_over;     /* by a snapshot, since it was sent */
+    struct queue waiting; /* clients whose runs are not sent yet */
+    struct queue sent;    /* those that still wait for `batch`, in its order */
+    struct buffer batch;  /* empty: nothing is on its way */
+    uint64_t session;     /* 0: none yet */
+    uint64_t sequence;    /* of `batch` */
+    raft_id leader;       /* to which that, or the wish for a session, */
+    uint64_t term;        /* was sent last, in this term */
+    uint64_t again_us;    /* when it is sent again */
+    bool was_passed_over; /* by a snapshot, since it was sent */
 };
 
 struct writes {
     struct writes_lane lanes[WRITES_LANES];
 };
 
-/* Whether the lane takes another command now. */
-bool writes_have_room(const struct server *server, uint32_t lane);
+/* Adds a command, as batch_command() and its arguments make it. False if the
+ * run is full, which an empty one never is. */
+bool writes_extend(struct writes_run *run, struct slice command);
+void writes_clear(struct writes_run *run);
 
-/* Adds a command, as machine_command() and its arguments make it. `client` (or
- * NULL) gets the answer. */
-void writes_add(struct server *server, uint32_t lane, struct client *client,
-                struct slice command);
+/* The client waits with its run for requests_answer() or requests_fail(). */
+void writes_wait(struct server *server, struct client *client);
+
+/* A command of the server itself, whose answer is dropped. So is the command,
+ * if the first lane is busy. */
+void writes_offer(struct server *server, struct slice command);
 
 /* Sends what can be sent. */
 void writes_send(struct server *server);
@@ -60,8 +67,7 @@ void writes_applied(struct server *server, const struct raft_entry *entry,
 /* A snapshot came in place of entries. */
 void writes_restored(struct server *server);
 
-/* Tells clients that wait for too long, or all if the node is gone. */
-void writes_tick(struct server *server);
+/* The node is gone: tells the clients whose commands were sent. */
 void writes_reset(struct server *server);
 
 #endif

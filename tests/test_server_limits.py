@@ -1,0 +1,111 @@
+#!/usr/bin/env python3
+"""Clients that ask raftkv for too much: they are told so, and its memory is bounded.
+
+    test_server_limits.py RAFTKV
+"""
+
+import contextlib
+import sys
+import unittest
+
+from kv_servers import Case, Client, Cluster, request
+
+RAFTKV = sys.argv.pop(1)
+LARGE = "x" * 1000000
+
+
+class TestLimits(Case):
+    program = RAFTKV
+
+    def test_the_answers_of_an_entry_are_bounded_on_every_server(self):
+        cluster = self.cluster(2)
+        with Client(cluster.servers[1].port) as client:
+            client.socket.sendall(request("SET", "k", LARGE)
+                                  + request("SET", "k", "y", "NX", "GET") * 200)
+            self.assertEqual(client.receive(), "OK")
+            for _ in range(200):
+                self.assertTrue(client.receive() == LARGE)
+        for server in cluster.servers:
+            self.assertLess(server.peak_mib(), 150)
+        server.end()
+        server.start()
+        cluster.wait(lambda: server.info().get("keys") == "1", "it has applied its log")
+        self.assertLess(server.peak_mib(), 150)
+
+    def test_many_clients_share_the_room_for_answers(self):
+        server = self.cluster(1).servers[0]
+        server.ask("SET", "k", LARGE)
+        clients = [self.enter(Client(server.port)) for _ in range(12)]
+        for client in clients:
+            client.socket.sendall(b"MULTI\r\n" + b"GET k\r\n" * 3 + b"EXEC\r\n"
+                                  + b"SET k y NX GET\r\n" * 3)
+        for client in clients:
+            answers = [client.receive() for _ in range(8)]
+            self.assertTrue(answers[4:] == [[LARGE] * 3] + [LARGE] * 3)
+
+    def test_a_transaction_beyond_a_limit_is_not_applied(self):
+        server = self.cluster(1).servers[0]
+        for body, problem in (
+                ([("SET", "k", LARGE)] + [("GET", "k")] * 17, "reads more than 16 MiB"),
+                ([("SET", "k", LARGE)] * 9, "more than 100000 commands or 8 MiB"),
+                ([("DEL", "k")] * 100000, "more than 100000 commands or 8 MiB"),
+                ([("SET", "k", LARGE * 2)], "more than 1024 arguments or 1 MiB")):
+            with self.subTest(problem), Client(server.port) as client:
+                answers = client.pipeline([("MULTI",), ("INCR", "n"), *body, ("EXEC",)])
+                self.assertRegex(str(answers[-1]), "^EXECABORT")
+                self.assertIn(problem, str(answers[-2:]))
+                self.assertEqual(client("DEL", "n", "k"), 0)
+
+    def test_a_request_that_is_too_large_is_passed_over(self):
+        with Client(self.cluster(1).servers[0].port) as client:
+            commands = "INCR n\r\n" * 10**6  # which are only a value
+            for n, words in enumerate((("SET", "k", commands), ("SET", commands, "v"),
+                                       ("DEL", *range(2000)), ("DEL", LARGE, LARGE, 1))):
+                answers = client.pipeline([("INCR", "n"), words, ("GET", "n")])
+                self.assertEqual(list(map(str, answers)), [
+                    str(n + 1), "ERR the request has more than 1024 arguments or 1 MiB",
+                    str(n + 1)])
+
+    def test_nothing_waits_for_ever(self):
+        """Neither a pipeline for a majority, nor the server for a client that never
+        reads. Both take five seconds, which they share here."""
+        cluster = self.cluster(2)
+        left, lost = cluster.servers
+        lost.end()
+        client = self.enter(Client(left.port, timeout=60))
+        client.socket.sendall(b"SET a 1\r\nGET a\r\n" * 6 + b"PING\r\n")
+        with Client(left.port, timeout=60) as idle, self.assertRaises(ConnectionError):
+            for _ in range(200):
+                idle.send("ECHO", LARGE)
+        self.assertIn("without reading its answers", left.said())
+        self.assertLess(left.peak_mib(), 150)
+        self.assertRegex(str(client.answer()), "^(UNKNOWN|TRYAGAIN)")
+        lost.start()  # a request that still waited would succeed now
+        self.assertEqual([str(client.answer()).split()[0] for _ in range(12)],
+                         ["TRYAGAIN"] * 11 + ["PONG"])
+        cluster.leader()
+        self.assertEqual(client.pipeline([("SET", "a", 2), ("GET", "a")]), ["OK", "2"])
+
+    def hoard(self, server, count, requests):
+        """Clients that send this, and read nothing."""
+        for _ in range(count):
+            client = self.enter(Client(server.port))
+            with contextlib.suppress(ConnectionError):
+                client.socket.sendall(requests)
+
+    def test_all_clients_together_hold_a_bounded_amount(self):
+        server = self.cluster(1).servers[0]
+        server.ask("SET", "x", LARGE)
+        modest = self.enter(Client(server.port))
+        self.hoard(server, 300, b"GET x\r\n" * 8)
+        self.assertEqual(modest("INCR", "n"), 1)
+        self.hoard(server, 15, b"MULTI\r\n" + b"GET x\r\n" * 16 + b"EXEC\r\n")
+        self.hoard(server, 15, b"MULTI\r\n" + request("SET", "x", LARGE) * 8)
+        self.hoard(server, 150, request("SET", "x", LARGE)[:-1])
+        self.assertEqual(modest("INCR", "n"), 2)
+        self.assertLess(server.peak_mib(), 256 + 100)
+        Cluster.wait(lambda: "all clients together" in server.said(), "some are closed")
+
+
+if __name__ == "__main__":
+    unittest.main()

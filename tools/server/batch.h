@@ -1,0 +1,80 @@
+/* An entry of the log: a batch of commands.
+ *
+ * It is its format in 4 bytes, then commands. Each is its kind and its flags (a
+ * byte each), the number of arguments (4 bytes), and the arguments, each with
+ * its size before it. Format 2 adds transactions. A batch has the lowest format
+ * that can hold it, so that servers of an earlier version can follow for as
+ * long as possible. */
+#ifndef SERVER_BATCH_H
+#define SERVER_BATCH_H
+
+#include "tools/server/buffer.h"
+
+#define BATCH_FORMAT 2u
+
+/* An address of a server is shorter. */
+#define BATCH_MAX_ADDRESS 64u
+
+/* The answers to one batch hold so many bytes of stored values at most. A value
+ * is shorter than 1 MiB, so there is always room for BATCH_MAX_VALUES. */
+#define BATCH_MAX_VALUES 16u
+#define BATCH_MAX_VALUE_BYTES ((size_t)BATCH_MAX_VALUES << 20)
+
+enum batch_kind {
+    BATCH_SET = 1,     /* key, value */
+    BATCH_DELETE,      /* keys */
+    BATCH_ADD,         /* key: adds 1; or key, number (8 bytes): adds that */
+    BATCH_JOIN,        /* address, identity (8 bytes): a new server */
+    BATCH_LEAVE,       /* id (8 bytes): a server that is to go */
+    BATCH_ALONE,       /* address, identity, id (8 bytes each): the only server
+                          that is left; from `raftkv recover` alone */
+    BATCH_TRANSACTION, /* commands: SET, DELETE, ADD, and these two: */
+    BATCH_GET,         /* key */
+    BATCH_SAY,         /* the answer to a command that needs no data */
+};
+
+enum batch_flag {
+    BATCH_IF_ABSENT = 1,
+    BATCH_IF_PRESENT = 2,
+    BATCH_GIVE_OLD = 4, /* the answer is the old value */
+    BATCH_FOUNDS = 8,   /* the first server joins, which the others wait for */
+};
+
+/* Begins a batch, and adds a command with one argument after the other. */
+void batch_begin(struct buffer *batch, uint32_t format);
+void batch_command(struct buffer *batch, enum batch_kind kind, uint8_t flags,
+                   uint32_t n_arguments);
+void batch_number(struct buffer *batch, uint64_t number);
+
+struct batch_command {
+    uint8_t kind;
+    uint8_t flags;
+    uint32_t n_arguments;
+    struct reader arguments;
+};
+
+/* The next command of a batch. */
+struct batch_command batch_read(struct reader *reader);
+
+/* The next command of a transaction. */
+struct batch_command batch_read_inner(struct batch_command *transaction);
+
+/* Whether the answer to this command can be a stored value. */
+bool batch_gives_value(const struct batch_command *command);
+
+/* What commands ask of the batch that holds them. All zero: nothing. */
+struct batch_needs {
+    uint32_t format;
+    uint32_t n_values; /* a transaction with more counts as BATCH_MAX_VALUES */
+};
+
+struct batch_needs batch_needs_of(struct slice command);
+
+/* Adds to `needs`; false, and no change, if one batch cannot meet the sum. */
+bool batch_add_needs(struct batch_needs *needs, struct batch_needs more);
+
+/* Whether the commands of a batch are known and well formed: what is not must
+ * never get into the log. */
+bool batch_is_known(struct slice batch);
+
+#endif

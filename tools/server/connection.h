@@ -1,0 +1,54 @@
+/* A socket that never blocks, with the bytes that came and those that are to
+ * go. The system holds no pointer to either, so closing frees them at once. */
+#ifndef SERVER_CONNECTION_H
+#define SERVER_CONNECTION_H
+
+#include <uv.h>
+
+#include "tools/server/buffer.h"
+
+struct connection {
+    uv_poll_t poll; /* its `data` is the owner's */
+    int socket;
+    int events; /* that are watched */
+    struct buffer in;
+    size_t in_at;     /* what is before it was taken */
+    uint64_t n_taken; /* bytes, since the connection began */
+    struct buffer out;
+    size_t out_at;    /* what is before it was sent */
+    uint64_t sent_ms; /* by the loop's clock: when the system last took bytes */
+    bool is_at_end;   /* nothing more comes */
+    bool is_shut;     /* nothing more goes */
+    bool is_broken;
+};
+
+/* A socket that listens at this address; or -1, and errno says why not. */
+int connection_listen(const char *address);
+
+/* Takes the socket over. False, with the socket closed, if that fails. */
+bool connection_open(struct connection *connection, uv_loop_t *loop,
+                     int socket);
+
+/* Calls back whenever one of these events (UV_READABLE, UV_WRITABLE) holds, not
+ * only when it begins to. */
+void connection_watch(struct connection *connection, int events,
+                      uv_poll_cb callback);
+
+/* Reads what has come, `most` bytes at most. */
+void connection_read(struct connection *connection, size_t most);
+
+/* What was read and not taken; valid until the next read or take. */
+struct slice connection_unread(const struct connection *connection);
+void connection_take(struct connection *connection, size_t size);
+
+/* Sends as much of `out` as the system takes. */
+void connection_send(struct connection *connection);
+size_t connection_unsent(const struct connection *connection);
+
+/* Tells the other side that nothing more is sent. */
+void connection_shut(struct connection *connection);
+
+/* Frees the bytes. The struct is needed until `closed` is called. */
+void connection_close(struct connection *connection, uv_close_cb closed);
+
+#endif
