@@ -267,7 +267,14 @@ void requests_fail(struct client *client, const char *why)
 
 void requests_tick(struct client *client, uint64_t now_us)
 {
-    if (now_us - client->requests.since_us >= SERVER_PATIENCE_US) {
+    const struct requests *requests = &client->requests;
+    uint64_t since_us = requests->since_us;
+    uint64_t moved_us = client->server->writes.lanes[requests->lane].moved_us;
+    /* A queue that moves brings each run its turn, however long it is. */
+    if (requests->run.n_commands > 0 && moved_us > since_us) {
+        since_us = moved_us;
+    }
+    if (now_us >= since_us + SERVER_PATIENCE_US) {
         requests_fail(client, client->server->view.leader == RAFT_NONE
                                   ? "the cluster has no leader"
                                   : "the cluster did not answer in time");

@@ -34,7 +34,7 @@
 #include "tools/server/succession.h"
 #include "tools/server/writes.h"
 
-/* A client gets an answer within this time, if only that there is none yet. */
+/* A client gets an error if the cluster does not move for this time. */
 #define SERVER_PATIENCE_US ((uint64_t)5000000)
 
 #define SERVER_DISK_FAILED "the disk of this server has failed"

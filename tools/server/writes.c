@@ -195,6 +195,7 @@ static void applied(struct writes_lane *lane, struct slice answers)
 {
     struct reader reader = {.at = answers.bytes, .left = answers.size};
     uint32_t n_read = 0;
+    lane->moved_us = server_now_us();
     while (lane->sent.first != NULL) {
         struct client *client = queue_first(&lane->sent);
         for (; n_read < client->requests.run.n_before; n_read++) {

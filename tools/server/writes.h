@@ -35,6 +35,7 @@ struct writes_lane {
     raft_id leader;       /* to which that, or the wish for a session, */
     uint64_t term;        /* was sent last, in this term */
     uint64_t again_us;    /* when it is sent again */
+    uint64_t moved_us;    /* when a batch was last applied */
     bool was_passed_over; /* by a snapshot, since it was sent */
 };
 
