@@ -48,10 +48,9 @@ class Stream:
             for key, name in iter(self.sent.get, None):
                 self._judge(key, name, self.client.answer())
                 self.window.release()
-            self.client("DEL", *self.possible)
         except socket.timeout:
             self.verdicts.append("the answers have stopped")
-        except (OSError, Refused):
+        except OSError:
             pass  # its server was ended
         self.client.close()
         self.window.release()

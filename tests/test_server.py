@@ -307,6 +307,7 @@ class TestServer(Case):
 
     def test_no_member_has_a_wildcard_as_its_address(self):
         server = self.cluster(1).servers[0]
+        server.ask("SET", "x", "1")
         server.end()
         new = "serve", self.folder / "2", "--new", "--listen", f"127.0.0.1:{server.port}"
         for words in ((*new, "--advertise", "0.0.0.0:1"), (*new, "--advertise", "[::]:1"),

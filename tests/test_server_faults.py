@@ -140,12 +140,16 @@ class Recorder:
 
 def stream(ports, end, chance, verdicts):
     """Streams, one after the other, each until its connection ends."""
+    old_keys = ["none"]
     while time.monotonic() < end:
         try:
+            with Client(chance.choice(ports)) as client:
+                client("DEL", *old_keys)
             flow = Stream(chance.choice(ports), chance)
-        except OSError:
+        except (OSError, Refused):
             time.sleep(0.05)
             continue
+        old_keys = list(flow.possible)
         flow.run(lambda: time.monotonic() < end)
         verdicts += flow.verdicts
 

@@ -164,10 +164,34 @@ static void tell(const struct folder *folder,
     }
 }
 
+static int recover(const struct options *options, struct table_content *content)
+{
+    struct folder folder;
+    if (!load(&folder, options->folder, content)) {
+        return fail(&folder, folder.problem);
+    }
+    if (content->facts.id == RAFT_NONE || last_of(&content->image).index == 0) {
+        return fail(&folder, no_data);
+    }
+    tell(&folder, content);
+    if (!options->alone) {
+        return 0;
+    }
+    int code = set_addresses(&content->facts, options);
+    if (code != 0) {
+        return code;
+    }
+    if (!save_alone(&folder, content)) {
+        return fail(&folder, folder.problem);
+    }
+    puts("It is a cluster of its own now. Start it with 'raftkv serve' and its "
+         "folder, and\nlet others join with new folders.");
+    return 0;
+}
+
 int command_recover(int argc, char **argv)
 {
     struct options options = {0};
-    struct folder folder;
     struct table_content content = {0};
     int code = read_options(argc, argv, &options);
     if (code != 0) {
@@ -177,24 +201,7 @@ int command_recover(int argc, char **argv)
         return usage_error("there is no such folder", options.folder);
     }
     signal(SIGXFSZ, SIG_IGN); /* a file that grows too large is an error */
-    if (!load(&folder, options.folder, &content)) {
-        return fail(&folder, folder.problem);
-    }
-    if (content.facts.id == RAFT_NONE || last_of(&content.image).index == 0) {
-        return fail(&folder, no_data);
-    }
-    tell(&folder, &content);
-    if (options.alone) {
-        code = set_addresses(&content.facts, &options);
-        if (code != 0) {
-            return code;
-        }
-        if (!save_alone(&folder, &content)) {
-            return fail(&folder, folder.problem);
-        }
-        puts("It is a cluster of its own now. Start it with 'raftkv serve' "
-             "and its folder, and\nlet others join with new folders.");
-    }
+    code = recover(&options, &content);
     table_content_free(&content);
-    return 0;
+    return code;
 }

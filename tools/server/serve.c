@@ -167,6 +167,7 @@ static int prepare(struct folder *folder, const struct options *options,
     if (!folder_open(folder, options->folder) ||
         (folder->generation > 0 && !folder_load(folder, &content))) {
         fail(folder);
+        table_content_free(&content);
         return 1;
     }
     int code = set_addresses(&content.facts, options);

@@ -160,10 +160,10 @@ static bool load_entries(struct table *table, struct table_content *content,
             n = i;
         }
     }
-    const uint8_t *at = content->data.bytes; /* which stays where it is now */
+    size_t at = 0; /* in `data`, which stays where it is from now on */
     for (uint64_t i = 0; i < n; i++) {
         struct raft_entry *entry = &content->entries[i];
-        entry->data = entry->size == 0 ? NULL : at;
+        entry->data = entry->size == 0 ? NULL : content->data.bytes + at;
         at += entry->size;
     }
     content->image.hard_state = state->hard_state;
