@@ -233,3 +233,14 @@ class Case(unittest.TestCase):
         """Runs a command that is to end by itself."""
         return subprocess.run([self.program, *words], capture_output=True, text=True,
                               check=False, timeout=30, preexec_fn=end_with_parent)
+
+
+class SharedCase(Case):
+    """Tests that share `server`, a cluster of one, to save its election."""
+
+    @classmethod
+    def setUpClass(cls):
+        folder = tempfile.TemporaryDirectory()
+        cls.addClassCleanup(folder.cleanup)
+        cls.server = Cluster(cls.program, folder.name, 1).servers[0]
+        cls.addClassCleanup(cls.server.end)

@@ -20,13 +20,6 @@ FORMATS = pathlib.Path(__file__).parent / "server_formats"
 class TestFolders(Case):
     program = RAFTKV
 
-    def stopped(self):
-        """A server that has set x to 1."""
-        server = self.cluster(1).servers[0]
-        server.ask("SET", "x", "1")
-        self.assertEqual(server.end(signal.SIGTERM), 0)
-        return server
-
     def start(self, server, *options, **settings):
         server.start(*options, **settings)
         self.addCleanup(server.end)
@@ -85,16 +78,16 @@ class TestFolders(Case):
         self.check_refused(server, "the disk has lost the last")
 
     def test_closed_standard_files_are_not_used_for_others(self):
-        server = self.stopped()
+        server = self.stored("2")
         self.start(server, wrapper=["sh", "-c", 'exec "$@" <&- >&- 2>&-', "sh"])
         for number in range(3):
             self.assertEqual(os.readlink(f"/proc/{server.process.pid}/fd/{number}"),
                              "/dev/null")
         self.assertEqual(server.end(signal.SIGTERM), 0)
-        self.assertEqual(self.start(server).ask("GET", "x"), "1")
+        self.assertEqual(self.start(server).ask("GET", "number"), "13")
 
     def test_a_damaged_count_is_not_believed(self):
-        server = self.stopped()
+        server = self.stored("2")
         lock = server.folder / "lock"
         sound = lock.read_bytes()
         for damaged in b"raftkv 1: listens on", bytes(8) + sound[8:], sound[:8], b"":
@@ -103,23 +96,31 @@ class TestFolders(Case):
                 self.check_refused(server, "the count in the file 'lock' is damaged")
         done = self.raftkv("recover", server.folder, "--alone")
         self.assertIn("may have lost what came after that", done.stdout)
-        self.assertEqual(self.start(server).ask("GET", "x"), "1")
+        self.assertEqual(self.start(server).ask("GET", "number"), "13")
 
     def test_a_table_without_its_lock_is_refused(self):
-        for server in self.stopped(), self.stored("1"):
+        for server in self.stored("2"), self.stored("1"):
             (server.folder / "lock").unlink()
             for _ in range(2):  # the first attempt does not make one
                 self.check_refused(server, "the file 'lock' is missing")
 
+    def test_a_lock_without_its_table_is_refused(self):
+        server = self.stored("2")
+        server.table().unlink()
+        done = self.raftkv("serve", server.folder, "--new", "--listen",
+                           f"{server.host}:{server.port}")
+        self.assertEqual(done.returncode, 1)
+        self.assertIn("had a table, which is missing", done.stderr)
+
     def test_files_of_others_stay(self):
-        server = self.stopped()
+        server = self.stored("2")
         names = {"table-1.csv", "table-2.bak", "table-01", "table-1-wal.old", "table-+1",
                  "table- 1", "table-1-", "table-099", "table--1", "table-" + "9" * 30}
         for name in names:
             (server.folder / name).write_text("mine")
-        self.assertEqual(self.start(server).ask("INCR", "x"), 2)
+        self.assertEqual(self.start(server).ask("INCR", "number"), 14)
         found = {file.name for file in server.folder.iterdir()}
-        self.assertEqual(found, names | {"lock", "table-3", "table-3-wal"})
+        self.assertEqual(found, names | {"lock", "table-6", "table-6-wal"})
 
     def test_a_name_is_not_taken_for_a_uri(self):
         server = Server(RAFTKV, self.folder / "log")

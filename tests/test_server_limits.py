@@ -8,7 +8,7 @@ import contextlib
 import sys
 import unittest
 
-from kv_servers import Case, Client, Cluster, request
+from kv_servers import Case, Client, Cluster, SharedCase, request
 
 RAFTKV = sys.argv.pop(1)
 LARGE = "x" * 1000000
@@ -31,40 +31,6 @@ class TestLimits(Case):
         server.start()
         cluster.wait(lambda: server.info().get("keys") == "1", "it has applied its log")
         self.assertLess(server.peak_mib(), 150)
-
-    def test_many_clients_share_the_room_for_answers(self):
-        server = self.cluster(1).servers[0]
-        server.ask("SET", "k", LARGE)
-        clients = [self.enter(Client(server.port)) for _ in range(12)]
-        for client in clients:
-            client.socket.sendall(b"MULTI\r\n" + b"GET k\r\n" * 3 + b"EXEC\r\n"
-                                  + b"SET k y NX GET\r\n" * 3)
-        for client in clients:
-            answers = [client.receive() for _ in range(8)]
-            self.assertTrue(answers[4:] == [[LARGE] * 3] + [LARGE] * 3)
-
-    def test_a_transaction_beyond_a_limit_is_not_applied(self):
-        server = self.cluster(1).servers[0]
-        for body, problem in (
-                ([("SET", "k", LARGE)] + [("GET", "k")] * 17, "reads more than 16 MiB"),
-                ([("SET", "k", LARGE)] * 9, "more than 100000 commands or 8 MiB"),
-                ([("DEL", "k")] * 100000, "more than 100000 commands or 8 MiB"),
-                ([("SET", "k", LARGE * 2)], "more than 1024 arguments or 1 MiB")):
-            with self.subTest(problem), Client(server.port) as client:
-                answers = client.pipeline([("MULTI",), ("INCR", "n"), *body, ("EXEC",)])
-                self.assertRegex(str(answers[-1]), "^EXECABORT")
-                self.assertIn(problem, str(answers[-2:]))
-                self.assertEqual(client("DEL", "n", "k"), 0)
-
-    def test_a_request_that_is_too_large_is_passed_over(self):
-        with Client(self.cluster(1).servers[0].port) as client:
-            commands = "INCR n\r\n" * 10**6  # which are only a value
-            for n, words in enumerate((("SET", "k", commands), ("SET", commands, "v"),
-                                       ("DEL", *range(2000)), ("DEL", LARGE, LARGE, 1))):
-                answers = client.pipeline([("INCR", "n"), words, ("GET", "n")])
-                self.assertEqual(list(map(str, answers)), [
-                    str(n + 1), "ERR the request has more than 1024 arguments or 1 MiB",
-                    str(n + 1)])
 
     def test_nothing_waits_for_ever(self):
         """Neither a pipeline for a majority, nor the server for a client that never
@@ -105,6 +71,45 @@ class TestLimits(Case):
         self.assertEqual(modest("INCR", "n"), 2)
         self.assertLess(server.peak_mib(), 256 + 100)
         Cluster.wait(lambda: "all clients together" in server.said(), "some are closed")
+
+
+class TestOneServer(SharedCase):
+    program = RAFTKV
+
+    def setUp(self):
+        self.server.ask("DEL", "k", "n")
+
+    def test_many_clients_share_the_room_for_answers(self):
+        self.server.ask("SET", "k", LARGE)
+        clients = [self.enter(Client(self.server.port)) for _ in range(12)]
+        for client in clients:
+            client.socket.sendall(b"MULTI\r\n" + b"GET k\r\n" * 3 + b"EXEC\r\n"
+                                  + b"SET k y NX GET\r\n" * 3)
+        for client in clients:
+            answers = [client.receive() for _ in range(8)]
+            self.assertTrue(answers[4:] == [[LARGE] * 3] + [LARGE] * 3)
+
+    def test_a_transaction_beyond_a_limit_is_not_applied(self):
+        for body, problem in (
+                ([("SET", "k", LARGE)] + [("GET", "k")] * 17, "reads more than 16 MiB"),
+                ([("SET", "k", LARGE)] * 9, "more than 100000 commands or 8 MiB"),
+                ([("DEL", "k")] * 100000, "more than 100000 commands or 8 MiB"),
+                ([("SET", "k", LARGE * 2)], "more than 1024 arguments or 1 MiB")):
+            with self.subTest(problem), Client(self.server.port) as client:
+                answers = client.pipeline([("MULTI",), ("INCR", "n"), *body, ("EXEC",)])
+                self.assertRegex(str(answers[-1]), "^EXECABORT")
+                self.assertIn(problem, str(answers[-2:]))
+                self.assertEqual(client("DEL", "n", "k"), 0)
+
+    def test_a_request_that_is_too_large_is_passed_over(self):
+        with Client(self.server.port) as client:
+            commands = "INCR n\r\n" * 10**6  # which are only a value
+            for n, words in enumerate((("SET", "k", commands), ("SET", commands, "v"),
+                                       ("DEL", *range(2000)), ("DEL", LARGE, LARGE, 1))):
+                answers = client.pipeline([("INCR", "n"), words, ("GET", "n")])
+                self.assertEqual(list(map(str, answers)), [
+                    str(n + 1), "ERR the request has more than 1024 arguments or 1 MiB",
+                    str(n + 1)])
 
 
 if __name__ == "__main__":

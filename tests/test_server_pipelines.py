@@ -9,11 +9,10 @@ import random
 import signal
 import socket
 import sys
-import tempfile
 import threading
 import unittest
 
-from kv_servers import Case, Client, Cluster, Refused, request
+from kv_servers import Case, Client, Refused, SharedCase, request
 from kv_streams import Stream
 
 RAFTKV = sys.argv.pop(1)
@@ -74,15 +73,8 @@ class TestClusters(Case):
         self.assertEqual([data.count(value.encode()) for data in entries], [2])
 
 
-class TestOneServer(unittest.TestCase):
-    """These share a server, and each has keys of its own."""
-
-    @classmethod
-    def setUpClass(cls):
-        folder = tempfile.TemporaryDirectory()
-        cls.addClassCleanup(folder.cleanup)
-        cls.server = Cluster(RAFTKV, folder.name, 1).servers[0]
-        cls.addClassCleanup(cls.server.end)
+class TestOneServer(SharedCase):
+    program = RAFTKV
 
     def test_all_answers_come(self):
         """Also if the requests alone are more than the system's buffers hold."""

@@ -188,8 +188,19 @@ bool folder_open(struct folder *folder, const char *path)
         }
         return false;
     }
-    return find_table(path, &folder->generation) ||
-           fail(folder, "cannot read the folder");
+    if (!find_table(path, &folder->generation)) {
+        return fail(folder, "cannot read the folder");
+    }
+    /* A new table would take over the write-ahead log of the one that is gone.
+     */
+    if (folder->generation == 0 && read_count(folder, 1) &&
+        folder->counted > 0) {
+        snprintf(folder->problem, sizeof folder->problem,
+                 "the folder had a table, which is missing. For a new server, "
+                 "use a new folder");
+        return false;
+    }
+    return true;
 }
 
 void folder_table(const struct folder *folder,
