@@ -8,6 +8,7 @@ import contextlib
 import random
 import signal
 import socket
+import struct
 import sys
 import threading
 import unittest
@@ -91,6 +92,26 @@ class TestOneServer(SharedCase):
             client.socket.sendall(b"SET h 1\r\nGET h\r\nSET h2 2\r\nGET unfinis")
             client.socket.shutdown(socket.SHUT_WR)
             self.assertEqual(client.file.read(), b"+OK\r\n$1\r\n1\r\n+OK\r\n")
+
+    def test_answers_of_clients_that_have_left_go_to_no_other(self):
+        staying = [self.enter(Client(self.server.port)) for _ in range(4)]
+        for n in range(1, 31):
+            leaving = [Client(self.server.port) for _ in range(8)]
+            for client in leaving:
+                client.socket.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER,
+                                         struct.pack("ii", 1, 0))  # closing resets
+                client("PING")
+            # Stopped, the server finds all of these at once, and puts them in a batch.
+            self.server.process.send_signal(signal.SIGSTOP)
+            for client in leaving:
+                client.socket.sendall(b"PING\r\nSET left 1\r\n")
+            for place, client in enumerate(staying):
+                client.send("INCR", f"stays-{place}")
+            self.server.process.send_signal(signal.SIGCONT)
+            for client in leaving:
+                client.receive()
+                client.close()
+            self.assertEqual([client.receive() for client in staying], [n] * 4)
 
     def test_quit_is_the_last_request(self):
         with Client(self.server.port) as client:
