@@ -6,6 +6,7 @@
 NODES is the folder with the adapters of the tests.
 """
 
+import itertools
 import json
 import os
 import pty
@@ -230,9 +231,9 @@ class Text(Folder):
         )
         report = json.loads((self.work / "r.json").read_text("utf-8"))
         self.stays_text("r.json", report, [["merge", "r.json"]])
-        for key in "hash", "what", "repeat":
+        for key, text in itertools.product(("hash", "what", "repeat"), ("a; b", "")):
             (failure,) = json.loads(json.dumps(report["corpus"]))
-            self.write("r.json", {**report, "corpus": [{**failure, key: "a; b"}]})
+            self.write("r.json", {**report, "corpus": [{**failure, key: text}]})
             self.assertIn("a damaged report", self.raftsim("merge", "r.json")[1], key)
 
     def test_each_field_of_a_scenario(self):
