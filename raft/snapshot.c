@@ -282,14 +282,14 @@ static uint64_t first_to_keep(const struct raft *raft, uint64_t keep_from)
     uint64_t first = keep_from;
     for (uint32_t i = 0; raft->role == RAFT_LEADER && i < raft->n_peers; i++) {
         const struct raft__peer *peer = &raft->peers[i];
-        if (peer->was_behind && needed_from(peer) < first &&
-            needed_from(peer) > raft->log.base.index) {
-            first = needed_from(peer);
+        uint64_t from = needed_from(peer);
+        if (peer->was_behind && from < first && from > raft->log.base.index &&
+            raft__log_bytes(&raft->log, from, keep_from) <=
+                raft->snapshot->size) {
+            first = from;
         }
     }
-    return raft__log_bytes(&raft->log, first, keep_from) <= raft->snapshot->size
-               ? first
-               : keep_from;
+    return first;
 }
 
 /* 5.1. Of the log in memory only what is applied goes, whatever the host wants:
