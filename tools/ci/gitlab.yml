@@ -20,8 +20,9 @@ raftsim:
     - git config --global --add safe.directory "$CI_PROJECT_DIR"
   script:
     - sh -ec "$RAFT_BUILD"
-    - raftsim run leader-crash --node "$RAFT_NODE"
-    - raftsim sweep swarm --node "$RAFT_NODE"
+    - raftsim run /usr/share/raftsim/scenarios/leader-crash.json
+      --node "$RAFT_NODE"
+    - raftsim sweep /usr/share/raftsim/scenarios/swarm.json --node "$RAFT_NODE"
       --time 60s --start-from git --json sweep.json --junit junit.xml
   artifacts:
     when: always
