@@ -23,6 +23,7 @@ expect_whole "$scratch/all.json"
 command=$(echo "$command" | sed "s|--seeds $seeds|--seeds 1..100000000|")
 # Other engines tell all processes, and a report is left of what was run.
 for whom in process group; do
+    : >"$scratch/log" # or the wait below could end by what the last pod wrote
     JOB_COMPLETION_INDEX=0 setsid sh -c "$command" >"$scratch/log" 2>&1 &
     pod=$!
     until grep -q seed "$scratch/log"; do sleep 0.05; done
