@@ -158,6 +158,22 @@ class Consent(Folder):
         self.environment["HOME"] = str(self.top / "other")
         self.assertFalse(self.replays(file))
 
+    def test_an_absolute_word_does_not_vouch_for_the_others(self):
+        script = self.top / "home/node.sh"
+        script.write_text("true\n")
+        disguised = self.top / f"other/sh {script}"
+        disguised.parent.mkdir(parents=True)
+        disguised.write_text("#!/bin/sh\ntouch marker\n")
+        disguised.chmod(0o755)
+        (self.top / "other/my_raft.py").write_text("open('marker', 'w')\n")
+        for node in f"{sys.executable} -m my_raft", f"sh {script}":
+            self.work = self.top / "work"
+            self.names(node)
+            self.raftsim(*READERS[0], "--node", node)
+            self.work = self.top / "other"
+            self.assertEqual(self.raftsim("replay", "../work/corpus/f.json")[0], 2)
+            self.assertFalse(self.ran(), node)
+
     def test_it_is_remembered_without_a_home(self):
         del self.environment["HOME"]
         self.environment["XDG_STATE_HOME"] = "state"

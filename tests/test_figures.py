@@ -106,10 +106,11 @@ class Deaths(Folder):
 
     def test_seeds_end_with_their_totals(self):
         said = self.raftsim(
-            "run", "good.json", "dies.json", "--seeds", "1..5", *DIES, code=3,
-            STRANGE="abort",
+            "run", "good.json", "bad.json", "dies.json", "--seeds", "1..5", *DIES,
+            code=3, STRANGE="abort",
         )
-        self.assertIn("1 of 2 runs as expected", said)
+        self.assertIn("1 of 3 runs as expected", said)
+        self.assertRegex(said, "To reproduce the first failure: .* run bad.json")
 
     def test_every_command_outlives_the_node(self):
         self.raftsim("run", "dies.json", *DIES, "--failures", ".", code=3, STRANGE="abort")
@@ -136,10 +137,10 @@ class Deaths(Folder):
 
 class Lengths(Folder):
     def test_all_commands_tell_the_same(self):
-        for name, code in ("leader-crash", 1), ("wan", 1), ("lease-beyond-drift", 0):
+        for name in "leader-crash", "wan", "first-election":
             run = json.loads(self.raftsim("run", name, "--json"))
             for told in (
-                json.loads(self.raftsim("explain", name, "--json", code=code)),
+                json.loads(self.raftsim("explain", name, "--json", code=1)),
                 self.page(name)["explanation"],
             ):
                 self.assertEqual(

@@ -49,9 +49,9 @@ static const struct help_line exit_status[] = {
     {"0", "Nothing fails any more."},
     {"1", "A run fails, in the same way or differently."},
     {"2", "Wrong usage, or a FILE that cannot be read."},
-    {"3",
-     "The contract between node and simulator was broken, or a run was not "
-     "reproducible."},
+    {"3", "The contract between node and simulator was broken, a node ended "
+          "its process, or a run was not "
+          "reproducible."},
     {"130", "Interrupted (Ctrl-C)."},
     {NULL, "With several files, the exit status is the highest of theirs."},
     {NULL, NULL},

@@ -60,7 +60,8 @@ static const struct help_line exit_status[] = {
     {"0", "The page was written, whatever the result of the run."},
     {"2", "Wrong usage, a file that cannot be read or written, or an invalid "
           "scenario."},
-    {"3", "Memory ran out."},
+    {"3", "The node ended its process, and no step can be shown; or memory ran "
+          "out."},
     {"130", "Interrupted (Ctrl-C). The page shows the run up to there."},
     {NULL, NULL},
 };

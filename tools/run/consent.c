@@ -2,6 +2,7 @@
 
 #include "tools/run/consent.h"
 
+#include <ctype.h>
 #include <fcntl.h>
 #include <inttypes.h>
 #include <stdio.h>
@@ -32,19 +33,27 @@ static bool is_name(const char *node)
     return is;
 }
 
-/* Whether it means the same in every folder, as far as one can tell: it names a
- * file by its absolute path, and nothing that is in this folder. */
+/* Whether it means the same in every folder, as far as one can tell: it is a
+ * program with absolute paths, options and numbers, of which none is also the
+ * name of something in this folder. Another word may be a module or a target.
+ */
 static bool is_anchored(const char *node)
 {
     static const char between[] = SPACES "'\"=";
     char *words = sim_strdup(node);
     char *rest = NULL;
     bool absolute = false;
-    bool relative = false;
+    bool relative = node[0] != '/' && access(node, F_OK) == 0;
+    bool is_program = true;
     for (const char *word = strtok_r(words, between, &rest); word != NULL;
          word = strtok_r(NULL, between, &rest)) {
+        bool is_plain = is_program
+                            ? strchr(word, '/') == NULL
+                            : word[0] == '-' || isdigit((unsigned char)word[0]);
         absolute = absolute || word[0] == '/';
-        relative = relative || (word[0] != '/' && access(word, F_OK) == 0);
+        relative = relative ||
+                   (word[0] != '/' && (!is_plain || access(word, F_OK) == 0));
+        is_program = false;
     }
     free(words);
     return absolute && !relative;
