@@ -96,13 +96,15 @@ static struct text text_of(const struct sim_history_contents *contents,
 
 static void collect(struct linear_appends *appends,
                     const struct history_operation *const *operations,
-                    uint32_t n, const uint64_t *asked, uint32_t n_asked)
+                    uint32_t n, const uint64_t *asked, uint32_t n_asked,
+                    uint64_t first)
 {
     uint64_t *known =
-        sim_calloc((size_t)n + n_asked + 1, sizeof(*appends->known));
+        sim_calloc((size_t)n + n_asked + 2, sizeof(*appends->known));
     uint32_t n_known = 0;
     appends->things = sim_calloc(n, sizeof(*appends->things));
     known[n_known++] = 0;
+    known[n_known++] = first;
     for (uint32_t i = 0; i < n_asked; i++) {
         known[n_known++] = asked[i];
     }
@@ -256,7 +258,7 @@ static void index_steps(struct linear_appends *appends)
 struct linear_appends *
 linear__appends_new(const struct history_operation *const *operations,
                     uint32_t n, const uint64_t *asked, uint32_t n_asked,
-                    const struct sim_history_contents *contents)
+                    uint64_t first, const struct sim_history_contents *contents)
 {
     uint32_t i = 0;
     while (i < n && !operations[i]->told.request.appends) {
@@ -268,7 +270,7 @@ linear__appends_new(const struct history_operation *const *operations,
     struct linear_appends *appends = sim_calloc(1, sizeof(*appends));
     struct builder builder = {.appends = appends, .contents = contents};
     appends->n_values = LINEAR_FIRST_VALUE;
-    collect(appends, operations, n, asked, n_asked);
+    collect(appends, operations, n, asked, n_asked, first);
     index_things(&builder);
     number_values(&builder, asked, n_asked);
     index_steps(appends);

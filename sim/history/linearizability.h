@@ -112,6 +112,10 @@ struct sim_history_contents {
 void sim_history_set_contents(struct sim_history *history,
                               const struct sim_history_contents *contents);
 
+/* Before anything else, where the keys do not start without a value: each has
+ * this one at first. */
+void sim_history_set_initial(struct sim_history *history, uint64_t value);
+
 /* `client` asks for something, after all that was recorded before. Returns the
  * operation's number: 0, 1, 2 ... (at most 2^32 - 1 operations). */
 uint32_t sim_history_invoke(struct sim_history *history, uint32_t client,
@@ -197,7 +201,9 @@ enum sim_linearizability_verdict {
  *   1. End: the shortest prefix of the key's history, by returns, that has no
  *      order. (Where several keys fail, the one whose prefix ends first.) An
  *      operation that is open at the end need not have happened, but if it did,
- *      it did what its later answer says.
+ *      it did what its later answer says. Of a key with thousands of
+ *      operations, it is the first end at which a few hundred of them have no
+ *      order, whatever came before, if there is such an end.
  *   2. Start: the latest moment such that what happened from then on has no
  *      order either, whatever the value was then. What had returned by then is
  *      gone, what was open then may have happened before.
@@ -219,9 +225,9 @@ struct sim_linearizability {
     uint64_t key;
     uint32_t *window; /* operations by invocation */
     size_t n_window;  /* 1 or more */
-    bool from_start;  /* the window starts with the history, when the key had no
-                         value; if not, with its first operation's invocation,
-                         when the key had any value */
+    bool from_start;  /* the window starts with the history, when the key had its
+                         initial value; if not, with its first operation's
+                         invocation, when the key had any value */
     bool from_cut;    /* the window starts where the key's history is kept from,
                          when the key had one of the values `first` */
     uint64_t first[SIM_LINEARIZABILITY_FIRST];
@@ -234,12 +240,48 @@ struct sim_linearizability {
 /* Judges the history as far as it goes. A key is given up after `max_work`
  * situations, which take (in words of 8 bytes) a few and one more for each 64
  * of the operations that are open at once; 0 stands for no limit. It is also
- * given up when they take a GiB. Each attempt to shrink the window has the same
- * limits. The result is written to `*verdict`, to be freed with
- * sim_linearizability_free(). */
+ * given up when they take a GiB. Short stretches of a long key may take about as
+ * many again, and so may each of the three steps to the window. The result is
+ * written to `*verdict`, to be freed with sim_linearizability_free(). */
 void sim_linearizability_check(const struct sim_history *history,
                                uint64_t max_work,
                                struct sim_linearizability *verdict);
+
+/* Is told that a history is not linearizable, before the window is looked for.
+ * Put this struct first in one of your own. */
+struct sim_linearizability_listener {
+    void (*fails)(struct sim_linearizability_listener *listener);
+};
+
+/* The same as sim_linearizability_check(). `listener` may be NULL. */
+void sim_linearizability_check_early(
+    const struct sim_history *history, uint64_t max_work,
+    struct sim_linearizability_listener *listener,
+    struct sim_linearizability *verdict);
+
+/* A window, with all that it takes to see that it has no order.
+ *
+ * Two reads that overlap can return different values, unless the write of one
+ * had ended before: the window rests on the times of operations that are not in
+ * it. So for each value of which it matters when it was written, its sources
+ * are added: the operations that can have put it during the window, answered or
+ * not, and of those that had returned before, the last. Any other value that
+ * these operations met may have been put at any time, and there is still no
+ * order. */
+struct sim_linearizability_proof {
+    uint32_t *operations; /* the window and the sources, by invocation; to be
+                             freed with free() */
+    size_t n_operations;
+    uint64_t unwritten; /* a value that matters, but has no source that is kept;
+                           0: none */
+};
+
+/* Of a verdict that is SIM_NOT_LINEARIZABLE. Beyond `max_work` situations, each
+ * value is taken to matter. */
+struct sim_linearizability_proof
+sim_linearizability_prove(const struct sim_history *history,
+                          const struct sim_linearizability *verdict,
+                          uint64_t max_work);
 
 /* Which values the last operation of a window to return can have met, if it did
  * not meet what it says: as the other operations have it that are not over when
@@ -278,11 +320,11 @@ const char *sim_history_describe(const struct sim_history *history, uint32_t id,
                                  const struct sim_history_words *words,
                                  char *text, size_t size);
 
-/* Tells the window of a failure in one line: "key k3: client 2 wrote v7
+/* Tells the proof of a failure in one line: "key k3: client 2 wrote v7
  * (1.002000 s to 1.010000 s), then client 5 read v6 (1.020000 s to 1.021500 s):
  * no order of these explains what they returned". "meanwhile" instead of "then"
  * is said of an operation that was invoked before all those named before it had
- * returned. From a long window the middle is left out. If the last one is a
+ * returned. From a long proof the middle is left out. If the last one is a
  * read of a value that had been written before another one was, which somebody
  * knew by then, that is said at the end: "; v6 was old by then: it was written
  * by 0.900000 s, v7 after 1.002000 s". `words` may be NULL: k and v before the

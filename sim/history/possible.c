@@ -61,11 +61,11 @@ static void try_given(struct trial *trial, struct linear_op *op)
     }
 }
 
-/* The same for the key having no value at first. */
+/* The same for the value that the key has at first. */
 static void try_first(struct trial *trial, uint32_t *first)
 {
     uint32_t number = *first;
-    if (add(trial, 0, number)) {
+    if (add(trial, trial->history->initial, number)) {
         *first = number == LINEAR_UNSEEN ? LINEAR_IMPOSSIBLE : number;
         try_it(trial, *first);
         *first = number;
@@ -106,6 +106,14 @@ static void try_all(struct trial *trial)
     }
 }
 
+/* Whether the last operation can have met a value from before the window that
+ * no other operation names: then it can have met nearly any. */
+static bool can_meet_any(struct trial *trial)
+{
+    trial->key->ops[trial->last].needed = trial->key->n_values++;
+    return trial->window.start != 0 && !linear__window_fails(&trial->window);
+}
+
 /* The operation of the window that returns last. */
 static const struct sim_history_operation *
 last_of(const struct sim_history *history,
@@ -134,18 +142,10 @@ size_t sim_linearizability_possible(const struct sim_history *history,
     struct linear_key *key =
         linear__take_key(history, history__key(history, verdict->key), &n);
     const struct sim_history_operation *last = last_of(history, verdict, &id);
-    bool starts = verdict->from_start || verdict->from_cut;
     struct trial trial = {
         .history = history,
         .key = key,
-        .window = {.key = key,
-                   .max_work = max_work,
-                   .start = starts
-                                ? 0
-                                : sim_history_get(history, verdict->window[0])
-                                      ->invoked,
-                   .end = last->returned,
-                   .certain = sim_calloc(key->n_ops, sizeof(bool))},
+        .window = linear__window_of(key, verdict, max_work),
     };
     for (uint32_t i = 0; i < key->n_ops; i++) {
         struct linear_op *op = &key->ops[i];
@@ -161,7 +161,7 @@ size_t sim_linearizability_possible(const struct sim_history *history,
         last->result.succeeded) {
         add(&trial, last->request.expected, LINEAR_IMPOSSIBLE); /* no order */
     }
-    if (key->appends == NULL) {
+    if (key->appends == NULL && !can_meet_any(&trial)) {
         try_all(&trial);
     }
     size_t n_values = 0;
@@ -172,7 +172,7 @@ size_t sim_linearizability_possible(const struct sim_history *history,
     }
     bool is_known = !trial.window.undecided && trial.n_tried <= MOST_TRIED &&
                     n_values <= most;
-    free(trial.window.certain);
+    linear__window_free(&trial.window);
     linear__key_free(key);
     return is_known ? n_values : 0;
 }

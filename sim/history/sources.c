@@ -1,0 +1,215 @@
+/* The writes that belong to a window: those on whose times it rests.
+ *
+ * Each value that the window needs is tried in turn: if there is no order even
+ * when the value is at hand for all that need it, it does not matter when it
+ * was written, and it stays at hand. Else its sources are named, and the values
+ * that these need are tried as well. */
+#undef NDEBUG
+#include <assert.h>
+#include <stdlib.h>
+
+#include "sim/base/memory.h"
+#include "sim/history/internal.h"
+
+/* Lists are chains of numbers, each plus one; 0 ends them. */
+struct givers {
+    uint32_t first;   /* operation; the others follow by `next_giver` */
+    bool is_named;    /* its sources are */
+    bool gives_there; /* if so: one can take effect in the window */
+};
+
+struct finder {
+    struct linear_window window;
+    struct givers *putters;   /* by value */
+    struct givers *appenders; /* by what is appended */
+    uint32_t *next_giver;     /* by operation */
+    uint32_t *first_step;     /* by value: the steps that lead to it */
+    uint32_t *next_step;
+    bool *is_named; /* by operation */
+    struct wanted {
+        uint32_t value;
+        uint32_t needer; /* LINEAR_NONE: something is appended to it */
+    } * queue;
+    uint32_t n_queued;
+    bool *was_queued; /* by value: for an operation that needs it */
+    bool *was_grown;  /* by value: because something is appended to it */
+};
+
+static void index_givers(struct finder *finder)
+{
+    const struct linear_key *key = finder->window.key;
+    for (uint32_t i = 0; i < key->n_ops; i++) {
+        const struct linear_op *op = &key->ops[i];
+        if (op->changes && op->invoked < finder->window.end) {
+            struct givers *givers = op->appended != 0
+                                        ? &finder->appenders[op->appended]
+                                        : &finder->putters[op->given];
+            finder->next_giver[i] = givers->first;
+            givers->first = i + 1;
+        }
+    }
+    for (uint32_t i = 0; key->appends != NULL && i < key->appends->n_steps;
+         i++) {
+        uint32_t *first = &finder->first_step[key->appends->steps[i].to];
+        finder->next_step[i] = *first;
+        *first = i + 1;
+    }
+}
+
+static void want(struct finder *finder, uint32_t value, uint32_t needer)
+{
+    bool *was = needer != LINEAR_NONE ? finder->was_queued : finder->was_grown;
+    if (value >= LINEAR_FIRST_VALUE && !was[value]) {
+        was[value] = true;
+        finder->queue[finder->n_queued++] = (struct wanted){value, needer};
+    }
+}
+
+/* Names an operation that takes effect in the window, if at all. */
+static void name_within(struct finder *finder, uint32_t i)
+{
+    const struct linear_op *op = &finder->window.key->ops[i];
+    finder->is_named[i] = true;
+    if (op->need == LINEAR_NEED_EQUAL) {
+        want(finder, op->needed, i);
+    }
+}
+
+static void name_givers(struct finder *finder, struct givers *givers)
+{
+    const struct linear_op *ops = finder->window.key->ops;
+    uint32_t last = LINEAR_NONE;
+    if (givers->is_named) {
+        return;
+    }
+    for (uint32_t at = givers->first; at != 0;
+         at = finder->next_giver[at - 1]) {
+        uint32_t i = at - 1;
+        if (ops[i].returned > finder->window.start) {
+            name_within(finder, i);
+            givers->gives_there = true;
+        } else if (last == LINEAR_NONE ||
+                   ops[last].returned < ops[i].returned) {
+            last = i;
+        }
+    }
+    if (last != LINEAR_NONE) {
+        finder->is_named[last] = true;
+    }
+    givers->is_named = true;
+}
+
+/* Returns whether the value has any. */
+static bool name_sources(struct finder *finder, uint32_t value)
+{
+    name_givers(finder, &finder->putters[value]);
+    bool has_source = finder->putters[value].first != 0;
+    for (uint32_t at = finder->first_step[value]; at != 0;
+         at = finder->next_step[at - 1]) {
+        const struct linear_step *step =
+            &finder->window.key->appends->steps[at - 1];
+        struct givers *givers = &finder->appenders[step->appended];
+        name_givers(finder, givers);
+        has_source = has_source || givers->first != 0;
+        if (givers->gives_there) {
+            want(finder, step->from, LINEAR_NONE);
+        }
+    }
+    return has_source;
+}
+
+/* Whether it matters when a value was written. If not, it is at hand from now
+ * on. */
+static bool matters(struct linear_window *window, struct wanted wanted)
+{
+    if (wanted.needer == LINEAR_NONE) {
+        return true;
+    }
+    window->is_at_hand[wanted.value] = true;
+    window->is_at_hand[wanted.value] = linear__window_fails(window);
+    return !window->is_at_hand[wanted.value];
+}
+
+/* The value of the history that an operation needs. */
+static uint64_t needed_by(const struct sim_history *history, uint32_t id)
+{
+    const struct sim_history_operation *told = sim_history_get(history, id);
+    bool saw = told->request.kind == SIM_HISTORY_READ || told->result.saw_value;
+    return saw ? told->result.value : told->request.expected;
+}
+
+static struct finder finder_new(struct linear_window window)
+{
+    const struct linear_key *key = window.key;
+    const struct linear_appends none = {0};
+    const struct linear_appends *appends =
+        key->appends != NULL ? key->appends : &none;
+    struct finder finder = {
+        .window = window,
+        .putters = sim_calloc(key->n_values, sizeof(struct givers)),
+        .appenders =
+            sim_calloc((size_t)appends->n_appended + 1, sizeof(struct givers)),
+        .next_giver = sim_calloc(key->n_ops, sizeof(uint32_t)),
+        .first_step = sim_calloc(key->n_values, sizeof(uint32_t)),
+        .next_step = sim_calloc(appends->n_steps, sizeof(uint32_t)),
+        .is_named = sim_calloc(key->n_ops, sizeof(bool)),
+        .queue = sim_calloc(2 * (size_t)key->n_values, sizeof(struct wanted)),
+        .was_queued = sim_calloc(key->n_values, sizeof(bool)),
+        .was_grown = sim_calloc(key->n_values, sizeof(bool)),
+    };
+    finder.window.is_at_hand = sim_calloc(key->n_values, sizeof(bool));
+    index_givers(&finder);
+    return finder;
+}
+
+static void finder_free(struct finder *finder)
+{
+    free(finder->window.is_at_hand);
+    linear__window_free(&finder->window);
+    free(finder->putters);
+    free(finder->appenders);
+    free(finder->next_giver);
+    free(finder->first_step);
+    free(finder->next_step);
+    free(finder->is_named);
+    free(finder->queue);
+    free(finder->was_queued);
+    free(finder->was_grown);
+}
+
+struct sim_linearizability_proof
+sim_linearizability_prove(const struct sim_history *history,
+                          const struct sim_linearizability *verdict,
+                          uint64_t max_work)
+{
+    assert(verdict->verdict == SIM_NOT_LINEARIZABLE);
+    uint32_t n;
+    struct linear_key *key =
+        linear__take_key(history, history__key(history, verdict->key), &n);
+    struct finder finder =
+        finder_new(linear__window_of(key, verdict, max_work));
+    struct sim_linearizability_proof proof = {
+        .operations = sim_calloc(key->n_ops, sizeof(uint32_t)),
+    };
+    for (uint32_t i = 0; i < key->n_ops; i++) {
+        if (finder.window.certain[i]) {
+            name_within(&finder, i);
+        }
+    }
+    for (uint32_t i = 0; i < finder.n_queued; i++) {
+        struct wanted wanted = finder.queue[i];
+        if (matters(&finder.window, wanted) &&
+            !name_sources(&finder, wanted.value) &&
+            wanted.needer != LINEAR_NONE && proof.unwritten == 0) {
+            proof.unwritten = needed_by(history, key->ops[wanted.needer].id);
+        }
+    }
+    for (uint32_t i = 0; i < key->n_ops; i++) {
+        if (finder.is_named[i]) {
+            proof.operations[proof.n_operations++] = key->ops[i].id;
+        }
+    }
+    finder_free(&finder);
+    linear__key_free(key);
+    return proof;
+}

@@ -1,0 +1,90 @@
+/* A short part of a long history that has no order, whatever came before it.
+ *
+ * Nearly all failures are of that kind. Each stretch becomes a key of its own,
+ * so that its cost does not depend on the length of the history. It has what
+ * was still open at its start, and overlaps the next one by half. */
+#include <stdlib.h>
+
+#include "sim/base/memory.h"
+#include "sim/history/internal.h"
+
+/* A stretch has so many operations of its own, or twice as many as were open at
+ * its start if these are more. */
+#define LEAST_OPERATIONS 256u
+
+struct stretch {
+    const struct history_operation **operations; /* by invocation */
+    uint32_t n_operations;
+    uint64_t start, end; /* as of a window */
+};
+
+static bool fails(const struct sim_history *history,
+                  const struct linear_key *key, const struct stretch *stretch,
+                  uint64_t *work_left)
+{
+    struct linear_key *part = linear__key_new(
+        stretch->operations, stretch->n_operations, key->starts.states,
+        (struct linear_cut){.at = LINEAR_NEVER}, history->contents);
+    struct linear_window window = linear__window_new(part, *work_left);
+    window.start = stretch->start;
+    window.end = stretch->end;
+    bool result = linear__all_within_fail(&window);
+    *work_left = window.work_left;
+    linear__window_free(&window);
+    linear__key_free(part);
+    return result;
+}
+
+/* Of its first `n` operations, the stretch keeps those that are open at `start`
+ * and begins there. */
+static void move_on(struct stretch *stretch, uint32_t n, uint64_t start)
+{
+    stretch->start = start;
+    stretch->n_operations = 0;
+    for (uint32_t i = 0; i < n; i++) {
+        const struct history_operation *each = stretch->operations[i];
+        if (each->told.outcome != SIM_HISTORY_RETURNED ||
+            each->told.returned > start) {
+            stretch->operations[stretch->n_operations++] = each;
+        }
+    }
+}
+
+bool linear__find_stretch(const struct sim_history *history,
+                          struct linear_window *window, uint64_t max_work,
+                          uint64_t *work)
+{
+    const struct linear_key *key = window->key;
+    struct stretch stretch = {
+        .operations =
+            sim_calloc(key->n_ops, sizeof(struct history_operation *)),
+    };
+    const uint64_t all_work = max_work != 0 ? max_work : UINT64_MAX;
+    uint64_t work_left = all_work;
+    bool found = false;
+    for (uint32_t first = 0; work_left > 0;) {
+        uint32_t n_open = stretch.n_operations;
+        uint32_t half =
+            n_open > LEAST_OPERATIONS / 2 ? n_open : LEAST_OPERATIONS / 2;
+        bool is_last = (key->n_ops - first) / 2 <= half;
+        uint32_t behind = is_last ? key->n_ops : first + 2 * half;
+        for (uint32_t i = first; i < behind; i++) {
+            stretch.operations[stretch.n_operations++] =
+                history__get(history, key->ops[i].id);
+        }
+        stretch.end = is_last ? window->end : key->ops[behind].invoked;
+        found = fails(history, key, &stretch, &work_left);
+        if (found || is_last) {
+            break;
+        }
+        first += half;
+        move_on(&stretch, n_open + half, key->ops[first].invoked);
+    }
+    if (found) {
+        window->start = stretch.start;
+        window->end = stretch.end;
+    }
+    *work += all_work - work_left;
+    free(stretch.operations);
+    return found;
+}
