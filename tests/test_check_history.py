@@ -4,12 +4,13 @@
     test_check_history.py RAFTSIM SOURCE
 
 These are small ones of this project (histories/), random ones that a search
-through all orders judges as well, one of a million operations, and those that
+through all orders judges as well, long ones, and those that
 others recorded, if the variable HISTORIES names a folder of them.
 """
 
 import itertools
 import json
+import math
 import os
 import pathlib
 import random
@@ -19,85 +20,13 @@ import sys
 import tempfile
 import unittest
 
-RAFTSIM, SOURCE = sys.argv[1:3]
-del sys.argv[1:3]
-OWN = pathlib.Path(SOURCE, "tests", "histories")
+sys.dont_write_bytecode = True
+from history_harness import (  # noqa: E402
+    OWN, RAFTSIM, SOURCE, check, check_all, has_order, is_linearizable, lines,
+    random_history, stored)
+
 SHARED = pathlib.Path(os.environ.get("HISTORIES", "none"))
 SEEDS = 1000
-
-
-def check(*arguments, text=None):
-    """The exit code and what was printed."""
-    if isinstance(text, str):
-        text = text.encode()
-    done = subprocess.run([RAFTSIM, "check-history", *map(str, arguments)],
-                          input=text, capture_output=True, check=False,
-                          timeout=300)
-    return done.returncode, done.stdout.decode()
-
-
-# --- all orders ---------------------------------------------------------------
-
-def effect(operation, value):
-    """The value after the operation, in a list; empty if its result is wrong."""
-    ended = "end" in operation
-    if operation["kind"] == "read":
-        return [value] if not ended or operation["value"] == value else []
-    if operation["kind"] == "write":
-        return [operation["value"]]
-    if operation["kind"] == "append":
-        return [(value or "") + operation["value"]]
-    fits = operation["expected"] == value
-    if ended and operation["succeeded"] != fits:
-        return []
-    return [operation["value"] if fits else value]
-
-
-def has_order(operations, value=None):
-    """Whether the operations, all of one key, can have happened one by one."""
-    if not any("end" in each for each in operations):
-        return True
-    for i, first in enumerate(operations):
-        rest = operations[:i] + operations[i + 1:]
-        if all(first["start"] <= each.get("end", first["start"])
-               for each in rest):
-            if any(has_order(rest, after) for after in effect(first, value)):
-                return True
-    return False
-
-
-def random_history(seed):
-    """Operations of a correct store; with an odd seed, one result is changed."""
-    chance = random.Random(seed)
-    values = "abc" if seed % 3 else "abcdefgh"
-    kinds = ["read", "read", "write", "cas"] + ["append"] * (seed % 4 < 2)
-    stored, time, operations = {}, 0, []
-    for client, _ in itertools.product(range(4), range(2)):
-        time += chance.randrange(20)
-        operations.append({
-            "client": client, "key": chance.choice("xxy"),
-            "kind": chance.choice(kinds),
-            "start": time, "at": time + chance.randrange(30)})
-    for each in sorted(operations, key=lambda each: each["at"]):
-        value = stored.get(each["key"])
-        each["value"] = chance.choice(values)
-        if each["kind"] == "read":
-            each["value"] = value
-        if each["kind"] == "cas":
-            each["expected"] = chance.choice([value, "a"])
-            each["succeeded"] = each["expected"] == value
-        if chance.random() < 0.9:
-            each["end"] = each.pop("at") + chance.randrange(30)
-        each.pop("at", None)
-        stored[each["key"]], = effect(each, value)
-    if seed % 2:
-        wrong = chance.choice(operations)
-        if wrong["kind"] == "read":
-            wrong["value"] = chance.choice(values)
-        elif wrong["kind"] == "cas":
-            wrong["succeeded"] = not wrong["succeeded"]
-    chance.shuffle(operations)
-    return operations
 
 
 class Verdicts(unittest.TestCase):
@@ -124,17 +53,9 @@ class Verdicts(unittest.TestCase):
         self.assertEqual(found, expected)
 
     def test_random_histories(self):
-        expected, files = [], []
-        with tempfile.TemporaryDirectory() as folder:
-            for seed in range(SEEDS):
-                operations = random_history(seed)
-                expected.append(all(
-                    has_order([each for each in operations
-                               if each["key"] == key]) for key in "xy"))
-                files.append(pathlib.Path(folder, str(seed)))
-                files[-1].write_text("\n".join(map(json.dumps, operations)))
-            _, out = check("--json", *files)
-        found = [json.loads(line) for line in out.splitlines()]
+        histories = [random_history(seed) for seed in range(SEEDS)]
+        expected = [is_linearizable(each) for each in histories]
+        found = check_all([lines(each) for each in histories])
         self.assertEqual([each["linearizable"] for each in found], expected)
         n_told = sum(self.check_possible(seed, verdict["contradiction"])
                      for seed, verdict in enumerate(found)
@@ -152,13 +73,13 @@ class Verdicts(unittest.TestCase):
         for number, each in enumerate(operations):
             each["over"] = each.get("end", 1000), number
         last = max((operations[each["first_line"] - 1]
-                    for each in found["operations"]),
+                    for each in found["operations"] if not each["source"]),
                    key=lambda each: each["over"])
         others = [each for each in operations if each["key"] == found["key"]
                   and each["start"] <= last["end"] and each is not last]
         for each in others:
             if each["over"] > last["over"]:
-                each.pop("end", None)
+                each["optional"] = True
         possible = set(re.split(", | or ", told))
         fits = {value or "nothing" for value in [None, *"abcdefgh"]
                 if has_order([*others, {**last, "kind": "read", "value": value}])}
@@ -168,6 +89,22 @@ class Verdicts(unittest.TestCase):
         if last["kind"] == "read":
             self.assertNotIn(last["value"] or "nothing", possible)
         return True
+
+    def test_an_initial_value(self):
+        histories = [random_history(seed, first="a") for seed in range(300)]
+        expected = [is_linearizable(each, "a") for each in histories]
+        found = check_all([lines(each) for each in histories],
+                          "--initial-value", "a")
+        self.assertEqual([each["linearizable"] for each in found], expected)
+        self.assertNotEqual([is_linearizable(each) for each in histories],
+                            expected)
+
+    def test_the_hint_at_an_initial_value(self):
+        path = OWN / "initial-value.edn"
+        for value, code in ("0", 0), ("1", 1), ('"0"', 1), ("0 1", 2), ("[", 2):
+            self.assertEqual(check("--initial-value", value, path)[0], code)
+        self.assertIn("The register, at first 1:",
+                      check("--initial-value", "1", path)[1])
 
     def test_a_million_operations(self):
         """Clients write by turns, another one reads, and an old value at last."""
@@ -201,51 +138,9 @@ class Verdicts(unittest.TestCase):
             {"kind": "read", "value": 7, "start": 101, "end": 102}]
         operations += [
             {"kind": "write", "value": 7, "start": 0, "end": 1}]
-        text = "".join(json.dumps(each) + "\n" for each in operations)
-        code, out = check("--max-steps", "10", "-", text=text)
+        code, out = check("--max-steps", "10", "-", text=lines(operations))
         self.assertEqual(code, 1)
         self.assertTrue(out.startswith("standard input: not evaluated"), out)
-
-
-class Files(unittest.TestCase):
-    """How files are written, and what is wrong with them."""
-
-    def test_files_as_people_save_them(self):
-        for path in OWN.glob("*.*"):
-            text = path.read_text()
-            if path.suffix == ".txt":
-                continue
-            _, expected = check("-", text=text)
-            for name, variant in {
-                    "byte order mark": "\ufeff" + text,
-                    "CRLF": text.replace("\n", "\r\n"),
-                    "no last newline": text.rstrip("\n"),
-                    "UTF-16": text.encode("utf-16"),
-                    "last lines empty": text + "\n\n"}.items():
-                with self.subTest(path.name, variant=name):
-                    self.assertEqual(check("-", text=variant)[1], expected)
-
-    def test_what_cannot_be_read(self):
-        event = "{:process 1, :type :invoke, :f :read}\n"
-        span = '{"kind": "write", "start": 1, "end": 2}\n'
-        for text, line, message in (
-                ("", 1, "no operations found"),
-                ("hello\n", 1, "no operations found"),
-                (event + "{:process 1", 2, "this bracket is never closed"),
-                (event + event, 2, "has not ended"),
-                (event + event.replace("invoke", "done"), 2, "not 'done'"),
-                (event.replace("invoke", "ok"), 1, "has begun none"),
-                (event.replace("read", "txn"), 1, "'txn' is not a known"),
-                (span + span.replace("1", '"now"'), 2, "'now' is not a number"),
-                (span + span.replace("1", "3"), 2, "ends before it starts"),
-                (span + "{}", 2, "neither an event"),
-                (span + event, 1, "files of their own"),
-                ("\x1f\x8b\x08\0\0\0", 1, "gunzip -c FILE")):
-            with self.subTest(text):
-                code, out = check("-", text=text.encode("latin-1"))
-                self.assertEqual(code, 2)
-                self.assertTrue(out.startswith(f"standard input:{line}: "), out)
-                self.assertIn(message, out)
 
     def test_a_trace_of_raftsim(self):
         scenario = pathlib.Path(SOURCE, "scenarios", "lease-beyond-drift.json")
@@ -258,6 +153,143 @@ class Files(unittest.TestCase):
             code, out = check(trace)
             self.assertIn("not linearizable", out)
             self.assertEqual(code, 1)
+
+
+def long_history(seed, values, ending):
+    """Right operations on one key, about six at once."""
+    chance = random.Random(seed)
+    operations = [{"key": "x", "kind": chance.choice(["read", "write", "cas"]),
+                   "start": 5 * i} for i in range(6000)]
+    return stored(operations, chance, values, ending=ending)
+
+
+def one_by_one(start, *steps):
+    return [{"key": "x", "kind": kind, "value": value,
+             "start": start + 2 * i, "end": start + 2 * i + 1}
+            for i, (kind, value) in enumerate(steps)]
+
+
+class LongHistories(unittest.TestCase):
+    """A failure is found without going through all orders of what came before."""
+
+    def test_a_failure_at_the_end(self):
+        """Nothing before it is taken for a failure, either."""
+        stale = one_by_one(40000, ("write", "p"), ("write", "q"), ("read", "p"))
+        texts = []
+        for seed in range(6):
+            right = (long_history(seed, itertools.cycle("abcde"), 1) if seed % 2
+                     else long_history(seed, itertools.count(), 0.99))
+            texts.append(lines(right + stale))
+        for seed, found in enumerate(check_all(texts, "--max-steps", 50000)):
+            self.assertIs(found["linearizable"], False, f"seed {seed}")
+            named = found["contradiction"]["operations"]
+            self.assertEqual([each["first_line"] for each in named],
+                             [6001, 6002, 6003], f"seed {seed}")
+            self.assertTrue(found["contradiction"]["smallest"])
+
+    def test_a_failure_that_no_short_stretch_shows(self):
+        """A write without an end is seen twice, far apart."""
+        filler = [("write", i) for i in range(3000)]
+        once = [{"key": "x", "kind": "write", "value": "p", "start": 0}]
+        once += one_by_one(1, ("read", "p"), *filler)
+        twice = once + one_by_one(7000, ("read", "p"))
+        right, wrong = check_all([lines(once), lines(twice)])
+        self.assertIs(right["linearizable"], True)
+        named = wrong["contradiction"]["operations"]
+        self.assertEqual([(each["kind"], each["ended"]) for each in named],
+                         [("write", False), ("read", True), ("write", True),
+                          ("read", True)])
+
+    def test_the_search_for_the_smallest_is_bounded(self):
+        """What it leaves is still a contradiction, and fits on a screen."""
+        steps = [(kind, i) for i in range(500) for kind in ("write", "read")]
+        text = lines(one_by_one(0, *steps, ("read", 0)))
+        found, = check_all([text], "--max-steps", 10)
+        self.assertIs(found["linearizable"], False)
+        self.assertFalse(found["contradiction"]["smallest"])
+        self.assertEqual(found["contradiction"]["operations"][-1]["first_line"], 1001)
+        _, out = check("--max-steps", 10, "-", text=text)
+        self.assertLess(out.count("\n"), 50)
+        self.assertIn("more, which --json lists", out)
+
+
+def contradict(named, others, firsts, last=math.inf):
+    """Whether the named operations have no order, from any of the first values,
+    even if each of the others is done at any time at all, or never. Only a write
+    that ended before a named write of its value keeps its time, and what begins
+    after `last`. A compare-and-set that failed could be explained by any
+    write: then all keep their times."""
+    are_free = all(each.get("succeeded", True) or "end" not in each for each in named)
+    loose = []
+    for other in others:
+        if other["kind"] == "read" or other["start"] > last:
+            continue
+        is_behind = any(each["kind"] != "read" and each["value"] == other["value"]
+                        and other.get("end", math.inf) <= each.get("end", -1)
+                        for each in named)
+        if is_behind or not are_free:
+            loose.append({**other, "optional": True})
+        elif (other.get("succeeded", True) or "end" not in other) and (
+                other.get("expected") != other["value"]):
+            kind = "append" if other["kind"] == "append" else "write"
+            loose.append({"kind": kind, "value": other["value"], "start": -math.inf})
+    return not any(has_order(named + loose, first) for first in firsts)
+
+
+class Contradictions(unittest.TestCase):
+    """The operations that are named contradict each other."""
+
+    def test_of_recorded_histories(self):
+        histories = [random_history(seed) for seed in range(1, 4 * SEEDS, 2)]
+        n_with_sources = 0
+        for history, found in zip(histories, check_all(list(map(lines, histories)))):
+            if found["linearizable"] is not False:
+                continue
+            found = found["contradiction"]
+            numbers = [each["first_line"] - 1 for each in found["operations"]]
+            named = [history[i] for i in numbers]
+            others = [each for i, each in enumerate(history)
+                      if i not in numbers and each["key"] == found["key"]]
+            last = max(each["end"] for each, told in zip(named, found["operations"])
+                       if not told.get("source"))
+            self.assertTrue(contradict(named, others, [None], last),
+                            f"{lines(named)}have an order with\n{lines(others)}")
+            if not found["from_start"]:
+                seen = {each.get(field) for each in named
+                        for field in ("value", "expected")}
+                self.assertTrue(contradict(named, [], {None, "z", *seen}),
+                                lines(named))
+            n_with_sources += any(each.get("source") for each in found["operations"])
+        self.assertGreater(n_with_sources, 50)
+
+    def test_of_explain(self):
+        """Each of them also has its line among the steps."""
+        scenario = pathlib.Path(SOURCE, "scenarios", "lease-beyond-drift.json")
+        n_explained = 0
+        for seed in range(1, 13):
+            out = subprocess.run([RAFTSIM, "explain", scenario, "--seed", str(seed)],
+                                 capture_output=True, check=False, timeout=100)
+            steps, _, message = " ".join(out.stdout.decode().split()).partition(
+                "What was violated")
+            message = message.partition(": no sequential order")[0]
+            named = []
+            for told, verb, value, start, end in re.findall(
+                    r"(client \d+ (read|wrote) (v\d+|no value)).*?"
+                    r"\(([\d.]+) s to ([\d.]+) s\)", message):
+                self.assertRegex(steps, f"{told} [^:]*{start} s to {end} s")
+                # What begins in the microsecond of an end comes after it.
+                named.append({"kind": "read" if verb == "read" else "write",
+                              "value": None if value == "no value" else value,
+                              "start": float(start) + 1e-7, "end": float(end)})
+            if not named:
+                continue
+            n_explained += 1
+            unnamed = ({each["value"] for each in named} - {None}
+                       - {each["value"] for each in named if each["kind"] == "write"})
+            writes = [{"kind": "write", "value": value, "start": 0}
+                      for value in unnamed]
+            self.assertFalse(has_order(named + writes), f"seed {seed}: {message}")
+        self.assertGreater(n_explained, 6)
 
 
 if __name__ == "__main__":

@@ -4,10 +4,14 @@
 #include "tools/cli/help.h"
 
 const struct options_spec help_check_history_options[] = {
+    {HELP_CHECK_HISTORY_INITIAL_VALUE, "initial-value", "VALUE",
+     "Let every key have VALUE at first, written as in FILE: 0, '\"text\"', "
+     "'[1, 2]' (default: no value)."},
     {HELP_CHECK_HISTORY_MAX_STEPS, "max-steps", "N",
      "Stop the search for an order of a key's operations after N steps "
      "(default: a million, and ten for each operation). The key is then not "
-     "evaluated."},
+     "evaluated. The search for the smallest contradiction takes a few times "
+     "as many at most."},
     {'j', "json", NULL,
      "Print a line of JSON for each FILE, and nothing else, on standard "
      "output."},
@@ -20,15 +24,22 @@ static const struct help_line description[] = {
      "Reads what the clients of a system recorded ('-' is standard input), and "
      "tells for each FILE whether it is linearizable: whether each operation "
      "can have taken effect at one moment between its start and its end, so "
-     "that all results fit. Each key is a register of its own, without a value "
-     "at first. The system can be of any kind; no scenario is run."},
+     "that all results fit. Each key is a register of its own. The system can "
+     "be of any kind; no scenario is run. Histories of sets, queues, counters, "
+     "locks or transactions are refused."},
     {NULL,
-     "If there is no such order, raftsim prints operations that contradict "
-     "each other, and only those that are needed for that: without any one of "
-     "them, an order exists."},
+     "If there is no such order, raftsim says so at once. Then it prints "
+     "the fewest operations that contradict each other, whatever the others "
+     "did in that time. Where it matters when a value was written, it adds "
+     "the writes of that value in that time, and the last one before."},
     {NULL,
      "An operation that never ended, or whose result is unknown, may have "
-     "happened at any time after its start, or never."},
+     "happened at any time after its start, or never. A history in which no "
+     "operation has a result is refused."},
+    {NULL,
+     "Every line that is not blank is checked, or counted in the output as "
+     "skipped, or refused with its number. Fields that raftsim does not know "
+     "are ignored, and named in the output."},
     {NULL, NULL},
 };
 
@@ -40,10 +51,9 @@ static const struct help_line formats[] = {
      NULL},
     {"  kind",
      "read (or get), write (put, set), append, compare_and_set (cas)"},
-    {"  key", "may be left out if there is one register"},
-    {"  value",
-     "the value that was read, written or appended. null, \"\" and [] are "
-     "the same: the key has no value. 5 and \"5\" are the same, too."},
+    {"  key", "left out in all operations if there is one register"},
+    {"  value", "the value that was read, written or appended; null: the key "
+                "has no value"},
     {"  expected, succeeded",
      "of a compare_and_set: the old value that it asks for, and true or false"},
     {"  start, end",
@@ -52,11 +62,32 @@ static const struct help_line formats[] = {
     {"Jepsen", "its history in EDN, or the same events in JSON:"},
     {"{:process 0, :type :invoke, :f :write, :key \"x\", :value 5}", NULL},
     {"{:process 0, :type :ok, :f :write, :key \"x\", :value 5}", NULL},
-    {"  :f", "as \"kind\" above; the value of a cas is [old new]"},
-    {"  :value", "may be [key value] if there is no :key"},
+    {"  :process", "a client's number or name. Events of the nemesis are "
+                   "skipped."},
     {"  :type", "invoke, then ok, fail (did not happen) or info (unknown)"},
-    {"Jepsen's log", "lines that end with such an event: 0 :invoke :read nil"},
+    {"  :f", "as \"kind\" above; the value of a cas is [old new]"},
+    {"  :value",
+     "that of the ok counts, as in Knossos; without one, that of the "
+     "invocation. Without :key, values are [key value] if all invocations have "
+     "that form, reads as [key nil]."},
+    {"Jepsen's log",
+     "lines that end with such an event: 0 :invoke :read nil. Other lines are "
+     "skipped, and so is the analysis after the run."},
     {"raftsim", "a trace of 'raftsim run --trace FILE --trace-format jsonl'"},
+    {NULL, NULL},
+};
+
+static const struct help_line values[] = {
+    {NULL, "Values are equal as EDN or JSON defines it. The order within maps "
+           "and sets does not count, nor how a number is written."},
+    {"1 and 1.0", "the same in JSON, different in EDN and in Jepsen's log"},
+    {"5 and \"5\"", "the same in JSON Lines, different in all other formats"},
+    {"nil, null",
+     "the key has no value. Unlike Knossos, raftsim does not accept a read of "
+     "nil while the key has one."},
+    {"\"\" and []", "no value in JSON Lines, and in a history of Jepsen's that "
+                    "has get or append; otherwise values of their own"},
+    {"append", "adds an item to a key that holds lists, and text to any other"},
     {NULL, NULL},
 };
 
@@ -65,17 +96,27 @@ static const struct help_line json[] = {
     {"history", "the path as given"},
     {"linearizable", "true or false; null if this is not known"},
     {"operations, keys", "how many there are"},
+    {"unknown, failed", "how many operations have no result, and how many "
+                        "certainly did not happen"},
     {"keys_not_evaluated", "how many of the keys reached --max-steps"},
     {"steps", "how many steps the search took"},
     {"contradiction", "if it is not linearizable:"},
     {"  key", "the key; null if there is one register"},
-    {"  operations", "each with client, kind, value, first_line and last_line; "
-                     "a compare_and_set also with expected and succeeded"},
-    {"  from_start", "whether it matters that the key had no value at first"},
+    {"  operations",
+     "each with client, kind, value, first_line, last_line, ended (false: the "
+     "result is unknown) and source (true: it is listed because it writes a "
+     "value that another one needs); a compare_and_set also with expected and "
+     "succeeded"},
+    {"  from_start", "whether it matters which value the key had at first"},
     {"  smallest", "false if --max-steps was reached before it was known that "
                    "all of them are needed"},
     {"  message", "why no order fits, in words that may change"},
-    {"problem", "if the file cannot be read: line (0: not even opened) and "
+    {"skipped", "a list of reason, count and first_line. The reasons are "
+                "comment, nemesis, info (an info event that ends no "
+                "operation), no_event, analysis and other_record."},
+    {"ignored_fields", "their names, the first 16"},
+    {"remarks", "hints, in words that may change"},
+    {"problem", "if the file is refused: line (0: not even opened) and "
                 "message"},
     {NULL, NULL},
 };
@@ -83,7 +124,7 @@ static const struct help_line json[] = {
 static const struct help_line exit_status[] = {
     {"0", "Every history is linearizable."},
     {"1", "A history is not linearizable, or was not evaluated to the end."},
-    {"2", "Wrong usage, or a FILE that cannot be read."},
+    {"2", "Wrong usage, or a FILE that cannot be read or is refused."},
     {NULL, "With several files, the exit status is the highest of theirs."},
     {NULL, NULL},
 };
@@ -104,8 +145,13 @@ static const struct help_line examples[] = {
 };
 
 static const struct help_section sections[] = {
-    {"DESCRIPTION", description}, {"FORMATS", formats},   {"JSON OUTPUT", json},
-    {"EXIT STATUS", exit_status}, {"EXAMPLES", examples}, {NULL, NULL},
+    {"DESCRIPTION", description},
+    {"FORMATS", formats},
+    {"VALUES", values},
+    {"JSON OUTPUT", json},
+    {"EXIT STATUS", exit_status},
+    {"EXAMPLES", examples},
+    {NULL, NULL},
 };
 
 const struct help_topic help_check_history = {

@@ -3,95 +3,110 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/memory.h"
+#include "sim/base/utf8.h"
 #include "tools/cli/amounts.h"
 #include "tools/cli/command.h"
 #include "tools/cli/help.h"
 #include "tools/cli/input.h"
 #include "tools/cli/options.h"
-#include "tools/history/formats.h"
+#include "tools/history/number.h"
 #include "tools/history/verdict.h"
-
-/* How far a search goes if nobody says it: some steps for each operation are
- * usual, and a million take a second or two. */
-#define STEPS UINT64_C(1000000)
-#define STEPS_AN_OPERATION UINT64_C(10)
 
 /* Longer texts have no names in 32 bits. */
 #define MAX_BYTES ((size_t)UINT32_MAX)
 
-/* Files are not unpacked here. */
-static const char *packer_of(const char *text, size_t size)
+/* Prints the text at once, and frees it. */
+static void print(struct text *text)
 {
-    static const struct {
-        const char *begin, *unpack;
-    } packers[] = {
-        {"\x1f\x8b", "gunzip -c"},
-        {"\x28\xb5\x2f\xfd", "zstd -dc"},
-        {"\xfd"
-         "7zXZ",
-         "xz -dc"},
-        {"BZh", "bunzip2 -c"},
-    };
-    for (size_t i = 0; i < sizeof packers / sizeof *packers; i++) {
-        size_t length = strlen(packers[i].begin);
-        if (size > length && memcmp(text, packers[i].begin, length) == 0) {
-            return packers[i].unpack;
-        }
+    if (text->bytes != NULL) {
+        fputs(text->bytes, stdout);
+        fflush(stdout);
     }
-    return NULL;
+    free(text->bytes);
+}
+
+struct announcer {
+    struct sim_linearizability_listener base;
+    char *name; /* of the file, fit to be printed */
+};
+
+/* `base` is the first member of the struct that is meant. */
+static void announce(struct sim_linearizability_listener *base)
+{
+    struct text text = {0};
+    verdict_add_failure(&text, ((struct announcer *)base)->name);
+    print(&text);
 }
 
 static int code_of(const struct verdict *verdict)
 {
-    if (verdict->unreadable != NULL || verdict->operations.problem != NULL) {
+    if (verdict->operations.problem != NULL) {
         return EXIT_BAD_INPUT;
     }
     return verdict->found.verdict == SIM_LINEARIZABLE ? EXIT_AS_EXPECTED
                                                       : EXIT_UNEXPECTED;
 }
 
-/* `max_steps` 0: as many as are usual. */
-static int check(const char *path, uint64_t max_steps, bool as_json)
+static int check(const char *path, struct verdict_options options, bool as_json)
 {
-    struct verdict verdict = {.path = path, .max_steps = max_steps};
+    struct text out = {0};
     size_t size = 0;
     char *text = input_read_any(path, MAX_BYTES, "history", &size);
-    verdict.operations = operations_new(text, size);
-    struct operations *operations = &verdict.operations;
     if (text == NULL) {
-        verdict.unreadable = strerror(errno);
-    } else if (packer_of(text, size) != NULL) {
-        operations_refuse(operations, text,
-                          "this file is compressed; use '%s FILE | raftsim "
-                          "check-history -'",
-                          packer_of(text, size));
-    } else if (formats_read(operations)) {
-        verdict.history = operations_history(operations, &verdict.numbers);
-        if (max_steps == 0) {
-            verdict.max_steps = STEPS + STEPS_AN_OPERATION * operations->count;
+        if (as_json) {
+            verdict_add_json_unopened(&out, path, strerror(errno));
         }
-        sim_linearizability_check(verdict.history, verdict.max_steps,
-                                  &verdict.found);
+        print(&out);
+        return EXIT_BAD_INPUT;
     }
+    struct announcer announcer = {{announce}, sim_strdup(input_name(path))};
+    struct verdict verdict;
+    sim_utf8_clean(announcer.name);
+    options.listener = as_json ? NULL : &announcer.base;
+    verdict_judge(&verdict, text, size, &options);
     if (as_json) {
-        verdict_print_json(&verdict);
+        verdict_add_json(&out, &verdict, path);
     } else {
-        verdict_print(&verdict);
+        verdict_add_text(&out, &verdict, announcer.name);
     }
+    print(&out);
     int code = code_of(&verdict);
-    sim_linearizability_free(&verdict.found);
-    sim_history_free(verdict.history);
-    operations_free(operations);
-    free(verdict.numbers);
+    verdict_free(&verdict);
+    free(announcer.name);
     free(text);
     return code;
+}
+
+/* One value in JSON or EDN. The shell takes quotes away, so any other word is a
+ * string. False after saying what is wrong. */
+static bool read_initial(const char *text, struct data_value *value)
+{
+    size_t size = strlen(text);
+    struct data_reader reader = {.at = text, .end = text + size};
+    struct data_value more;
+    if (!data_next(&reader, value) || data_next(&reader, &more) ||
+        reader.problem != NULL) {
+        fputs(
+            "raftsim: --initial-value takes one value in JSON or EDN, such as "
+            "0, '\"two words\"' or '[1, 2]'\n",
+            stderr);
+        return false;
+    }
+    char *spelling = sim_calloc(size + NUMBER_MORE_BYTES, 1);
+    if (value->kind == DATA_WORD && number_spell(value, false, spelling) == 0 &&
+        !data_is(value, "true") && !data_is(value, "false")) {
+        value->kind = DATA_STRING;
+    }
+    free(spelling);
+    return true;
 }
 
 int cmd_check_history(const char *program, int argc, char **argv)
 {
     struct options options = {"check-history", help_check_history_options, argc,
                               argv};
-    uint64_t max_steps = 0;
+    struct verdict_options asked = {0};
     const char *value;
     bool as_json = false;
     int key;
@@ -107,7 +122,12 @@ int cmd_check_history(const char *program, int argc, char **argv)
             break;
         case HELP_CHECK_HISTORY_MAX_STEPS:
             if (!amounts_count("max-steps", value, 1, AMOUNTS_MAX,
-                               &max_steps)) {
+                               &asked.max_steps)) {
+                return EXIT_BAD_INPUT;
+            }
+            break;
+        case HELP_CHECK_HISTORY_INITIAL_VALUE:
+            if (!read_initial(value, &asked.initial)) {
                 return EXIT_BAD_INPUT;
             }
             break;
@@ -123,7 +143,7 @@ int cmd_check_history(const char *program, int argc, char **argv)
     }
     int code = EXIT_AS_EXPECTED;
     for (int i = 0; i < count; i++) {
-        int result = check(files[i], max_steps, as_json);
+        int result = check(files[i], asked, as_json);
         code = result > code ? result : code;
     }
     return code;

@@ -11,7 +11,7 @@
 
 /* --- what stands between values ------------------------------------------- */
 
-static bool is_space(char letter)
+bool data_is_space(char letter)
 {
     return letter == ' ' || letter == '\t' || letter == '\n' ||
            letter == '\r' || letter == ',' || letter == '\f';
@@ -19,7 +19,9 @@ static bool is_space(char letter)
 
 static bool ends_word(char letter)
 {
-    return is_space(letter) || (letter != '\0' && strchr("()[]{}\";", letter));
+    return data_is_space(letter) || letter == '(' || letter == ')' ||
+           letter == '[' || letter == ']' || letter == '{' || letter == '}' ||
+           letter == '"' || letter == ';';
 }
 
 const char *data_line_end(const char *at, const char *end)
@@ -33,7 +35,7 @@ const char *data_line_end(const char *at, const char *end)
 static void skip_space(struct data_reader *reader)
 {
     while (reader->at < reader->end &&
-           (is_space(*reader->at) || *reader->at == ';')) {
+           (data_is_space(*reader->at) || *reader->at == ';')) {
         if (*reader->at == ';') {
             reader->at = data_line_end(reader->at, reader->end);
         } else {
@@ -108,21 +110,29 @@ static bool skip_brackets(struct data_reader *reader)
 
 /* --- values --------------------------------------------------------------- */
 
+static const char *word_end(const char *at, const char *end)
+{
+    while (at < end && !ends_word(*at)) {
+        at++;
+    }
+    return at;
+}
+
 static bool next_word(struct data_reader *reader, struct data_value *value)
 {
     const char *at = reader->at;
-    at += *at == ':';
-    value->kind = DATA_WORD;
-    value->begin = at;
-    while (at < reader->end && !ends_word(*at)) {
-        at++;
+    bool is_character = *at == '\\' && at + 1 < reader->end;
+    value->kind = *at == ':' ? DATA_KEYWORD : DATA_WORD;
+    value->begin = *at == ':' ? at + 1 : at;
+    value->end = word_end(is_character ? at + 2 : value->begin, reader->end);
+    size_t size = (size_t)(value->end - value->begin);
+    if (size == 0) {
+        return refuse(reader, at, "a value is missing here");
     }
-    value->end = at;
-    if (at == value->begin) {
-        return refuse(reader, reader->at, "a value is missing here");
-    }
-    reader->at = at;
-    if (data_is(value, "nil") || data_is(value, "null")) {
+    reader->at = value->end;
+    if (value->kind == DATA_WORD &&
+        ((size == 3 && memcmp(at, "nil", size) == 0) ||
+         (size == 4 && memcmp(at, "null", size) == 0))) {
         value->kind = DATA_NOTHING;
     }
     return true;
@@ -139,25 +149,30 @@ static bool next_brackets(struct data_reader *reader, struct data_value *value)
     return true;
 }
 
-/* Goes behind a tag, to the value that it belongs to, and behind the mark of a
- * value to leave out, which is counted. `*is_set` becomes whether a set begins.
- */
+/* Goes behind tags, to the value that they belong to, and behind the mark of a
+ * value to leave out, which is counted. `##Inf` and `#{` begin values. */
 static bool skip_tags(struct data_reader *reader, size_t *left_out,
-                      bool *is_set)
+                      struct data_value *value)
 {
-    *is_set = false;
-    for (skip_space(reader); reader->at < reader->end && *reader->at == '#';
+    const char *mark = NULL;
+    for (skip_space(reader);
+         reader->end - reader->at > 1 && *reader->at == '#' &&
+         reader->at[1] != '#' && reader->at[1] != '{' && reader->at[1] != '\'';
          skip_space(reader)) {
-        struct data_value tag;
-        reader->at++;
-        bool ends = reader->at == reader->end;
-        *is_set = !ends && *reader->at == '{';
-        if (!ends && *reader->at == '_') {
-            reader->at++;
+        mark = reader->at;
+        if (mark[1] == '_') {
+            reader->at += 2;
             ++*left_out;
-        } else if (!*is_set && !next_word(reader, &tag)) {
-            return false;
+        } else if (data_is_space(mark[1])) {
+            return refuse(reader, mark, "a tag is missing after this #");
+        } else {
+            reader->at = word_end(mark + 1, reader->end);
+            value->tag = mark;
+            value->tag_size = (unsigned)(reader->at - mark);
         }
+    }
+    if (reader->at == reader->end && mark != NULL) {
+        return refuse(reader, mark, "a value is missing here");
     }
     return reader->problem == NULL && reader->at < reader->end;
 }
@@ -183,21 +198,27 @@ static bool next_value(struct data_reader *reader, struct data_value *value)
     case '}':
         return refuse(reader, reader->at, "this bracket was never opened");
     default:
-        return next_word(reader, value);
+        if (*reader->at != '#' || reader->end - reader->at < 2 ||
+            reader->at[1] != '{') {
+            return next_word(reader, value);
+        }
+        reader->at++;
+        bool is_closed = next_brackets(reader, value);
+        value->kind = DATA_SET;
+        return is_closed;
     }
 }
 
 bool data_next(struct data_reader *reader, struct data_value *value)
 {
     size_t left_out = 0;
-    bool is_set;
     do {
-        if (!skip_tags(reader, &left_out, &is_set) ||
+        *value = (struct data_value){0};
+        if (!skip_tags(reader, &left_out, value) ||
             !next_value(reader, value)) {
             return false;
         }
     } while (left_out-- > 0);
-    value->kind = is_set ? DATA_LIST : value->kind;
     return true;
 }
 
@@ -218,22 +239,6 @@ bool data_next_pair(struct data_reader *reader, struct data_value *key,
                    : false;
     }
     return true;
-}
-
-struct data_reader data_find(const struct data_value *map,
-                             struct data_member *members, size_t count)
-{
-    struct data_reader inside = data_inside(map);
-    struct data_value key;
-    struct data_value value;
-    while (data_next_pair(&inside, &key, &value)) {
-        for (size_t i = 0; i < count; i++) {
-            if (data_is(&key, members[i].name)) {
-                members[i].value = value;
-            }
-        }
-    }
-    return inside;
 }
 
 struct data_reader data_inside(const struct data_value *value)
@@ -260,7 +265,8 @@ bool data_items(const struct data_value *value, struct data_value *items,
 bool data_is(const struct data_value *value, const char *word)
 {
     size_t size = strlen(word);
-    return (value->kind == DATA_WORD || value->kind == DATA_STRING) &&
+    return (value->kind == DATA_WORD || value->kind == DATA_KEYWORD ||
+            value->kind == DATA_STRING) &&
            (size_t)(value->end - value->begin) == size &&
            strncasecmp(value->begin, word, size) == 0;
 }

@@ -4,8 +4,7 @@
  * from its value. So one reader serves both. It finds where a value ends and
  * what kind it is, and copies nothing: what is inside a list or a map is read
  * when somebody asks for it. That is what makes files of a million operations
- * cheap. Comments, commas, `#_` and tags such as `#jepsen.history.Op` are
- * passed over.
+ * cheap. Comments, commas and what follows `#_` are passed over.
  */
 #ifndef TOOLS_HISTORY_DATA_H
 #define TOOLS_HISTORY_DATA_H
@@ -19,15 +18,20 @@
 enum data_kind {
     DATA_NOTHING, /* nil, null */
     DATA_STRING,
-    DATA_WORD, /* a number, a keyword without its colon, true, any symbol */
-    DATA_LIST, /* in round or square brackets, or a set */
+    DATA_WORD,    /* a number, true, a character, any symbol */
+    DATA_KEYWORD, /* without its colon */
+    DATA_LIST,    /* in round or square brackets */
+    DATA_SET,
     DATA_MAP,
 };
 
+/* All zero: a value that is not there. */
 struct data_value {
-    enum data_kind kind;
     const char *begin, *end; /* what stands between quotes or brackets, or the
                                 whole word */
+    const char *tag;         /* "#uuid" before it, `tag_size` bytes; or NULL */
+    unsigned tag_size;
+    enum data_kind kind;
 };
 
 /* For "%.*s": the value as it stands there, up to a length. */
@@ -42,23 +46,15 @@ struct data_reader {
     const char *problem; /* what is wrong at `at`; NULL: nothing so far */
 };
 
+/* Whether it can stand between values: white space, or a comma. */
+bool data_is_space(char letter);
+
 /* Reads the next value. False at the end, or at a problem. */
 bool data_next(struct data_reader *reader, struct data_value *value);
 
 /* The same for a key and its value. */
 bool data_next_pair(struct data_reader *reader, struct data_value *key,
                     struct data_value *value);
-
-/* A member that is looked for in a map. */
-struct data_member {
-    const char *name;
-    struct data_value value; /* `begin` is NULL if it is not there */
-};
-
-/* Looks for members by their names. Returns the reader of the map at its end,
- * or at a problem. */
-struct data_reader data_find(const struct data_value *map,
-                             struct data_member *members, size_t count);
 
 /* Reads what is inside a list or a map. */
 struct data_reader data_inside(const struct data_value *value);
@@ -71,7 +67,7 @@ bool data_items(const struct data_value *value, struct data_value *items,
  * text's end. */
 const char *data_line_end(const char *at, const char *end);
 
-/* Whether it is this word or string, in lower or upper case. */
+/* Whether it is this word, keyword or string, in lower or upper case. */
 bool data_is(const struct data_value *value, const char *word);
 
 /* Copies a string's content to `to`, without its escapes: no more bytes than it

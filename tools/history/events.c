@@ -1,161 +1,54 @@
 #include "tools/history/events.h"
 
 #include <ctype.h>
-#include <string.h>
 
+#include "sim/base/memory.h"
 #include "tools/history/formats.h"
 
-/* --- words ---------------------------------------------------------------- */
-
-struct word {
-    const char *word;
-    int meaning;
-};
-
-enum event_type { EVENT_INVOKE, EVENT_OK, EVENT_FAIL, EVENT_INFO };
-
-static const struct word types[] = {
-    {"invoke", EVENT_INVOKE}, {"ok", EVENT_OK}, {"fail", EVENT_FAIL},
-    {"info", EVENT_INFO},     {NULL, 0},
-};
-
-static bool look_up(const struct word *words, const struct data_value *word,
-                    int *meaning)
+enum event_type events_type(const struct data_value *word)
 {
-    for (; words->word != NULL; words++) {
-        if (data_is(word, words->word)) {
-            *meaning = words->meaning;
-            return true;
-        }
+    static const char *const words[EVENT_OTHER] = {
+        [EVENT_INVOKE] = "invoke",
+        [EVENT_OK] = "ok",
+        [EVENT_FAIL] = "fail",
+        [EVENT_INFO] = "info",
+    };
+    int type = 0;
+    while (type < EVENT_OTHER && !data_is(word, words[type])) {
+        type++;
     }
-    return false;
+    return (enum event_type)type;
 }
 
-/* --- the beginning -------------------------------------------------------- */
-
-/* Jepsen writes the key of independent registers before the value: [3 nil],
- * [3 [1 2]]. */
-static void split_key(struct event *event, enum sim_history_kind kind)
+bool events_is_numbered(const struct event *event)
 {
-    struct data_value pair[2];
-    struct data_value change[2];
-    if (event->key.begin == NULL && data_items(&event->value, pair, 2) &&
-        (kind != SIM_HISTORY_COMPARE_AND_SET ||
-         data_items(&pair[1], change, 2))) {
-        event->key = pair[0];
-        event->value = pair[1];
+    const char *at = event->client.begin;
+    while (at < event->client.end && isdigit((unsigned char)*at)) {
+        at++;
     }
+    return at > event->client.begin && at == event->client.end;
 }
 
-static bool begin(struct operations *operations, struct event *event,
+bool events_is_fault(const struct event *event)
+{
+    struct sim_history_request request;
+    return !events_is_numbered(event) &&
+           !operations_knows(&event->function, &request) &&
+           (data_is(&event->client, "nemesis") ||
+            (data_is(&event->type, "info") && event->function.begin != NULL));
+}
+
+/* A client waits for an operation if its name has a note: the number of that.
+ */
+static uint32_t *open_of(struct operations *operations, uint64_t client)
+{
+    return sim_intern_note(operations->names.table, client);
+}
+
+static bool begin(struct operations *operations, const struct event *event,
                   uint64_t client)
 {
-    struct operation new = {
-        .client = client,
-        .outcome = SIM_HISTORY_UNANSWERED,
-        .began_at = (size_t)(event->at - operations->text),
-    };
-    struct sim_history_request *request = &new.request;
-    if (!operations_kind(operations, &event->function, request)) {
-        return false;
-    }
-    enum sim_history_kind kind = request->kind;
-    split_key(event, kind);
-    request->key = operations_name(operations, &event->key);
-    if (kind == SIM_HISTORY_COMPARE_AND_SET) {
-        struct data_value change[2];
-        if (!data_items(&event->value, change, 2)) {
-            return operations_refuse(
-                operations, event->at,
-                "the value of '%.*s' must be a list of two: what is expected, "
-                "and the new value",
-                DATA_SHOWN(event->function));
-        }
-        request->expected = operations_name(operations, &change[0]);
-        request->value = operations_name(operations, &change[1]);
-    } else if (kind != SIM_HISTORY_READ) {
-        request->value = operations_name(operations, &event->value);
-    }
-    new.began = operations->n_moments++;
-    uint32_t number = operations_add(operations, &new);
-    *sim_intern_note(operations->names, client) = number;
-    return operations->problem == NULL;
-}
-
-/* --- the end -------------------------------------------------------------- */
-
-static bool end(struct operations *operations, struct event *event,
-                enum event_type type, uint64_t client)
-{
-    uint32_t *open = sim_intern_note(operations->names, client);
-    if (*open == SIM_INTERN_NO_NOTE) {
-        return operations_refuse(operations, event->at,
-                                 "client %.*s ends an operation, but has begun "
-                                 "none",
-                                 DATA_SHOWN(event->client));
-    }
-    struct operation *operation = &operations->items[*open];
-    enum sim_history_kind kind = operation->request.kind;
-    struct sim_history_request said = {0};
-    if (event->function.begin != NULL &&
-        (!operations_kind(operations, &event->function, &said) ||
-         said.kind != kind || said.appends != operation->request.appends)) {
-        return operations_refuse(
-            operations, event->at,
-            "client %.*s ends '%.*s', but has begun another operation in line "
-            "%zu",
-            DATA_SHOWN(event->client), DATA_SHOWN(event->function),
-            operations_line(operations, operation->began_at));
-    }
-    *open = SIM_INTERN_NO_NOTE;
-    if (type == EVENT_INFO) {
-        return true;
-    }
-    if (type == EVENT_FAIL) {
-        operation->outcome = SIM_HISTORY_FAILED;
-        return true;
-    }
-    operation->outcome = SIM_HISTORY_RETURNED;
-    operation->result.succeeded = true;
-    operation->ended = operations->n_moments++;
-    operation->ended_at = (size_t)(event->at - operations->text);
-    if (kind == SIM_HISTORY_READ) {
-        struct data_value pair[2];
-        bool keyed =
-            event->key.begin == NULL && operation->request.key != 0 &&
-            data_items(&event->value, pair, 2) &&
-            operations_name(operations, &pair[0]) == operation->request.key;
-        operation->result.value =
-            operations_name(operations, keyed ? &pair[1] : &event->value);
-    }
-    return operations->problem == NULL;
-}
-
-/* Faults have a name where clients have a number. */
-static bool is_client(const struct data_value *client)
-{
-    return client->begin != NULL && client->begin < client->end &&
-           isdigit((unsigned char)client->begin[0]);
-}
-
-bool events_add(struct operations *operations, const struct event *event)
-{
-    int type = 0;
-    if (!is_client(&event->client)) {
-        return true;
-    }
-    if (!look_up(types, &event->type, &type)) {
-        return operations_refuse(operations, event->at,
-                                 "an event is invoke, ok, fail or info, not "
-                                 "'%.*s'",
-                                 DATA_SHOWN(event->type));
-    }
-    struct event copy = *event;
-    uint64_t client = operations_name(operations, &event->client);
-    if (type != EVENT_INVOKE) {
-        return end(operations, &copy, (enum event_type)type, client);
-    }
-    uint32_t open = *sim_intern_note(operations->names, client);
+    uint32_t open = *open_of(operations, client);
     if (open != SIM_INTERN_NO_NOTE) {
         return operations_refuse(
             operations, event->at,
@@ -164,27 +57,124 @@ bool events_add(struct operations *operations, const struct event *event)
             DATA_SHOWN(event->client),
             operations_line(operations, operations->items[open].began_at));
     }
-    return begin(operations, &copy, client);
-}
-
-/* --- a map ---------------------------------------------------------------- */
-
-bool event_take(struct operations *operations, const struct data_value *map)
-{
-    enum { TYPE, PROCESS, FUNCTION, KEY, VALUE, MEMBERS };
-    struct data_member members[MEMBERS] = {
-        [TYPE] = {"type", {0}},   [PROCESS] = {"process", {0}},
-        [FUNCTION] = {"f", {0}},  [KEY] = {"key", {0}},
-        [VALUE] = {"value", {0}},
+    struct operation new = {
+        .client = client,
+        .outcome = SIM_HISTORY_UNANSWERED,
+        .began = operations->n_moments++,
+        .began_at = (size_t)(event->at - operations->text),
     };
-    struct event event = {.at = map->begin};
-    if (!operations_find(operations, map, members, MEMBERS)) {
+    if (!operations_kind(operations, &event->function, &new.request) ||
+        !operations_key(operations, event->at, &event->key, &new.request)) {
         return false;
     }
-    event.type = members[TYPE].value;
-    event.client = members[PROCESS].value;
-    event.function = members[FUNCTION].value;
-    event.key = members[KEY].value;
-    event.value = members[VALUE].value;
-    return events_add(operations, &event);
+    uint32_t number = operations_add(operations, &new);
+    *open_of(operations, client) = number;
+    operations->values =
+        sim_grow(operations->values, &operations->values_capacity,
+                 operations->count, sizeof *operations->values);
+    operations->values[number] =
+        (struct operation_values){.invoked = event->value};
+    return true;
+}
+
+/* Whether all that the event says of its operation fits the invocation. */
+static bool is_about(struct operations *operations, const struct event *event,
+                     const struct sim_history_request *request)
+{
+    struct sim_history_request said = *request;
+    if (event->function.begin != NULL &&
+        !operations_knows(&event->function, &said)) {
+        return false;
+    }
+    if (event->key.begin != NULL) {
+        said.key = operations_name(operations, &event->key);
+    }
+    return said.kind == request->kind && said.appends == request->appends &&
+           said.key == request->key;
+}
+
+static bool end(struct operations *operations, const struct event *event,
+                enum event_type type, uint64_t client)
+{
+    uint32_t open = *open_of(operations, client);
+    if (open == SIM_INTERN_NO_NOTE && type == EVENT_INFO) {
+        notes_skip(&operations->notes, SKIP_INFO, event->at);
+        return true;
+    }
+    if (open == SIM_INTERN_NO_NOTE) {
+        return operations_refuse(operations, event->at,
+                                 "client %.*s ends an operation, but has begun "
+                                 "none",
+                                 DATA_SHOWN(event->client));
+    }
+    struct operation *operation = &operations->items[open];
+    if (!is_about(operations, event, &operation->request)) {
+        return operations_refuse(
+            operations, event->at,
+            "client %.*s ends another operation than it has begun in line %zu",
+            DATA_SHOWN(event->client),
+            operations_line(operations, operation->began_at));
+    }
+    *open_of(operations, client) = SIM_INTERN_NO_NOTE;
+    if (type == EVENT_FAIL) {
+        operation->outcome = SIM_HISTORY_FAILED;
+    } else if (type == EVENT_OK) {
+        operation->outcome = SIM_HISTORY_RETURNED;
+        operation->result.succeeded = true;
+        operation->ended = operations->n_moments++;
+        operation->ended_at = (size_t)(event->at - operations->text);
+        operations->values[open].ok = event->value;
+    }
+    return operations->problem == NULL;
+}
+
+bool events_add(struct operations *operations, const struct event *event)
+{
+    if (events_is_fault(event)) {
+        notes_skip(&operations->notes, SKIP_FAULT, event->at);
+        return true;
+    }
+    enum event_type type = events_type(&event->type);
+    if (type == EVENT_OTHER) {
+        return operations_refuse(operations, event->at,
+                                 "an event is invoke, ok, fail or info, not "
+                                 "'%.*s'",
+                                 DATA_SHOWN(event->type));
+    }
+    uint64_t client = operations_name(operations, &event->client);
+    if (client == 0) {
+        return operations_refuse(operations, event->at,
+                                 "the process of an event cannot be nil");
+    }
+    return type == EVENT_INVOKE ? begin(operations, event, client)
+                                : end(operations, event, type, client);
+}
+
+bool event_take(struct operations *operations, const struct fields *fields)
+{
+    struct event event = {
+        .client = fields->of[FIELD_PROCESS],
+        .type = fields->of[FIELD_TYPE],
+        .function = fields->of[FIELD_F],
+        .key = fields->of[FIELD_KEY],
+        .value = fields->of[FIELD_VALUE],
+        .at = fields->map.begin,
+    };
+    if (!fields_need(operations, fields, FIELD_TYPE, "an event") ||
+        !fields_need(operations, fields, FIELD_PROCESS, "an event")) {
+        return false;
+    }
+    if (events_is_fault(&event)) {
+        return events_add(operations, &event);
+    }
+    fields_note_ignored(operations, fields);
+    enum event_type type = events_type(&event.type);
+    bool reads =
+        data_is(&event.function, "read") || data_is(&event.function, "get");
+    return (type != EVENT_INVOKE ||
+            fields_need(operations, fields, FIELD_F, "an invocation")) &&
+           (type != EVENT_OK || !reads ||
+            fields_need(operations, fields, FIELD_VALUE,
+                        "a read that is ok")) &&
+           events_add(operations, &event);
 }

@@ -3,34 +3,63 @@
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
-#include <string.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/utf8.h"
+
+/* To find a line's number, no more than so many bytes are gone through. */
+#define BLOCK_BYTES ((size_t)1024)
 
 /* `base` is the first member of the struct that is meant. */
 static const uint8_t *bytes_of(const struct sim_history_contents *contents,
                                uint64_t value, uint32_t *size)
 {
     const struct operations *operations = (const struct operations *)contents;
-    return sim_intern_bytes(operations->names, value, size);
+    return sim_intern_bytes(operations->names.table, value, size);
+}
+
+bool format_is_jepsen(enum format format)
+{
+    return format == FORMAT_EDN || format == FORMAT_JSON ||
+           format == FORMAT_LOG;
+}
+
+/* A line ends with a line feed, or with a carriage return without one. */
+static uint32_t count_line_ends(const char *text, size_t size)
+{
+    uint32_t n = 0;
+    for (size_t i = 0; i < size; i++) {
+        n += text[i] == '\n' || (text[i] == '\r' && text[i + 1] != '\n');
+    }
+    return n;
 }
 
 struct operations operations_new(const char *text, size_t size)
 {
+    size_t n_blocks = size / BLOCK_BYTES + 1;
+    uint32_t *lines_before = sim_calloc(n_blocks, sizeof *lines_before);
+    for (size_t i = 1; i < n_blocks; i++) {
+        lines_before[i] =
+            lines_before[i - 1] +
+            count_line_ends(text + (i - 1) * BLOCK_BYTES, BLOCK_BYTES);
+    }
     return (struct operations){
         .contents = {bytes_of},
         .text = text,
         .size = size,
-        .names = sim_intern_new(),
+        .lines_before = lines_before,
+        .names = names_new(),
     };
 }
 
 void operations_free(struct operations *operations)
 {
-    sim_intern_free(operations->names);
+    names_free(&operations->names);
+    notes_free(&operations->notes);
+    free(operations->lines_before);
     free(operations->items);
     free(operations->times);
-    free(operations->bytes);
+    free(operations->values);
 }
 
 bool operations_refuse(struct operations *operations, const char *at,
@@ -42,82 +71,28 @@ bool operations_refuse(struct operations *operations, const char *at,
         vsnprintf(operations->problem_text, sizeof operations->problem_text,
                   format, arguments);
         va_end(arguments);
+        sim_utf8_clean(operations->problem_text);
         operations->problem = operations->problem_text;
         operations->problem_at = (size_t)(at - operations->text);
     }
     return false;
 }
 
-/* --- names ---------------------------------------------------------------- */
-
-/* Adds the bytes of a value; false if they are not a text. */
-static bool add_bytes(struct operations *operations,
-                      const struct data_value *value, size_t *size)
-{
-    size_t length = (size_t)(value->end - value->begin);
-    operations->bytes = sim_grow(operations->bytes, &operations->bytes_capacity,
-                                 *size + length + 1, 1);
-    char *to = operations->bytes + *size;
-    if (value->kind == DATA_STRING) {
-        length = data_unescape(value, to);
-        if (length == SIZE_MAX) {
-            return operations_refuse(operations, value->begin,
-                                     "a string with an unknown escape");
-        }
-    } else if (length > 0) {
-        memcpy(to, value->begin, length);
-    }
-    if (memchr(to, 0xfe, length) != NULL || memchr(to, 0xff, length) != NULL) {
-        return operations_refuse(operations, value->begin,
-                                 "this text is not UTF-8");
-    }
-    *size += length;
-    return true;
-}
+/* --- operations ----------------------------------------------------------- */
 
 uint64_t operations_name(struct operations *operations,
                          const struct data_value *value)
 {
-    size_t size = 0;
-    if (value->kind == DATA_NOTHING) {
-        return 0;
+    struct names *names = &operations->names;
+    uint64_t name = names_add(names, value);
+    if (names->problem != NULL) {
+        operations_refuse(operations, names->problem_at, "%s", names->problem);
     }
-    if (value->kind != DATA_LIST) {
-        add_bytes(operations, value, &size);
-    } else {
-        operations->has_lists = true;
-        struct data_reader items = data_inside(value);
-        struct data_value item;
-        while (data_next(&items, &item)) {
-            operations->bytes = sim_grow(
-                operations->bytes, &operations->bytes_capacity, size + 1, 1);
-            operations->bytes[size++] = (char)OPERATIONS_ITEM;
-            add_bytes(operations, &item, &size);
-        }
-        if (items.problem != NULL) {
-            operations_refuse(operations, items.at, "%s", items.problem);
-        }
-    }
-    return size == 0 ? 0
-                     : sim_intern_add(operations->names,
-                                      (const uint8_t *)operations->bytes,
-                                      (uint32_t)size);
+    return name;
 }
 
-/* --- operations ----------------------------------------------------------- */
-
-bool operations_find(struct operations *operations,
-                     const struct data_value *map, struct data_member *members,
-                     size_t count)
-{
-    struct data_reader end = data_find(map, members, count);
-    return end.problem == NULL ||
-           operations_refuse(operations, end.at, "%s", end.problem);
-}
-
-bool operations_kind(struct operations *operations,
-                     const struct data_value *word,
-                     struct sim_history_request *request)
+bool operations_knows(const struct data_value *word,
+                      struct sim_history_request *request)
 {
     static const struct {
         const char *word;
@@ -140,11 +115,38 @@ bool operations_kind(struct operations *operations,
             return true;
         }
     }
-    return operations_refuse(
-        operations, word->begin,
-        "'%.*s' is not a known operation; write read, write, append or "
-        "compare_and_set",
-        DATA_SHOWN(*word));
+    return false;
+}
+
+bool operations_kind(struct operations *operations,
+                     const struct data_value *word,
+                     struct sim_history_request *request)
+{
+    operations->has_gets = operations->has_gets || data_is(word, "get");
+    return operations_knows(word, request) ||
+           operations_refuse(
+               operations, word->begin,
+               "'%.*s' is not a known operation; only registers are checked, "
+               "with read, write, append and compare_and_set",
+               DATA_SHOWN(*word));
+}
+
+bool operations_key(struct operations *operations, const char *at,
+                    const struct data_value *key,
+                    struct sim_history_request *request)
+{
+    bool has_key = key->begin != NULL;
+    if (operations->count > 0 && has_key != operations->has_keys) {
+        return operations_refuse(
+            operations, at,
+            "this operation has %s \"key\", but the one in line %zu has %s",
+            has_key ? "a" : "no",
+            operations_line(operations, operations->items[0].began_at),
+            has_key ? "none" : "one");
+    }
+    operations->has_keys = has_key;
+    request->key = operations_name(operations, key);
+    return operations->problem == NULL;
 }
 
 uint32_t operations_add(struct operations *operations,
@@ -157,38 +159,21 @@ uint32_t operations_add(struct operations *operations,
     return (uint32_t)operations->count++;
 }
 
-size_t operations_line(const struct operations *operations, size_t at)
+size_t operations_count(const struct operations *operations,
+                        enum sim_history_outcome outcome)
 {
-    size_t line = 1;
-    const char *end = operations->text + at;
-    for (const char *from = operations->text;
-         (from = memchr(from, '\n', (size_t)(end - from))) != NULL; from++) {
-        line++;
+    size_t n = 0;
+    for (size_t i = 0; i < operations->count; i++) {
+        n += operations->items[i].outcome == outcome;
     }
-    return line;
+    return n;
 }
 
-void operations_finish(struct operations *operations)
+size_t operations_line(const struct operations *operations, size_t at)
 {
-    for (size_t i = 0; operations->has_lists && i < operations->count; i++) {
-        struct sim_history_request *request = &operations->items[i].request;
-        if (!request->appends || request->value == 0) {
-            continue;
-        }
-        uint32_t size;
-        const uint8_t *bytes =
-            sim_intern_bytes(operations->names, request->value, &size);
-        if (bytes[0] == OPERATIONS_ITEM) {
-            continue;
-        }
-        operations->bytes =
-            sim_grow(operations->bytes, &operations->bytes_capacity,
-                     (size_t)size + 1, 1);
-        operations->bytes[0] = (char)OPERATIONS_ITEM;
-        memcpy(operations->bytes + 1, bytes, size);
-        request->value = sim_intern_add(
-            operations->names, (const uint8_t *)operations->bytes, size + 1);
-    }
+    size_t in_block = at % BLOCK_BYTES;
+    return (size_t)1 + operations->lines_before[at / BLOCK_BYTES] +
+           count_line_ends(operations->text + at - in_block, in_block);
 }
 
 /* --- for the judge -------------------------------------------------------- */
@@ -202,6 +187,7 @@ struct sim_history *operations_history(const struct operations *operations,
     uint32_t *ids = sim_calloc(operations->count, sizeof *ids);
     struct sim_history *history = sim_history_new();
     sim_history_set_contents(history, &operations->contents);
+    sim_history_set_initial(history, operations->initial);
     for (uint64_t i = 0; i < operations->n_moments; i++) {
         moments[i] = NO_MOMENT;
     }

@@ -1,26 +1,36 @@
 /* A history of clients, as a file tells it: operations, from whatever format.
  *
  * Readers of formats add operations here; the judge in sim/history/ gets them
- * from here. Keys, values and clients are texts, each with a number. A number
- * or a word is the same value as a string of the same letters (5 is "5"), since
- * many a store gives back as a string what was written as a number. Nothing
- * (nil, null), the empty string and the empty list are one value, 0: a key has
- * it before the first write.
+ * from here. A reader has three choices for each map or line: it becomes part
+ * of an operation, it is skipped with notes_skip(), or the file is refused with
+ * operations_refuse().
  */
 #ifndef TOOLS_HISTORY_OPERATIONS_H
 #define TOOLS_HISTORY_OPERATIONS_H
 
-#include "sim/base/intern.h"
 #include "sim/history/linearizability.h"
-#include "tools/history/data.h"
+#include "tools/history/names.h"
+#include "tools/history/notes.h"
 
-/* Begins each item of a list in a value's bytes; no text in UTF-8 has it. */
-#define OPERATIONS_ITEM 0xfeu
+enum format {
+    FORMAT_UNKNOWN,
+    FORMAT_LINES, /* whole operations with their times */
+    FORMAT_EDN,   /* Jepsen's events */
+    FORMAT_JSON,  /* the same */
+    FORMAT_LOG,   /* the same, in lines of a log */
+    FORMAT_TRACE, /* of raftsim */
+};
 
 /* A time as a decimal number, in whatever unit. */
 struct operation_time {
     uint64_t whole;
     uint64_t fraction; /* its first 18 digits */
+};
+
+/* The values of an operation's two events. */
+struct operation_values {
+    struct data_value invoked;
+    struct data_value ok;
 };
 
 struct operation {
@@ -35,24 +45,32 @@ struct operation {
 
 struct operations {
     struct sim_history_contents contents;
-    const char *text; /* the file's, `size` bytes: not owned */
+    const char *text; /* the file's, `size` bytes and a NUL: not owned */
     size_t size;
-    struct sim_intern *names; /* of keys, values and clients */
+    uint32_t *lines_before; /* by block of the text */
+    enum format format;
+    struct names names;
+    struct notes notes;
     struct operation *items;
     size_t count, capacity;
-    uint64_t n_moments;           /* beginnings and ends so far */
-    struct operation_time *times; /* two of each operation: from when to when.
-                                     NULL: their order is that of the file */
+    uint64_t n_moments; /* beginnings and ends so far */
+    uint64_t initial;   /* the value of each key at first */
+    bool has_keys;      /* the operations have a field for it */
+    bool has_gets;      /* a read is called "get" */
+
+    struct operation_time *times; /* FORMAT_LINES: two of each operation */
     size_t times_capacity;
-    bool has_lists; /* some values are lists */
-    char *bytes;    /* room for a name */
-    size_t bytes_capacity;
+    struct operation_values *values; /* Jepsen's formats: of each operation */
+    size_t values_capacity;
+
     const char *problem; /* what cannot be read, or NULL; at `problem_at` */
     size_t problem_at;
-    char problem_text[256];
+    char problem_text[320];
 };
 
-/* Of a text that outlives them. */
+bool format_is_jepsen(enum format format);
+
+/* Of a text that outlives them, and is shorter than 4 GiB. */
 struct operations operations_new(const char *text, size_t size);
 void operations_free(struct operations *operations);
 
@@ -62,30 +80,35 @@ bool operations_refuse(struct operations *operations, const char *at,
                        const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 
-/* The number of a key, value or client; 0 for nothing. */
+/* The number of a value in the text; 0 for nothing, and if it is refused. */
 uint64_t operations_name(struct operations *operations,
                          const struct data_value *value);
 
-/* Looks for members of a map, as data_find(); false if it cannot be read. */
-bool operations_find(struct operations *operations,
-                     const struct data_value *map, struct data_member *members,
-                     size_t count);
-
 /* Sets what a word such as "read" or "cas" asks for; false if it is unknown. */
+bool operations_knows(const struct data_value *word,
+                      struct sim_history_request *request);
+
+/* The same, and refuses an unknown one. */
 bool operations_kind(struct operations *operations,
                      const struct data_value *word,
                      struct sim_history_request *request);
+
+/* Sets the key of the next operation, which stands at `at`. All have the field,
+ * or none. */
+bool operations_key(struct operations *operations, const char *at,
+                    const struct data_value *key,
+                    struct sim_history_request *request);
 
 /* Adds an operation and gives its number. */
 uint32_t operations_add(struct operations *operations,
                         const struct operation *operation);
 
+/* How many operations came to this. */
+size_t operations_count(const struct operations *operations,
+                        enum sim_history_outcome outcome);
+
 /* The line that a place in the text is in, from 1. */
 size_t operations_line(const struct operations *operations, size_t at);
-
-/* To be called when all are there: if some values are lists, what was appended
- * are items. */
-void operations_finish(struct operations *operations);
 
 /* The history for the judge, to be freed before these. `*numbers`, to be freed,
  * becomes the number here of each operation there. */

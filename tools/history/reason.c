@@ -7,13 +7,21 @@
 
 /* More are no explanation. */
 #define MOST_VALUES 4u
+#define MOST_OPERATIONS 64u
+
+/* An operation of the window. */
+static const struct operation *in_window(const struct verdict *verdict,
+                                         size_t i)
+{
+    return verdict_get(verdict, verdict->found.window[i]);
+}
 
 /* The operation that ended last: up to there, an order exists. */
 static const struct operation *last_of(const struct verdict *verdict)
 {
-    const struct operation *last = verdict_operation(verdict, 0);
+    const struct operation *last = in_window(verdict, 0);
     for (size_t i = 1; i < verdict->found.n_window; i++) {
-        const struct operation *next = verdict_operation(verdict, i);
+        const struct operation *next = in_window(verdict, i);
         last = next->ended > last->ended ? next : last;
     }
     return last;
@@ -48,8 +56,8 @@ static struct bytes bytes_of(const struct verdict *verdict, uint64_t value)
 {
     struct bytes bytes = {0};
     if (value != 0) {
-        bytes.at =
-            sim_intern_bytes(verdict->operations.names, value, &bytes.size);
+        bytes.at = sim_intern_bytes(verdict->operations.names.table, value,
+                                    &bytes.size);
     }
     return bytes;
 }
@@ -60,8 +68,8 @@ static bool contains(struct bytes value, struct bytes part)
     for (uint32_t i = 0; i + part.size <= value.size; i++) {
         uint32_t end = i + part.size;
         if (memcmp(value.at + i, part.at, part.size) == 0 &&
-            (part.at[0] != OPERATIONS_ITEM || end == value.size ||
-             value.at[end] == OPERATIONS_ITEM)) {
+            (part.at[0] != NAMES_ITEM || end == value.size ||
+             value.at[end] == NAMES_ITEM)) {
             return true;
         }
     }
@@ -86,7 +94,7 @@ static bool add_missing(struct text *text, const struct verdict *verdict,
 {
     struct bytes seen = bytes_of(verdict, last->result.value);
     for (size_t i = 0; i < verdict->found.n_window; i++) {
-        const struct operation *other = verdict_operation(verdict, i);
+        const struct operation *other = in_window(verdict, i);
         uint64_t part = other->request.value;
         if (other->request.appends && part != 0 && other->ended < last->began &&
             !contains(seen, bytes_of(verdict, part))) {
@@ -106,11 +114,10 @@ static uint32_t common_size(struct bytes a, struct bytes b)
     while (size < a.size && size < b.size && a.at[size] == b.at[size]) {
         size++;
     }
-    bool is_list = a.size > 0 && a.at[0] == OPERATIONS_ITEM;
-    bool is_between = (size == a.size || a.at[size] == OPERATIONS_ITEM) &&
-                      (size == b.size || b.at[size] == OPERATIONS_ITEM);
-    while (is_list && !is_between && size > 0 &&
-           a.at[size - 1] != OPERATIONS_ITEM) {
+    bool is_list = a.size > 0 && a.at[0] == NAMES_ITEM;
+    bool is_between = (size == a.size || a.at[size] == NAMES_ITEM) &&
+                      (size == b.size || b.at[size] == NAMES_ITEM);
+    while (is_list && !is_between && size > 0 && a.at[size - 1] != NAMES_ITEM) {
         size--;
     }
     return is_list && !is_between && size > 0 ? size - 1 : size;
@@ -118,16 +125,17 @@ static uint32_t common_size(struct bytes a, struct bytes b)
 
 /* How a value goes on from there: the next item of a list, or all that is left
  * of a string. */
-static void add_rest(struct text *text, struct bytes value, uint32_t from)
+static void add_rest(struct text *text, const struct verdict *verdict,
+                     struct bytes value, uint32_t from)
 {
     const uint8_t *at = value.at + from;
     uint32_t size = value.size - from;
-    if (*at == OPERATIONS_ITEM) {
-        const uint8_t *next = memchr(at + 1, OPERATIONS_ITEM, size - 1);
+    if (*at == NAMES_ITEM) {
+        const uint8_t *next = memchr(at + 1, NAMES_ITEM, size - 1);
         size = (next != NULL ? (uint32_t)(next - at) : size) - 1;
         at++;
     }
-    value_add_bytes(text, at, size);
+    value_add_bytes(text, &verdict->operations, at, size);
 }
 
 /* Two reads that cannot both be right: what grows begins with what it was. */
@@ -136,7 +144,7 @@ static void add_fork(struct text *text, const struct verdict *verdict,
 {
     struct bytes seen = bytes_of(verdict, last->result.value);
     for (size_t i = 0; i < verdict->found.n_window; i++) {
-        const struct operation *other = verdict_operation(verdict, i);
+        const struct operation *other = in_window(verdict, i);
         if (other->request.kind != SIM_HISTORY_READ || other == last) {
             continue;
         }
@@ -148,11 +156,11 @@ static void add_fork(struct text *text, const struct verdict *verdict,
         text_add(text, common == 0 ? ": one read begins with "
                                    : ": after the same beginning, one read "
                                      "goes on with ");
-        add_rest(text, before, common);
+        add_rest(text, verdict, before, common);
         text_add(text, common == seen.size ? ", and the last one ends"
                                            : ", and the last one with ");
         if (common < seen.size) {
-            add_rest(text, seen, common);
+            add_rest(text, verdict, seen, common);
         }
         return;
     }
@@ -163,7 +171,7 @@ static void add_growth(struct text *text, const struct verdict *verdict,
                        const struct operation *last)
 {
     for (size_t i = 0; i < verdict->found.n_window; i++) {
-        const struct operation *other = verdict_operation(verdict, i);
+        const struct operation *other = in_window(verdict, i);
         if (other->request.kind != SIM_HISTORY_READ &&
             !other->request.appends) {
             return;
@@ -176,24 +184,27 @@ static void add_growth(struct text *text, const struct verdict *verdict,
 
 /* --- values that are put -------------------------------------------------- */
 
-/* Nobody had begun to put that value when it was seen. */
-static bool add_future(struct text *text, const struct verdict *verdict,
-                       const struct operation *last, uint64_t value)
+/* Whether the operation met a value, which is then in `*value`, that was not
+ * there at first and that no client had begun to put. */
+static bool met_unwritten(const struct verdict *verdict,
+                          const struct operation *operation, uint64_t *value)
 {
     const struct operations *operations = &verdict->operations;
+    if (!tells_value(operation, value) || *value == 0 ||
+        *value == operations->initial) {
+        return false;
+    }
     for (size_t i = 0; i < operations->count; i++) {
         const struct operation *other = &operations->items[i];
         const struct sim_history_request *request = &other->request;
-        if (request->key == last->request.key && other != last &&
-            request->kind != SIM_HISTORY_READ && other->began < last->ended &&
+        if (request->key == operation->request.key && other != operation &&
+            request->kind != SIM_HISTORY_READ &&
+            other->began < operation->ended &&
             other->outcome != SIM_HISTORY_FAILED &&
-            (request->appends || request->value == value)) {
+            (request->appends || request->value == *value)) {
             return false;
         }
     }
-    text_add(text, ": no client had written ");
-    value_add(text, operations, value);
-    text_add(text, " by then");
     return true;
 }
 
@@ -220,13 +231,39 @@ void verdict_add_reason(struct text *text, const struct verdict *verdict)
 {
     const struct operation *last = last_of(verdict);
     uint64_t value = 0;
-    if (tells_value(last, &value) && value != 0 &&
-        add_future(text, verdict, last, value)) {
-        return;
-    }
-    if (!is_appended_to(&verdict->operations, last->request.key)) {
+    if (met_unwritten(verdict, last, &value)) {
+        text_add(text, ": no client had written ");
+        value_add(text, &verdict->operations, value);
+        text_add(text, " by then");
+    } else if (!is_appended_to(&verdict->operations, last->request.key)) {
         add_possible(text, verdict, last);
-    } else if (last->request.kind == SIM_HISTORY_READ) {
+    } else if (last->request.kind == SIM_HISTORY_READ &&
+               verdict->found.n_window <= MOST_OPERATIONS) {
         add_growth(text, verdict, last);
+    }
+}
+
+/* --- what may be meant otherwise ------------------------------------------ */
+
+void verdict_hint(struct verdict *verdict)
+{
+    struct operations *operations = &verdict->operations;
+    const struct operation *last = last_of(verdict);
+    uint64_t value = 0;
+    if (verdict->found.from_start && operations->initial == 0 &&
+        operations->format != FORMAT_TRACE) {
+        struct text *text = notes_remark(&operations->notes);
+        text_add(text, "If every key has a value at first, give it with "
+                       "--initial-value");
+        if (met_unwritten(verdict, last, &value)) {
+            text_add(text, ", such as ");
+            value_add(text, operations, value);
+        }
+    }
+    if (format_is_jepsen(operations->format) &&
+        last->request.kind == SIM_HISTORY_READ && last->result.value == 0) {
+        text_add(notes_remark(&operations->notes),
+                 "A read of nil means that the key had no value; Knossos "
+                 "accepts it at any time");
     }
 }

@@ -8,6 +8,7 @@
 
 #include "sim/base/memory.h"
 #include "tools/history/formats.h"
+#include "tools/history/settle.h"
 
 /* --- times ---------------------------------------------------------------- */
 
@@ -40,7 +41,8 @@ static bool read_decimal(const struct data_value *value,
     if (at < value->end) {
         char *end;
         long exponent = strtol(at + 1, &end, 10);
-        if (end != value->end || labs(exponent) > 40) {
+        if (end != value->end || end == at + 1 || exponent > 40 ||
+            exponent < -40) {
             return false;
         }
         decimal->n_whole += (int)exponent;
@@ -82,100 +84,100 @@ static int compare_times(const struct operation_time *a,
 
 /* --- one operation -------------------------------------------------------- */
 
-enum { CLIENT, KIND, KEY, VALUE, EXPECTED, SUCCEEDED, START, END, MEMBERS };
-
-/* Whether the member is there and is not null. */
-static bool has(const struct data_member *member)
+/* Whether the field is there and is not null. */
+static bool has(const struct fields *fields, enum field field)
 {
-    return member->value.begin != NULL && member->value.kind != DATA_NOTHING;
+    return fields->of[field].kind != DATA_NOTHING;
 }
 
 static bool read_times(struct operations *operations,
-                       const struct data_value *map,
-                       const struct data_member *members)
+                       const struct fields *fields)
 {
     size_t place = 2 * operations->count;
     operations->times = sim_grow(operations->times, &operations->times_capacity,
                                  place + 2, sizeof *operations->times);
     struct operation_time *times = &operations->times[place];
     times[1] = (struct operation_time){0};
-    if (!has(&members[START])) {
-        return operations_refuse(operations, map->begin,
-                                 "an operation needs \"start\", the time when "
-                                 "it began");
+    if (!fields_need(operations, fields, FIELD_START, "an operation")) {
+        return false;
     }
-    for (int i = START; i <= END; i++) {
-        if (has(&members[i]) &&
-            !read_time(&members[i].value, &times[i - START])) {
+    for (int i = 0; i < 1 + (has(fields, FIELD_END) ? 1 : 0); i++) {
+        const struct data_value *time =
+            &fields->of[i == 0 ? FIELD_START : FIELD_END];
+        if (!read_time(time, &times[i])) {
             return operations_refuse(
-                operations, members[i].value.begin,
-                "the time '%.*s' is not a number from 0 up",
-                DATA_SHOWN(members[i].value));
+                operations, time->begin,
+                "the time '%.*s' is not a number from 0 up", DATA_SHOWN(*time));
         }
     }
-    if (has(&members[END]) && compare_times(&times[1], &times[0]) < 0) {
-        return operations_refuse(operations, members[END].value.begin,
+    if (has(fields, FIELD_END) && compare_times(&times[1], &times[0]) < 0) {
+        return operations_refuse(operations, fields->of[FIELD_END].begin,
                                  "the operation ends before it starts");
     }
     return true;
 }
 
-static bool read_result(struct operations *operations,
-                        const struct data_value *map,
-                        const struct data_member *members,
-                        struct operation *operation)
+/* A read or a write that "did not succeed" may have been refused, or may have
+ * timed out: only the user knows which. */
+static bool check_plain(struct operations *operations,
+                        const struct fields *fields, bool has_ended)
 {
-    const struct data_value *succeeded = &members[SUCCEEDED].value;
-    uint64_t value = operations_name(operations, &members[VALUE].value);
-    if (operation->request.kind == SIM_HISTORY_READ) {
-        operation->result.value = value;
-        return true;
+    if (has(fields, FIELD_EXPECTED)) {
+        return operations_refuse(operations, fields->map.begin,
+                                 "only a compare_and_set has \"expected\"");
     }
-    operation->request.value = value;
-    if (operation->request.kind == SIM_HISTORY_WRITE) {
-        return true;
-    }
-    operation->request.expected =
-        operations_name(operations, &members[EXPECTED].value);
-    operation->result.succeeded =
-        succeeded->begin != NULL && data_is(succeeded, "true");
-    return operation->outcome != SIM_HISTORY_RETURNED ||
-           operation->result.succeeded ||
-           (succeeded->begin != NULL && data_is(succeeded, "false")) ||
+    return !has_ended || !has(fields, FIELD_SUCCEEDED) ||
+           data_is(&fields->of[FIELD_SUCCEEDED], "true") ||
            operations_refuse(
-               operations, map->begin,
-               "a compare_and_set that ended needs \"succeeded\", "
-               "true or false");
+               operations, fields->map.begin,
+               "only a compare_and_set can have \"succeeded\": %.*s; leave the "
+               "operation out if it did not happen, or leave out \"end\" if "
+               "that is not known",
+               DATA_SHOWN(fields->of[FIELD_SUCCEEDED]));
 }
 
-bool span_take(struct operations *operations, const struct data_value *map)
+static bool read_result(struct operations *operations,
+                        const struct fields *fields,
+                        struct operation *operation)
 {
-    struct data_member members[MEMBERS] = {
-        [CLIENT] = {"client", {0}},
-        [KIND] = {"kind", {0}},
-        [KEY] = {"key", {0}},
-        [VALUE] = {"value", {0}},
-        [EXPECTED] = {"expected", {0}},
-        [START] = {"start", {0}},
-        [SUCCEEDED] = {"succeeded", {0}},
-        [END] = {"end", {0}},
-    };
+    struct sim_history_request *request = &operation->request;
+    bool has_ended = operation->outcome == SIM_HISTORY_RETURNED;
+    bool reads = request->kind == SIM_HISTORY_READ;
+    if ((has_ended || !reads) &&
+        !fields_need(operations, fields, FIELD_VALUE,
+                     reads ? "a read that ended" : "this operation")) {
+        return false;
+    }
+    *(reads ? &operation->result.value : &request->value) =
+        settle_name(operations, &fields->of[FIELD_VALUE]);
+    if (request->kind != SIM_HISTORY_COMPARE_AND_SET) {
+        return check_plain(operations, fields, has_ended);
+    }
+    request->expected = settle_name(operations, &fields->of[FIELD_EXPECTED]);
+    return fields_need(operations, fields, FIELD_EXPECTED,
+                       "a compare_and_set") &&
+           (!has_ended ||
+            fields_succeeded(operations, fields, &operation->result.succeeded));
+}
+
+bool span_take(struct operations *operations, const struct fields *fields)
+{
     struct operation new = {
-        .began_at = (size_t)(map->begin - operations->text),
-        .ended_at = (size_t)(map->begin - operations->text),
+        .began_at = (size_t)(fields->map.begin - operations->text),
+        .ended_at = (size_t)(fields->map.begin - operations->text),
+        .outcome = has(fields, FIELD_END) ? SIM_HISTORY_RETURNED
+                                          : SIM_HISTORY_UNANSWERED,
     };
-    if (!operations_find(operations, map, members, MEMBERS) ||
-        !operations_kind(operations, &members[KIND].value, &new.request) ||
-        !read_times(operations, map, members)) {
+    fields_note_ignored(operations, fields);
+    if (!fields_need(operations, fields, FIELD_KIND, "an operation") ||
+        !operations_kind(operations, &fields->of[FIELD_KIND], &new.request) ||
+        !read_times(operations, fields) ||
+        !operations_key(operations, fields->map.begin, &fields->of[FIELD_KEY],
+                        &new.request) ||
+        !read_result(operations, fields, &new)) {
         return false;
     }
-    new.outcome =
-        has(&members[END]) ? SIM_HISTORY_RETURNED : SIM_HISTORY_UNANSWERED;
-    new.client = operations_name(operations, &members[CLIENT].value);
-    new.request.key = operations_name(operations, &members[KEY].value);
-    if (!read_result(operations, map, members, &new)) {
-        return false;
-    }
+    new.client = operations_name(operations, &fields->of[FIELD_CLIENT]);
     operations_add(operations, &new);
     return operations->problem == NULL;
 }
@@ -202,16 +204,8 @@ static int by_time(const void *x, const void *y)
     return a->operation < b->operation ? -1 : a->operation > b->operation;
 }
 
-bool spans_finish(struct operations *operations)
+void spans_finish(struct operations *operations)
 {
-    if (operations->times == NULL) {
-        return true;
-    }
-    if (operations->n_moments > 0) {
-        return operations_refuse(operations, operations->text,
-                                 "some operations have a \"start\", others are "
-                                 "events: put them into files of their own");
-    }
     struct moment *moments = sim_calloc(2 * operations->count, sizeof *moments);
     size_t n = 0;
     for (uint32_t i = 0; i < operations->count; i++) {
@@ -229,5 +223,4 @@ bool spans_finish(struct operations *operations)
     }
     operations->n_moments = n;
     free(moments);
-    return true;
 }

@@ -4,64 +4,87 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/utf8.h"
+
 /* Of a longer value, the middle is left out. */
 #define SHOWN_BYTES 64u
 
 static bool is_plain(const uint8_t *bytes, uint32_t size)
 {
     for (uint32_t i = 0; i < size; i++) {
-        if (!isalnum(bytes[i]) && strchr("-_.:+/", bytes[i]) == NULL) {
+        if (!isalnum(bytes[i]) &&
+            (bytes[i] == 0 || strchr("-_.:+/", bytes[i]) == NULL)) {
             return false;
         }
     }
     return true;
 }
 
-/* A string in quotes if it is more than a word. */
-static void add_string(struct text *text, const uint8_t *bytes, uint32_t size)
+/* A byte that is not UTF-8 is shown as its letter of Latin-1. */
+static void add_escaped(struct text *text, const uint8_t *bytes, size_t size,
+                        bool is_in_quotes)
 {
-    if (size > 0 && is_plain(bytes, size)) {
-        text_add_format(text, "%.*s", (int)size, (const char *)bytes);
-        return;
-    }
-    text_add(text, "\"");
-    for (uint32_t i = 0; i < size; i++) {
-        bool escapes = bytes[i] == '"' || bytes[i] == '\\';
-        if (bytes[i] < ' ' || bytes[i] == 0x7f) {
+    for (size_t i = 0, n; i < size; i += n) {
+        const char *at = (const char *)bytes + i;
+        n = bytes[i] != 0 ? sim_utf8_character(at, size - i) : 0;
+        if (n == 0 || bytes[i] < ' ' || bytes[i] == 0x7f) {
             text_add_format(text, "\\u%04x", bytes[i]);
+            n = 1;
+        } else if (bytes[i] == 0xc2 && bytes[i + 1] < 0xa0) {
+            text_add_format(text, "\\u%04x", bytes[i + 1]);
         } else {
-            text_add_format(text, "%s%c", escapes ? "\\" : "", bytes[i]);
+            char character[SIM_UTF8_MAX_SIZE + 1] = {0};
+            memcpy(character, at, n);
+            text_add(text,
+                     is_in_quotes && (*at == '"' || *at == '\\') ? "\\" : "");
+            text_add(text, character);
         }
     }
+}
+
+void value_add_quoted(struct text *text, const void *bytes, size_t size)
+{
+    text_add(text, "\"");
+    add_escaped(text, bytes, size, true);
     text_add(text, "\"");
 }
 
-static void add_list(struct text *text, const uint8_t *bytes, uint32_t size)
+/* Of anything but a list with items. */
+static void add_item(struct text *text, const struct operations *operations,
+                     const uint8_t *bytes, uint32_t size)
 {
-    text_add(text, "[");
+    if (size > 0 && bytes[0] == NAMES_OTHER) {
+        add_escaped(text, bytes + 1, size - 1, false);
+    } else if (size > 0 && !format_is_jepsen(operations->format) &&
+               is_plain(bytes, size)) {
+        add_escaped(text, bytes, size, false);
+    } else {
+        value_add_quoted(text, bytes, size);
+    }
+}
+
+static void add_whole(struct text *text, const struct operations *operations,
+                      const uint8_t *bytes, uint32_t size)
+{
+    if (size == 0 || bytes[0] != NAMES_ITEM) {
+        add_item(text, operations, bytes, size);
+        return;
+    }
     for (uint32_t begin = 1, end; begin <= size; begin = end + 1) {
-        const uint8_t *next =
-            memchr(bytes + begin, OPERATIONS_ITEM, size - begin);
+        const uint8_t *next = memchr(bytes + begin, NAMES_ITEM, size - begin);
         end = next != NULL ? (uint32_t)(next - bytes) : size;
-        text_add(text, begin > 1 ? " " : "");
-        add_string(text, bytes + begin, end - begin);
+        text_add(text, begin > 1 ? " " : "[");
+        add_item(text, operations, bytes + begin, end - begin);
     }
     text_add(text, "]");
 }
 
-static void add_whole(struct text *text, const uint8_t *bytes, uint32_t size)
-{
-    if (size > 0 && bytes[0] == OPERATIONS_ITEM) {
-        add_list(text, bytes, size);
-    } else {
-        add_string(text, bytes, size);
-    }
-}
-
-void value_add_bytes(struct text *text, const uint8_t *bytes, uint32_t size)
+void value_add_bytes(struct text *text, const struct operations *operations,
+                     const uint8_t *bytes, uint32_t size)
 {
     struct text whole = {0};
-    add_whole(&whole, bytes, size);
+    text_add(&whole, "");
+    add_whole(&whole, operations, bytes, size);
     if (whole.size <= SHOWN_BYTES) {
         text_add(text, whole.bytes);
     } else {
@@ -87,8 +110,9 @@ void value_add(struct text *text, const struct operations *operations,
         text_add(text, "nothing");
         return;
     }
-    const uint8_t *bytes = sim_intern_bytes(operations->names, value, &size);
-    value_add_bytes(text, bytes, size);
+    const uint8_t *bytes =
+        sim_intern_bytes(operations->names.table, value, &size);
+    value_add_bytes(text, operations, bytes, size);
 }
 
 void value_add_part(struct text *text, const struct operations *operations,
@@ -96,10 +120,11 @@ void value_add_part(struct text *text, const struct operations *operations,
 {
     uint32_t size = 0;
     const uint8_t *bytes =
-        value != 0 ? sim_intern_bytes(operations->names, value, &size) : NULL;
-    if (size > 1 && bytes[0] == OPERATIONS_ITEM &&
-        memchr(bytes + 1, OPERATIONS_ITEM, size - 1) == NULL) {
-        value_add_bytes(text, bytes + 1, size - 1);
+        value != 0 ? sim_intern_bytes(operations->names.table, value, &size)
+                   : NULL;
+    if (size > 1 && bytes[0] == NAMES_ITEM &&
+        memchr(bytes + 1, NAMES_ITEM, size - 1) == NULL) {
+        value_add_bytes(text, operations, bytes + 1, size - 1);
     } else {
         value_add(text, operations, value);
     }

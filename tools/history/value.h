@@ -1,12 +1,14 @@
-/* Keys, values and clients as people read them. */
+/* Keys, values and clients as people read them: never a character that steers a
+ * terminal. */
 #ifndef TOOLS_HISTORY_VALUE_H
 #define TOOLS_HISTORY_VALUE_H
 
 #include "tools/cli/text.h"
 #include "tools/history/operations.h"
 
-/* 5, "two words", [1 2], or nothing. What is too long for a line loses its
- * middle. */
+/* 5, "two words", [1 2], or nothing. A string of one word has no quotes in the
+ * formats that have nothing to confuse it with. What is too long for a line
+ * loses its middle. */
 void value_add(struct text *text, const struct operations *operations,
                uint64_t value);
 
@@ -15,6 +17,10 @@ void value_add_part(struct text *text, const struct operations *operations,
                     uint64_t value);
 
 /* The same of a value's bytes, or of some of them. */
-void value_add_bytes(struct text *text, const uint8_t *bytes, uint32_t size);
+void value_add_bytes(struct text *text, const struct operations *operations,
+                     const uint8_t *bytes, uint32_t size);
+
+/* Any bytes, whole, as a string of JSON. */
+void value_add_quoted(struct text *text, const void *bytes, size_t size);
 
 #endif

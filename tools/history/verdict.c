@@ -1,11 +1,14 @@
 #include "tools/history/verdict.h"
 
 #include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 
-#include "tools/cli/input.h"
-#include "tools/cli/options.h"
+#include "tools/history/fields.h"
 #include "tools/history/value.h"
+
+/* Of more operations, the middle is left out. */
+#define SHOWN_OPERATIONS 40u
 
 /* --- an operation in words ------------------------------------------------ */
 
@@ -26,18 +29,26 @@ void verdict_add_action(struct text *text, const struct operations *operations,
 {
     add_client(text, operations, operation);
     const struct sim_history_request *request = &operation->request;
+    bool is_known = operation->outcome == SIM_HISTORY_RETURNED;
     bool succeeded = operation->result.succeeded;
+    text_add(text, is_known ? "" : "may have ");
     switch (request->kind) {
     case SIM_HISTORY_READ:
         text_add(text, "read ");
         value_add(text, operations, operation->result.value);
         break;
     case SIM_HISTORY_WRITE:
-        text_add(text, request->appends ? "appended " : "wrote ");
-        value_add_part(text, operations, request->value);
+        if (request->appends) {
+            text_add(text, "appended ");
+            value_add_part(text, operations, request->value);
+        } else {
+            text_add(text, is_known ? "wrote " : "written ");
+            value_add(text, operations, request->value);
+        }
         break;
     case SIM_HISTORY_COMPARE_AND_SET:
-        text_add(text, succeeded ? "changed " : "could not change ");
+        text_add(text,
+                 succeeded || !is_known ? "changed " : "could not change ");
         value_add(text, operations, request->expected);
         text_add(text, " to ");
         value_add(text, operations, request->value);
@@ -53,11 +64,15 @@ void verdict_add_action(struct text *text, const struct operations *operations,
 static bool add_seconds(struct text *text, const struct data_value *value,
                         uint64_t per_second)
 {
-    char digits[24];
-    uint64_t time;
-    snprintf(digits, sizeof digits, "%.*s", DATA_SHOWN(*value));
-    if (!options_number(digits, &time)) {
+    uint64_t time = 0;
+    if (value->kind != DATA_WORD) {
         return false;
+    }
+    for (const char *at = value->begin; at < value->end; at++) {
+        if (*at < '0' || *at > '9' || time > UINT64_MAX / 10 - 1) {
+            return false;
+        }
+        time = time * 10 + (uint64_t)(*at - '0');
     }
     text_add_format(text, "%" PRIu64 ".%06" PRIu64 " s", time / per_second,
                     time % per_second / (per_second / 1000000));
@@ -66,43 +81,46 @@ static bool add_seconds(struct text *text, const struct data_value *value,
 
 /* The time that the file tells at that place, if it does. */
 static bool add_time(struct text *text, const struct operations *operations,
-                     size_t at, const char *of_span)
+                     size_t at, enum field of_span)
 {
-    struct data_member members[] = {
-        {of_span, {0}}, {"time", {0}}, {"time_us", {0}}};
+    struct fields fields;
     struct data_value map = {
         .begin = operations->text + at,
         .end = operations->text + operations->size,
     };
-    if (at == 0 || map.begin[-1] != '{') {
+    if (operations->format == FORMAT_LOG) {
         return false;
     }
-    data_find(&map, members, sizeof members / sizeof *members);
-    if (members[0].value.begin != NULL) {
-        text_add_format(text, "%.*s", DATA_SHOWN(members[0].value));
+    fields_read(&map, &fields); /* it stops at the closing brace */
+    if (operations->format == FORMAT_LINES) {
+        text_add_format(text, "%.*s", DATA_SHOWN(fields.of[of_span]));
         return true;
     }
-    if (members[1].value.begin != NULL) {
-        return add_seconds(text, &members[1].value, UINT64_C(1000000000));
-    }
-    return members[2].value.begin != NULL &&
-           add_seconds(text, &members[2].value, 1000000);
+    return operations->format == FORMAT_TRACE
+               ? add_seconds(text, &fields.of[FIELD_TIME_US], 1000000)
+               : add_seconds(text, &fields.of[FIELD_TIME], 1000000000);
 }
 
 /* When it was, and in which lines. */
 static void add_place(struct text *text, const struct operations *operations,
                       const struct operation *operation)
 {
+    bool has_ended = operation->outcome == SIM_HISTORY_RETURNED;
     struct text begin = {0};
     struct text end = {0};
-    if (add_time(&begin, operations, operation->began_at, "start") &&
-        add_time(&end, operations, operation->ended_at, "end")) {
+    bool has_time =
+        add_time(&begin, operations, operation->began_at, FIELD_START);
+    if (has_time && !has_ended) {
+        text_add_format(text, "from %s on, ", begin.bytes);
+    } else if (has_time &&
+               add_time(&end, operations, operation->ended_at, FIELD_END)) {
         text_add_format(text, "%s to %s, ", begin.bytes, end.bytes);
     }
     free(begin.bytes);
     free(end.bytes);
     size_t first = operations_line(operations, operation->began_at);
-    size_t last = operations_line(operations, operation->ended_at);
+    size_t last =
+        has_ended ? operations_line(operations, operation->ended_at) : first;
     if (first == last) {
         text_add_format(text, "line %zu", first);
     } else {
@@ -110,74 +128,127 @@ static void add_place(struct text *text, const struct operations *operations,
     }
 }
 
-/* --- for people ----------------------------------------------------------- */
+/* --- the verdict ---------------------------------------------------------- */
 
-const struct operation *verdict_operation(const struct verdict *verdict,
-                                          size_t i)
-{
-    return &verdict->operations
-                .items[verdict->numbers[verdict->found.window[i]]];
-}
-
-static void print_contradiction(const struct verdict *verdict)
+static void add_contradiction(struct text *text, const struct verdict *verdict)
 {
     const struct operations *operations = &verdict->operations;
     const struct sim_linearizability *found = &verdict->found;
-    struct text text = {0};
     if (found->key != 0) {
-        text_add(&text, "  Key ");
-        value_add(&text, operations, found->key);
+        text_add(text, "  Key ");
+        value_add(text, operations, found->key);
     } else {
-        text_add(&text, "  The register");
+        text_add(text, "  The register");
     }
-    text_add(&text,
-             found->from_start ? ", at first without a value:\n" : ":\n");
-    for (size_t i = 0; i < found->n_window; i++) {
-        const struct operation *operation = verdict_operation(verdict, i);
-        text_add(&text, "    ");
-        verdict_add_action(&text, operations, operation);
-        text_add(&text, " (");
-        add_place(&text, operations, operation);
-        text_add(&text, ")\n");
+    if (found->from_start && operations->initial == 0) {
+        text_add(text, ", at first without a value");
+    } else if (found->from_start) {
+        text_add(text, ", at first ");
+        value_add(text, operations, operations->initial);
     }
-    text_add(&text, "  No order fits");
-    verdict_add_reason(&text, verdict);
-    text_add(&text, found->smallest
-                        ? ".\n"
-                        : ".\n  Perhaps fewer of these are enough: the search "
-                          "reached --max-steps.\n");
-    fputs(text.bytes, stdout);
-    free(text.bytes);
+    text_add(text, ":\n");
+    size_t n = verdict->proof.n_operations;
+    for (size_t i = 0; i < n; i++) {
+        if (n > SHOWN_OPERATIONS && i == SHOWN_OPERATIONS / 2) {
+            text_add_format(text, "    and %zu more, which --json lists\n",
+                            n - SHOWN_OPERATIONS);
+            i = n - SHOWN_OPERATIONS / 2;
+        }
+        const struct operation *operation =
+            verdict_get(verdict, verdict->proof.operations[i]);
+        text_add(text, "    ");
+        verdict_add_action(text, operations, operation);
+        text_add(text, " (");
+        add_place(text, operations, operation);
+        text_add(text, ")\n");
+    }
+    text_add(text, "  No order fits");
+    verdict_add_reason(text, verdict);
+    text_add(text, found->smallest
+                       ? ".\n"
+                       : ".\n  Perhaps fewer of these are enough: the search "
+                         "reached --max-steps.\n");
 }
 
-void verdict_print(const struct verdict *verdict)
+/* "5 operations on 1 key; 2 with unknown result, 1 failed". */
+static void add_counts(struct text *text, const struct verdict *verdict)
+{
+    const struct operations *operations = &verdict->operations;
+    size_t n_keys = verdict->found.n_keys;
+    size_t n_unknown = operations_count(operations, SIM_HISTORY_UNANSWERED);
+    size_t n_failed = operations_count(operations, SIM_HISTORY_FAILED);
+    text_add_format(text, "%zu operation%s on %zu key%s", operations->count,
+                    operations->count == 1 ? "" : "s", n_keys,
+                    n_keys == 1 ? "" : "s");
+    if (n_unknown > 0) {
+        text_add_format(text, "; %zu with unknown result", n_unknown);
+    }
+    if (n_failed > 0) {
+        text_add_format(text, "%s %zu failed", n_unknown > 0 ? "," : ";",
+                        n_failed);
+    }
+}
+
+static void add_notes(struct text *text, const struct operations *operations)
+{
+    const struct notes *notes = &operations->notes;
+    for (int i = 0; i < SKIP_COUNT; i++) {
+        const struct skipped *skipped = &notes->skipped[i];
+        if (skipped->count > 0) {
+            text_add_format(
+                text, "  Skipped %zu %s (%sline %zu).\n", skipped->count,
+                notes_words((enum skip)i, skipped->count),
+                skipped->count > 1 ? "first in " : "",
+                operations_line(operations,
+                                (size_t)(skipped->first - operations->text)));
+        }
+    }
+    for (size_t i = 0; i < notes->n_ignored; i++) {
+        const struct data_value *name = &notes->ignored[i];
+        text_add(text, i == 0 ? "  Ignored fields: " : ", ");
+        value_add_quoted(text, name->begin, (size_t)(name->end - name->begin));
+    }
+    if (notes->n_ignored > 0) {
+        text_add(text, notes->ignores_more ? ", and more.\n" : ".\n");
+    }
+    for (size_t i = 0; i < notes->n_remarks; i++) {
+        text_add_format(text, "  %s.\n", notes->remarks[i].bytes);
+    }
+}
+
+void verdict_add_failure(struct text *text, const char *name)
+{
+    text_add_format(text, "%s: not linearizable\n", name);
+}
+
+void verdict_add_text(struct text *text, const struct verdict *verdict,
+                      const char *name)
 {
     const struct operations *operations = &verdict->operations;
     const struct sim_linearizability *found = &verdict->found;
-    const char *name = input_name(verdict->path);
-    if (verdict->unreadable != NULL) {
-        return; /* it was said on standard error */
-    }
     if (operations->problem != NULL) {
-        printf("%s:%zu: %s\n", name,
-               operations_line(operations, operations->problem_at),
-               operations->problem);
-        return;
+        text_add_format(text, "%s:%zu: %s\n", name,
+                        operations_line(operations, operations->problem_at),
+                        operations->problem);
+    } else if (found->verdict == SIM_LINEARIZABLE) {
+        text_add_format(text, "%s: linearizable (", name);
+        add_counts(text, verdict);
+        text_add(text, ")\n");
+    } else {
+        if (found->verdict == SIM_NOT_LINEARIZABLE) {
+            add_contradiction(text, verdict);
+        } else {
+            text_add_format(
+                text,
+                "%s: not evaluated: %zu of %zu keys took more than %" PRIu64
+                " steps; see --max-steps\n",
+                name, found->n_undecided, found->n_keys, verdict->max_steps);
+        }
+        text_add(text, "  The history has ");
+        add_counts(text, verdict);
+        text_add(text, ".\n");
     }
-    switch (found->verdict) {
-    case SIM_LINEARIZABLE:
-        printf("%s: linearizable (%zu operations on %zu %s)\n", name,
-               operations->count, found->n_keys,
-               found->n_keys == 1 ? "key" : "keys");
-        break;
-    case SIM_NOT_LINEARIZABLE:
-        printf("%s: not linearizable\n", name);
-        print_contradiction(verdict);
-        break;
-    case SIM_LINEARIZABILITY_UNDECIDED:
-        printf("%s: not evaluated: %zu of %zu keys took more than %" PRIu64
-               " steps; see --max-steps\n",
-               name, found->n_undecided, found->n_keys, verdict->max_steps);
-        break;
+    if (verdict->is_read) {
+        add_notes(text, operations);
     }
 }

@@ -1,0 +1,70 @@
+/* Any bytes as a file for `raftsim check-history`, in whatever format they seem
+ * to be: read, judged, and told in text and in JSON. */
+#undef NDEBUG
+#include <assert.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/memory.h"
+#include "sim/base/utf8.h"
+#include "tools/history/verdict.h"
+
+/* Enough for most inputs to get a verdict, and few enough to go on quickly. */
+#define STEPS 2000u
+
+/* Whatever the file had, the output is lines of text. */
+static void check_is_text(struct text *text)
+{
+    assert(text->size > 0);
+    assert(text->bytes[text->size - 1] == '\n');
+    for (size_t i = 0; i < text->size; i++) {
+        if (text->bytes[i] == '\n') {
+            text->bytes[i] = ' ';
+        }
+    }
+    char *clean = sim_strdup(text->bytes);
+    sim_utf8_clean(clean);
+    assert(strcmp(clean, text->bytes) == 0);
+    free(clean);
+    free(text->bytes);
+}
+
+static void check_verdict(const struct verdict *verdict)
+{
+    const struct operations *operations = &verdict->operations;
+    if (operations->problem != NULL) {
+        assert(operations->problem_at <= operations->size);
+        return;
+    }
+    assert(operations_count(operations, SIM_HISTORY_RETURNED) > 0);
+    if (verdict->found.verdict == SIM_NOT_LINEARIZABLE) {
+        assert(verdict->found.n_window > 0);
+        assert(verdict->proof.n_operations >= verdict->found.n_window);
+    }
+}
+
+int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
+
+int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
+{
+    static const char one[] = "1";
+    char *file = sim_calloc(size + 1, 1);
+    memcpy(file, data, size);
+    struct verdict_options options = {.max_steps = STEPS};
+    if (size % 4 == 3) {
+        options.initial = (struct data_value){
+            .begin = one, .end = one + 1, .kind = DATA_WORD};
+    }
+    struct verdict verdict;
+    struct text text = {0};
+    struct text json = {0};
+    verdict_judge(&verdict, file, size, &options);
+    check_verdict(&verdict);
+    verdict_add_text(&text, &verdict, "file");
+    verdict_add_json(&json, &verdict, "file");
+    check_is_text(&text);
+    check_is_text(&json);
+    verdict_free(&verdict);
+    free(file);
+    return 0;
+}

@@ -1,0 +1,407 @@
+#!/usr/bin/env python3
+"""How `raftsim check-history` reads files: each line is checked, or counted as
+skipped, or refused with its number.
+
+    test_history_files.py RAFTSIM SOURCE
+"""
+
+import collections
+import json
+import random
+import re
+import sys
+import unittest
+
+sys.dont_write_bytecode = True
+from history_harness import (  # noqa: E402
+    OWN, check, check_all, is_linearizable, lines, random_history)
+
+# Values that all differ, each with the ways to write it in EDN and in JSON.
+VALUES = {
+    None: (["nil"], ["null"]),
+    "a": (["100", "+100", "100N"], ["100", "100.0", "1e2", "0.1E+3"]),
+    "b": (["{:a 1, :b [2]}", "{:b (2) :a 1}"],
+          ['{"a": 1, "b": [2]}', '{"b":[2.0],"\\u0061":1}']),
+    "c": (["[1 2]", "(1, 2)"], ["[1, 2]", "[ 1.0 , 2 ]"]),
+    "d": (["#{1 2}", "#{2 1}"], ["[2, 1]"]),
+    "e": (['"100"'], ['"\u00e9"', '"\\u00e9"']),
+    "f": (["100.0", "1e2"], ["100.5", "100.50"]),
+    "g": (["[[1 2] nil]"], ["[[1,2],null]", "[[1, 2], null]"]),
+    "h": ([":nil"], ["false"]),
+}
+
+Line = collections.namedtuple("Line", "text skipped", defaults=[None])
+
+
+def spelled(chance, is_json):
+    return lambda value: chance.choice(VALUES[value][is_json])
+
+
+def as_map(is_json, **fields):
+    """The fields are written already; None: left out."""
+    form = '"{}": {}' if is_json else ":{} {}"
+    return "{" + ", ".join(form.format(name, value) for name, value in fields.items()
+                           if value is not None) + "}"
+
+
+def moments(operations):
+    """Beginnings and ends in their order: (is_end, number, operation)."""
+    found = [(each[field], field == "end", i, each)
+             for i, each in enumerate(operations) for field in ("start", "end")
+             if field in each]
+    return [moment[1:] for moment in sorted(found, key=lambda moment: moment[:3])]
+
+
+def in_lines(operations, chance):
+    spell = spelled(chance, True)
+    for each in operations:
+        yield Line(as_map(True, **{
+            name: spell(value) if name in ("value", "expected") else json.dumps(value)
+            for name, value in each.items()}))
+
+
+def in_trace(operations, chance):
+    yield Line('{"record":"run","version":1}', "other_record")
+    for is_end, number, each in moments(operations):
+        if chance.random() < 0.3:
+            yield Line('{"record":"step","node":1}', "other_record")
+        call = {"record": "call", "operation": number, **each}
+        del call["start"]
+        answer = {"record": "answer", "operation": number, "value": each["value"]}
+        if each["kind"] == "cas":
+            answer.update(succeeded=True, value=each["expected"])
+        yield Line(json.dumps(answer if is_end else call))
+
+
+def events(operations, chance, is_json, has_tuples):
+    """The fields of Jepsen's events, and why each is skipped if it is."""
+    spell = spelled(chance, is_json)
+    word = '"{}"'.format if is_json else ":{}".format
+    pair = ("[{}, {}]" if is_json else "[{} {}]").format
+    for is_end, number, each in moments(operations):
+        if chance.random() < 0.2:
+            yield dict(process=word("nemesis"), type=word("info"), f=word("start"),
+                       value=spell(None)), "nemesis"
+        value = spell(each["value"] if is_end or each["kind"] != "read" else None)
+        if each["kind"] == "cas":
+            value = pair(spell(each["expected"]), value)
+        key = f'"{each["key"]}"'
+        fields = dict(process=[number, f'"c{number}"', word(f"c{number}")][number % 3],
+                      type=word("ok" if is_end else "invoke"), f=word(each["kind"]),
+                      key=None if has_tuples else key,
+                      value=pair(key, value) if has_tuples else value)
+        yield fields, None
+        if "end" not in each and chance.random() < 0.5:
+            yield {**fields, "type": word("info")}, None
+
+
+def in_edn(operations, chance):
+    for fields, skipped in events(operations, chance, False, chance.random() < 0.5):
+        if chance.random() < 0.1:
+            yield Line(chance.choice(["; ", "#_"]) + as_map(False, **fields), "comment")
+        yield Line(as_map(False, **fields), skipped)
+
+
+def in_json(operations, chance):
+    for fields, skipped in events(operations, chance, True, chance.random() < 0.5):
+        yield Line(as_map(True, **fields), skipped)
+
+
+def in_log(operations, chance):
+    told = []
+    for fields, skipped in events(operations, chance, False, True):
+        if chance.random() < 0.2:
+            yield Line("WARN jepsen.core - Process 3 crashed: {:type :invoke, :f :read}",
+                       "no_event")
+        told.append("{process}\t{type}\t{f}\t{value}".format(**fields))
+        yield Line("INFO jepsen.util - " + told[-1], skipped)
+    yield Line("INFO jepsen.core - Analyzing", "no_event")
+    yield from (Line(text, "analysis") for text in told[:5])
+
+
+FORMATS = [in_lines, in_edn, in_json, in_log, in_trace]
+
+
+def text_of(written):
+    return "".join(line.text + "\n" for line in written)
+
+
+def common_history(seed):
+    """One that every format can tell: events have no compare-and-set that met
+    another value."""
+    operations = random_history(seed, ["read", "read", "write", "cas"])
+    return [each for each in operations if each.get("succeeded", True)]
+
+
+class Formats(unittest.TestCase):
+    """One history, written in every format and with values spelled at random."""
+
+    @classmethod
+    def setUpClass(cls):
+        cls.cases = [(seed, write.__name__, list(write(common_history(seed),
+                                                       random.Random(seed))))
+                     for seed in range(200) for write in FORMATS]
+        cls.found = check_all([text_of(written) for _, _, written in cls.cases])
+
+    def test_every_format_gives_one_verdict(self):
+        verdicts = [is_linearizable(common_history(seed)) for seed in range(200)]
+        self.assertGreater(verdicts.count(False), 30)
+        for (seed, name, written), found in zip(self.cases, self.found):
+            self.assertIs(found["linearizable"], verdicts[seed],
+                          f"seed {seed} {name}: {found}\n{text_of(written)}")
+
+    def test_every_line_is_accounted_for(self):
+        for (seed, name, written), found in zip(self.cases, self.found):
+            operations = common_history(seed)
+            skipped = {}
+            for number, line in enumerate(written, 1):
+                if line.skipped:
+                    skipped.setdefault(line.skipped, []).append(number)
+            self.assertEqual(
+                (found.get("operations"), found.get("unknown"),
+                 {each["reason"]: (each["count"], each["first_line"])
+                  for each in found.get("skipped", [])}),
+                (len(operations), sum("end" not in each for each in operations),
+                 {reason: (len(at), at[0]) for reason, at in skipped.items()}),
+                f"seed {seed} {name}")
+
+
+def damaged(line):
+    """The line with a word missing, misspelled or replaced, or cut off there. A
+    key that is another one makes another history, not a damaged one."""
+    for word in re.finditer(r'"\w+"|:?\w+', line):
+        before, text, after = line[:word.start()], word[0], line[word.end():]
+        if text != '"x"':
+            yield before + re.sub(r"(\w+)", r"\1q", text) + after
+            yield from (before + other + after for other in ("", "nil", "{}", '"?"'))
+        yield before
+    for field in re.finditer(r'("\w+":|:\w+) [^,{}]+(, )?', line):
+        yield line[:field.start()] + line[field.end():]
+
+
+class Damage(unittest.TestCase):
+    def test_damage_is_never_passed_in_silence(self):
+        """A stale read stays one, or the output shows what was not understood."""
+        operations = [
+            {"kind": kind, "key": "x", "value": value, "start": 2 * i, "end": 2 * i + 1}
+            for i, (kind, value) in enumerate([("write", "a"), ("cas", "h"),
+                                               ("read", "a")])]
+        operations[1].update(expected="a", succeeded=True)
+        for write in FORMATS:
+            written = [line.text for line in write(operations, random.Random(1))
+                       if not line.skipped]
+            texts = ["\n".join([*written[:i], other, *written[i + 1:]])
+                     for i, line in enumerate(written) for other in damaged(line)
+                     if other.strip()]
+            whole, *found = check_all(["\n".join(written), *texts])
+            self.assertIs(whole["linearizable"], False)
+            self.assertEqual(len(found), len(texts))
+            for text, each in zip(texts, found):
+                said = [each.get(name) for name in
+                        ("skipped", "unknown", "ignored_fields", "remarks")]
+                self.assertTrue(each["linearizable"] is not True or any(said), text)
+
+
+def edn(*steps):
+    """One client's operations: (f, value invoked, value of the ok)."""
+    return "".join(as_map(False, process=0, type=end, f=f":{f}", value=value) + "\n"
+                   for f, *values in steps
+                   for end, value in zip((":invoke", ":ok"), values))
+
+
+def written_and_read(form, written, read):
+    if form == "edn":
+        return edn(("write", written, written), ("read", "nil", read))
+    steps = [("write", written), ("read", read)]
+    if form == "lines":
+        return "".join(as_map(True, kind=f'"{kind}"', value=value, start=2 * i,
+                              end=2 * i + 1) for i, (kind, value) in enumerate(steps))
+    return "".join(as_map(True, process=0, type=f'"{end}"', f=f'"{kind}"',
+                          value="null" if (kind, end) == ("read", "invoke") else value)
+                   for kind, value in steps for end in ("invoke", "ok"))
+
+
+class Values(unittest.TestCase):
+    def assert_verdicts(self, cases):
+        for (text, expected), found in zip(cases, check_all([c[0] for c in cases])):
+            self.assertIs(found["linearizable"], expected, f"{text}\n{found}")
+
+    def test_which_values_are_equal(self):
+        """Values in one group are equal, and differ from all others."""
+        groups = {
+            "edn": [
+                ["nil"], [":nil"], ['"nil"'], ['""'], ["[]", "()"], ["#{}"], ["{}"],
+                ["7", "7N", "+7"], ['"7"', '"\\u0037"'], ["7.0", "7.00", "0.7e1"],
+                ["7M", "7.0M"], ["-7"], ["0", "-0"], [":a"], [":A"], ["a"], ['"a"'],
+                ["\\a"], ["true"], ['"true"'], ["[7]", "(7)"], ['["7"]'], ["#{7}"],
+                ["[[7]]"], ["[1 2]"], ["[2 1]"], ['["1 2"]'], ["#{1 2}", "#{2, 1}"],
+                ["{1 2}"], ["{2 1}"], ['{"a" :b}'], ['{"a" b}'],
+                ["{:a #{1 [2]}, :b 3}", "{:b 3 :a #{(2) 1} #_4}"], ['#uuid "a"'],
+                ['[["a\\" \\"b"]]'], ['[["a" "b"]]'], ["9007199254740993"],
+                ["9007199254740992"], ["##Inf"]],
+            "json": [
+                ["null"], ['"null"'], ['""'], ["[]"], ["{}"], ["7", "7.0", "70e-1"],
+                ['"7"'], ["0", "-0.0", "0e9"], ["0.05", "5e-2"], ["0.5"],
+                ["1e40", "10e39"], ["1e-40", "0.1e-39"], ["true"], ['"true"'],
+                ['{"a": 1, "b": 2}', '{"b":2,"a":1.0}'], ['{"a": 2, "b": 1}'],
+                ["[null]"], ['[""]']],
+            "lines": [
+                ["null", '""', "[]"], ["5", '"5"', "5.0"], ["[5]", '["5"]'],
+                ['"1.10"'], ['"1.1"'], ["true", '"true"'],
+                ['{"a": 1, "b": 2}', '{"b":2,"a":1.0}']],
+        }
+        self.assert_verdicts([
+            (written_and_read(form, a, b), one is other)
+            for form, values in groups.items() for one in values for other in values
+            for a in one for b in other] + [
+            (written_and_read("lines", "1.50", '"1.50"'), True)])
+
+    def test_which_event_gives_the_value(self):
+        self.assert_verdicts([
+            (edn(("write", "nil", 2), ("read", "nil", 2)), True),
+            (edn(("write", 1, 2), ("read", "nil", 2)), True),
+            (edn(("write", 1, 2), ("read", "nil", 1)), False),
+            (edn(("write", 1, None), ("read", 5, 1)), True),
+            (edn(("cas", "nil", "[nil 2]"), ("read", "nil", 2)), True),
+            (edn(("cas", "[nil 1]", "[3 1]")), False),
+            (edn(("write", "[:k nil]", "[:k 2]"), ("read", "[:k nil]", "[:k 2]")), True),
+        ])
+        self.assertIn("1 operation is ok with another value than invoked, first in "
+                      "line 2", check("-", text=edn(("write", 1, 2)))[1])
+
+    def test_a_list_of_two_is_a_key_only_if_all_have_one(self):
+        write = ("write", "[1 2]", "[1 2]")
+        self.assert_verdicts([
+            (edn(write, ("read", "nil", "[1 2]")), True),
+            (edn(write, ("read", "nil", "nil")), False),
+            (edn(write, ("cas", "[[1 2] [3 4]]", "[[1 2] [3 4]]")), True),
+            (edn(write, ("read", "[3 nil]", "[3 nil]")), True),
+            (edn(write, ("read", "[1 nil]", "[1 nil]")), False),
+            (edn(write, ("cas", "[1 [2 4]]", "[1 [2 4]]")), True),
+        ])
+
+    def test_what_is_appended(self):
+        def appended(*values, read):
+            return edn(*(("append", each, each) for each in values),
+                       ("read", "nil", read))
+
+        self.assert_verdicts([
+            (appended('"a"', '"b"', read='"ab"'), True),
+            (appended(1, 2, read="[1 2]"), True),
+            (appended(1, 2, read='["1" "2"]'), False),
+            (appended('[1 "a"]', 2, read='[[1 "a"] 2]'), True),
+            (appended("[1 2]", 3, read="[1 2 3]"), True),
+            (edn(("read", "nil", "[]")) + appended(1, read="[1]"), True),
+            (edn(("get", "nil", '""')), True),
+            (edn(("append", "[:a 1]", "[:a 1]"), ("append", '[:b "x"]', '[:b "x"]'),
+                 ("read", "[:a nil]", "[:a [1]]"), ("read", "[:b nil]", '[:b "x"]')),
+             True),
+        ])
+
+    def test_what_users_wrote_stays_text(self):
+        odd = "\x1b[2J\x00\x7f\x9b\u00e9"
+        texts = [
+            lines([{"client": odd, "kind": "read", "key": odd, "value": [odd, {odd: 1}],
+                    "start": 0, "end": 1, odd: 1}]),
+            json.dumps({"kind": "read", "value": odd, "start": 0, "end": 1, "?": 1},
+                       ensure_ascii=False).replace("?", odd),
+            edn(("read", "nil", ":\x1b\x9b")), edn(("\x1b\x9b", 1, 1)),
+            as_map(False, process=0, type=":invoke", f=":read", start='"\x1b"')
+            + as_map(False, process=0, type=":ok", value=1, end='"\x1b"')]
+        for text in texts:
+            for options in [], ["--json"]:
+                code, out = check(*options, "-", text=text)
+                self.assertIn(code, (1, 2))
+                self.assertNotRegex(out, "[\x00-\x09\x0b-\x1f\x7f-\x9f]")
+        named = check_all(texts[:1])[0]["contradiction"]["operations"]
+        self.assertEqual(named[0]["client"], odd)
+
+
+class Files(unittest.TestCase):
+    """How files are written, and what is wrong with them."""
+
+    def test_files_as_people_save_them(self):
+        for path in OWN.glob("*.*"):
+            text = path.read_text()
+            if path.suffix == ".txt":
+                continue
+            _, expected = check("-", text=text)
+            variants = {
+                "byte order mark": "\ufeff" + text,
+                "files with such marks, joined": text.replace("\n{", "\n\ufeff{"),
+                "CRLF": text.replace("\n", "\r\n"),
+                "CR": text.replace("\n", "\r"),
+                "indented": text.replace("\n", " \n  "),
+                "no last newline": text.rstrip("\n"),
+                "UTF-16": text.encode("utf-16"),
+                "last lines empty": text + "\n\n"}
+            if path.suffix == ".log":
+                variants["colours"] = "".join(
+                    f"\x1b[32m{line}\x1b[0m\n" if "INFO" in line else line + "\n"
+                    for line in text.splitlines())
+            for name, variant in variants.items():
+                with self.subTest(path.name, variant=name):
+                    self.assertEqual(check("-", text=variant)[1], expected)
+
+    def test_what_is_refused(self):
+        event = "{:process 1, :type :invoke, :f :read}\n"
+        span = '{"kind": "write", "value": 5, "start": 1, "end": 2}\n'
+        read = span.replace("write", "read")
+        log = "jepsen.util - 0 :invoke :write 1\njepsen.util - 0 :ok :write 1\n"
+        trace = (OWN.parent / "fuzz_seeds/fuzz_history/trace.jsonl").read_text()
+        for text, line, message in (
+                ("", 1, "no operations found"),
+                ("hello\n", 1, "no operations found"),
+                (event + "{:process 1", 2, "this bracket is never closed"),
+                ("\n[" + event, 2, "this bracket is never closed"),
+                (event + event, 2, "has not ended"),
+                (event + event.replace("invoke", "done"), 2, "not 'done'"),
+                (event.replace("invoke", "ok").replace("}", " :value 1}"), 1,
+                 "has begun none"),
+                (event.replace(":f :read", ":value 1"), 1, "needs :f"),
+                (event.replace(":process", ":thread"), 1, ":process; unknown here: :thr"),
+                (event + event.replace("invoke", "ok"), 2, "needs :value"),
+                (edn(("cas", 1, 1)), 2, "a list of two"),
+                (edn(("write", 1, 1), ("read", "[1 nil]", "[1 1]")), 1, "[key value]"),
+                (edn(("read", "[1 nil]", "[2 nil]")), 2, "another key"),
+                # Other models.
+                (event.replace("read", "txn"), 1, "'txn' is not a known"),
+                (edn(("add", 1, 1)), 1, "only registers are checked"),
+                (edn(("enqueue", 1, 1)), 1, "only registers are checked"),
+                (edn(("write", "[[:w 1 2]]", "[[:w 1 2]]")), 1, "a transaction"),
+                (edn(("append", 1, 1), ("read", "nil", "#{1}")), 4, "reads a set"),
+                # Nothing to judge.
+                (event, 1, "no operation is ok"),
+                (event + event.replace("invoke", "fail"), 1, "no operation is ok"),
+                (span.replace("end", "end_time"), 1,
+                 'has an "end"\n  Ignored fields: "end_time".'),
+                (span + span.replace("1", '"now"'), 2, "'now' is not a number"),
+                (span + span.replace("1", "3"), 2, "ends before it starts"),
+                (span + read.replace("value", "result"), 2,
+                 'needs "value"; unknown here: "result"'),
+                (span.replace("}", ', "succeeded": false}'), 1, '"succeeded": false'),
+                (span.replace("write", "cas"), 1, 'needs "expected"'),
+                (span.replace("}", ', "value": 6}'), 1, "given twice"),
+                (span.replace("5", "None"), 1, "not a value in JSON"),
+                (span + span.replace("}", ', "key": 1}'), 2, "in line 1 has none"),
+                (span + "{}", 2, "neither an event"),
+                (span + event, 2, "files of their own"),
+                ("// on Monday\n" + span, 1, "a comment"),
+                (span + "# on Monday\n" + span, 2, "a comment"),
+                ("```json\n" + span + "```\n", 1, "a fence of Markdown"),
+                ("History\n" + edn(("write", 1, 1)), 1, "in braces"),
+                (log + "jepsen.util - 1 :invoke :write [1\n", 3, "never closed"),
+                (log + "jepsen.util - 1 :invoke :write a b\n", 3, "more than one value"),
+                (log + "jepsen.util - 1 :invoke", 3, "which operation"),
+                (log + "jepsen.core - Analyzing\n" + log, 4, "a file of its own"),
+                (trace + trace, 7, "a file of its own"),
+                ("\x1f\x8b\x08\0\0\0", 1, "gunzip -c FILE")):
+            with self.subTest(text):
+                code, out = check("-", text=text.encode("latin-1"))
+                self.assertEqual(code, 2)
+                self.assertTrue(out.startswith(f"standard input:{line}: "), out)
+                self.assertIn(message, out)
+
+
+if __name__ == "__main__":
+    unittest.main()
