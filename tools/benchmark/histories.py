@@ -8,7 +8,7 @@ import random
 from typing import Iterator
 
 from . import runs
-from .section import Job, Section
+from .section import Job, Section, at_most
 from .table import number, size, spread, table, whole
 
 # Each file is too small to be measured once.
@@ -22,6 +22,9 @@ KINDS = [
     ("1 key, each value written once", 1, 0),
     ("1 key, 5 values", 1, 5),
 ]
+
+STALE = "1 key, a stale read at the end"
+STALE_SECONDS = 10  # for a million operations
 
 
 @dataclasses.dataclass
@@ -64,6 +67,18 @@ def events(amount: int, keys: int, values: int) -> Iterator[str]:
             yield event(client, end, operation.kind, operation.key, value)
 
 
+def stale(amount: int) -> Iterator[str]:
+    """JSON Lines of one key: writes and reads by turns, three at once. The last read
+    gives an old value."""
+    for i in range(amount):
+        kind = "read" if i % 2 else "write"
+        value = i - i % 2 - (20 if i == amount - 1 else 0)
+        yield (
+            f'{{"client":{i % 5},"kind":"{kind}","key":"x","value":{value},'
+            f'"start":{i},"end":{i + 3}}}\n'
+        )
+
+
 def take_effect(stored: dict[int, int], operation: Operation) -> tuple[str, str]:
     """How the operation ends, and with which value."""
     before = stored.get(operation.key, "nil")
@@ -96,7 +111,8 @@ def count(files: list[str]) -> int:
     total = 0
     for name in files:
         with open(name, encoding="utf-8") as file:
-            total += file.read().count(":invoke")
+            text = file.read()
+        total += text.count(":invoke") + text.count('"start"')
     return total
 
 
@@ -124,6 +140,9 @@ def histories(job: Job) -> Section:
         with open(path, "w", encoding="utf-8") as file:
             file.writelines(events(amount, keys, values))
         files[name] = [path]
+    files[STALE] = [os.path.join(job.bench.folder, "stale.jsonl")]
+    with open(files[STALE][0], "w", encoding="utf-8") as file:
+        file.writelines(stale(job.amount(1000000)))
     cases = [check(job, name, paths) for name, paths in files.items()]
     told, _ = job.run("histories", cases)
     rows = []
@@ -139,7 +158,15 @@ def histories(job: Job) -> Section:
         "`raftsim check-history` on whole files, with reading them. The recorded "
         f"histories are small and are read {TIMES} times in one run; most of them are "
         "not linearizable, and the search for the smallest contradiction counts as "
-        "well. The large files are right, and made by ten clients at once: a third "
-        "each of reads, writes and compare-and-sets.\n\n"
+        "well. Three large files are right, and made by ten clients at once: a third "
+        "each of reads, writes and compare-and-sets. In the last one, each value is "
+        "written once, and the time includes naming the operations that contradict "
+        "each other.\n\n"
     )
-    return Section("Recorded histories", text + table(heads, rows), [])
+    seconds = runs.figure(
+        run["processor_ns"] / 1000 / count(files[STALE]) for run in told[STALE]
+    )
+    target = at_most(
+        "seconds to check a million operations with a stale read", STALE_SECONDS, seconds
+    )
+    return Section("Recorded histories", text + table(heads, rows), [target])
