@@ -290,7 +290,7 @@ class Values(unittest.TestCase):
             (appended(1, 2, read="[1 2]"), True),
             (appended(1, 2, read='["1" "2"]'), False),
             (appended('[1 "a"]', 2, read='[[1 "a"] 2]'), True),
-            (appended("[1 2]", 3, read="[1 2 3]"), True),
+            (appended("[1 2]", "[]", 3, read="[1 2 3]"), True),
             (edn(("read", "nil", "[]")) + appended(1, read="[1]"), True),
             (edn(("get", "nil", '""')), True),
             (edn(("append", "[:a 1]", "[:a 1]"), ("append", '[:b "x"]', '[:b "x"]'),
@@ -336,6 +336,8 @@ class Files(unittest.TestCase):
                 "UTF-16": text.encode("utf-16"),
                 "last lines empty": text + "\n\n"}
             if path.suffix == ".log":
+                variants["errors, with spaces for tabs"] = re.sub(
+                    r"(?m)(:ok.*)$", r"\1\tslow", text).replace("\t", "  ")
                 variants["colours"] = "".join(
                     f"\x1b[32m{line}\x1b[0m\n" if "INFO" in line else line + "\n"
                     for line in text.splitlines())

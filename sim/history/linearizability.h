@@ -1,8 +1,9 @@
 /* Judges whether what clients were told can be true of one map of registers.
  *
  * The model (Herlihy and Wing, 1990): there is a register for each key, at
- * first without a value. An operation takes effect at one moment between its
- * invocation and its return, as if it were alone:
+ * first without a value unless sim_history_set_initial() gives one. An operation
+ * takes effect at one moment between its invocation and its return, as if it
+ * were alone:
  *
  *   read             gives the value
  *   write            puts a value

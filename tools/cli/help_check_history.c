@@ -6,7 +6,7 @@
 const struct options_spec help_check_history_options[] = {
     {HELP_CHECK_HISTORY_INITIAL_VALUE, "initial-value", "VALUE",
      "Let every key have VALUE at first, written as in FILE: 0, '\"text\"', "
-     "'[1, 2]' (default: no value)."},
+     "'[1,2]' (default: no value)."},
     {HELP_CHECK_HISTORY_MAX_STEPS, "max-steps", "N",
      "Stop the search for an order of a key's operations after N steps "
      "(default: a million, and ten for each operation). The key is then not "
@@ -29,9 +29,10 @@ static const struct help_line description[] = {
      "locks or transactions are refused."},
     {NULL,
      "If there is no such order, raftsim says so at once. Then it prints "
-     "the fewest operations that contradict each other, whatever the others "
-     "did in that time. Where it matters when a value was written, it adds "
-     "the writes of that value in that time, and the last one before."},
+     "operations that contradict each other, whatever the others did in that "
+     "time, and only those that are needed for that. Where it matters when a "
+     "value was written, it adds the writes of that value in that time, and "
+     "the last one before."},
     {NULL,
      "An operation that never ended, or whose result is unknown, may have "
      "happened at any time after its start, or never. A history in which no "

@@ -114,14 +114,16 @@ static uint8_t shape_of(const struct operations *operations, uint64_t value)
     return HAS_LISTS;
 }
 
-static bool is_set(const struct operations *operations, uint64_t value)
+/* Whether it is in EDN, and begins with these two letters there. */
+static bool opens_with(const struct operations *operations, uint64_t value,
+                       const char *letters)
 {
     uint32_t size = 0;
     const uint8_t *bytes =
         value != 0 ? sim_intern_bytes(operations->names.table, value, &size)
                    : NULL;
-    return size > 2 && bytes[0] == NAMES_OTHER && bytes[1] == '#' &&
-           bytes[2] == '{';
+    return size > 2 && bytes[0] == NAMES_OTHER &&
+           memcmp(bytes + 1, letters, 2) == 0;
 }
 
 /* A list that is appended adds its items, unless the key holds lists of lists.
@@ -129,7 +131,8 @@ static bool is_set(const struct operations *operations, uint64_t value)
 static uint64_t as_appended(struct operations *operations, uint8_t shape,
                             uint64_t value, uint64_t meaning)
 {
-    bool is_list = shape_of(operations, meaning) != 0;
+    bool is_list = shape_of(operations, meaning) != 0 ||
+                   opens_with(operations, value, "[]");
     if (is_list && (shape & HAS_LISTS_OF_LISTS) == 0) {
         return meaning;
     }
@@ -164,7 +167,7 @@ static bool settle_appends(struct operations *operations,
                 as_appended(operations, shapes[request->key], request->value,
                             meanings[request->value]);
         } else if (grows[request->key] &&
-                   is_set(operations, each->result.value)) {
+                   opens_with(operations, each->result.value, "#{")) {
             operations_refuse(operations, operations->text + each->ended_at,
                               "this reads a set, but clients append; only "
                               "registers are checked");
