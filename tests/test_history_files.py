@@ -372,6 +372,7 @@ class Files(unittest.TestCase):
                 (edn(("enqueue", 1, 1)), 1, "only registers are checked"),
                 (edn(("write", "[[:w 1 2]]", "[[:w 1 2]]")), 1, "a transaction"),
                 (edn(("append", 1, 1), ("read", "nil", "#{1}")), 4, "reads a set"),
+                (log + "reader :invoke :dequeue nil\n", 3, "only registers"),
                 # Nothing to judge.
                 (event, 1, "no operation is ok"),
                 (event + event.replace("invoke", "fail"), 1, "no operation is ok"),

@@ -81,7 +81,11 @@ static bool has_event_at(struct line *line, const char *at)
         data_is(&event->client, "type")) {
         return false;
     }
-    if (has_type && (is_known || data_is(&event->client, "nemesis"))) {
+    bool invokes = events_type(&event->type) == EVENT_INVOKE &&
+                   event->function.kind == DATA_KEYWORD &&
+                   events_type(&event->function) == EVENT_OTHER;
+    if (has_type &&
+        (is_known || invokes || data_is(&event->client, "nemesis"))) {
         return true;
     }
     return events_is_numbered(event) &&
