@@ -37,7 +37,8 @@ BROKEN = (b'SET a "open\r\n', b"SET a 'x'y\r\n", b"*x\r\n", b"*1\r\nGET\r\n",
 def draw(chance, in_transaction):
     """A request that raftkv is to answer as Redis does."""
     key, value = chance.choice(KEYS), chance.choice(VALUES)
-    flags = chance.choices(("NX", "xx", "GET", "get", "NEVER"), (3, 3, 3, 3, 1),
+    lacking = 0 if in_transaction else 1  # there, raftkv refuses it before EXEC
+    flags = chance.choices(("NX", "xx", "GET", "get", "NEVER"), (3, 3, 3, 3, lacking),
                            k=chance.choice((0, 0, 1, 1, 2, 5)))
     inline = chance.choice((b" ", b"\t", b"  ")).join(
         (b"set", chance.choice((b"a", b'"a b"')), chance.choice(WORDS)))
@@ -50,7 +51,8 @@ def draw(chance, in_transaction):
         inline + chance.choice((b"\r\n", b"\n", b" \r\n")): 6,
         request("PING", *[value] * chance.randrange(3)): 2,
         request("ECHO", value): 2,
-        request("SELECT", chance.choice((0, 0, 99, "x"))): 1,
+        request("SELECT", 0): 1,
+        request("SELECT", chance.choice((99, "x"))): lacking,
         request(chance.choice(("GET", "SET", "INCRBY", "ECHO", "NONE"))): 1,
         request(chance.choice(("MULTI", "EXEC", "DISCARD")), *flags[:1]): 1,
         chance.choice((b"*-1\r\n", b"*0\r\n", b"\r\n")): 1,

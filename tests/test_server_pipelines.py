@@ -137,6 +137,16 @@ class TestOneServer(SharedCase):
                 self.assertTrue(client.file.read().startswith(b"+OK\r\n+QUEUED\r\n"))
                 self.assertIsNone(self.server.ask("GET", "m"))
 
+    def test_a_transaction_that_needs_more_of_redis_does_nothing(self):
+        """Redis would run all of it, so the rest alone is not what was asked for."""
+        for words in (("SELECT", 1), ("SET", "lock", 1, "NX", "EX", 10),
+                      ("SET", "lock", 1, "NX", "XX", "KEEPTTL"), ("EXPIRE", "part", 10)):
+            with self.subTest(words), Client(self.server.port) as client:
+                answers = client.pipeline([("MULTI",), ("INCR", "part"), words,
+                                           ("INCR", "part"), ("EXEC",), ("DEL", "part")])
+                self.assertEqual([str(answer).split()[0] for answer in answers],
+                                 ["OK", "QUEUED", "ERR", "QUEUED", "EXECABORT", "0"])
+
 
 if __name__ == "__main__":
     unittest.main()

@@ -18,6 +18,12 @@ static enum commands_kind refuse(const struct call *call, const char *why)
     return COMMANDS_NOW;
 }
 
+static enum commands_kind lack(const struct call *call, const char *why)
+{
+    refuse(call, why);
+    return COMMANDS_LACKS;
+}
+
 /* --- keys ----------------------------------------------------------------- */
 
 static enum commands_kind take_get(const struct call *call)
@@ -38,7 +44,7 @@ static enum commands_kind take_set(const struct call *call)
         } else if (resp_is(request->arguments[i], "GET")) {
             flags |= BATCH_GIVE_OLD;
         } else {
-            return refuse(call, "syntax error: SET takes NX, XX and GET");
+            return lack(call, "syntax error: SET takes NX, XX and GET");
         }
     }
     if ((flags & BATCH_IF_ABSENT) != 0 && (flags & BATCH_IF_PRESENT) != 0) {
@@ -108,7 +114,7 @@ static enum commands_kind take_info(const struct call *call)
 static enum commands_kind take_select(const struct call *call)
 {
     if (!resp_is(call->request->arguments[1], "0")) {
-        return refuse(call, "DB index is out of range; there is only 0");
+        return lack(call, "DB index is out of range; there is only 0");
     }
     resp_line(call->out, "OK");
     return COMMANDS_NOW;
@@ -262,12 +268,18 @@ static const struct command *find(const struct resp_request *request,
 }
 
 /* An answer that needs no data is made now, and travels with the transaction.
- * That includes errors in the arguments, which Redis reports at EXEC. */
+ * That includes errors in the arguments, which Redis reports at EXEC. But what
+ * raftkv lacks is refused now, like an unknown command: without it, the others
+ * would do what the client has not asked for. */
 static void queue(const struct command *command, const struct call *call)
 {
     struct buffer *out = call->out;
     struct buffer queued = {0};
     enum commands_kind kind = command->take(call);
+    if (kind == COMMANDS_LACKS) {
+        dialogue_spoil(call->dialogue);
+        return;
+    }
     if (kind == COMMANDS_WRITE) {
         buffer_add(&queued, out->bytes, out->size);
     } else if (kind == COMMANDS_READ) {

@@ -9,6 +9,7 @@ struct server;
 enum commands_kind {
     COMMANDS_NOW,   /* `out` is the answer */
     COMMANDS_LAST,  /* the same, and the connection ends */
+    COMMANDS_LACKS, /* `out` is an error where Redis may have none */
     COMMANDS_READ,  /* the value of the key that is the first argument */
     COMMANDS_WRITE, /* `out` is a command for a batch */
     COMMANDS_LINK,  /* another server begins to speak */

@@ -102,6 +102,7 @@ static bool take_command(struct client *client,
         requests->need = REQUESTS_END;
         break;
     case COMMANDS_NOW:
+    case COMMANDS_LACKS:
         break;
     case COMMANDS_READ:
         return take_read(client, request);
