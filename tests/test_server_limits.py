@@ -5,6 +5,7 @@
 """
 
 import contextlib
+import struct
 import sys
 import unittest
 
@@ -51,6 +52,21 @@ class TestLimits(Case):
                          ["TRYAGAIN"] * 11 + ["PONG"])
         cluster.leader()
         self.assertEqual(client.pipeline([("SET", "a", 2), ("GET", "a")]), ["OK", "2"])
+
+    def test_a_batch_that_waits_in_the_log_is_not_added_again(self):
+        """The test is a follower that hears nothing, and so repeats its batch."""
+        server = self.cluster(1).servers[0]
+        batch = struct.pack("<IBBII1s", 1, 2, 0, 1, 1, b"k")  # DEL k
+        proposal = struct.pack("<IQQ", 0, 1000, 1) + batch
+        frame = struct.pack("<IB", len(proposal), 2) + proposal
+        with Client(server.port) as link:
+            link("RAFTKV", "LINK", 1, server.ask("RAFTKV", "CLUSTER"), 9, 1,
+                 f"127.0.0.1:{server.port}")
+            for _ in range(2):  # once it is applied, a repetition asks for its answers
+                link.socket.sendall(frame * 5)
+                server.ask("INCR", "behind")
+        server.end()
+        self.assertEqual(server.entries().count(batch), 2)
 
     def hoard(self, server, count, requests):
         """Clients that send this, and read nothing."""

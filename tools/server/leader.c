@@ -39,16 +39,33 @@ void leader_open_session(struct server *server, raft_id from, uint32_t lane)
     server_give(server, &input);
 }
 
+/* Whether this batch is in the log already, and will be applied unless the
+ * leader changes. A lane repeats a batch that takes long; another copy would
+ * make all that follows take longer still. */
+static bool is_under_way(const struct raft_view *view,
+                         const struct leader_wish *wish, uint64_t session,
+                         uint64_t sequence)
+{
+    return wish->session == session && wish->sequence == sequence &&
+           view->role == RAFT_LEADER &&
+           wish->entry.term == view->hard_state.current_term &&
+           wish->entry.index > view->last_applied;
+}
+
 void leader_propose(struct server *server, raft_id from, uint32_t lane,
                     uint64_t session, uint64_t sequence, struct slice commands)
 {
+    struct leader_wish *wish = wish_of(server, from, lane);
+    if (is_under_way(&server->view, wish, session, sequence)) {
+        return;
+    }
     struct raft_input input = {.kind = RAFT_INPUT_PROPOSAL};
     input.proposal.tag = server_tag(SERVER_PROPOSAL, from, lane);
     input.proposal.session = session;
     input.proposal.sequence = sequence;
     input.proposal.data = commands.bytes;
     input.proposal.size = (uint32_t)commands.size;
-    *wish_of(server, from, lane) = (struct leader_wish){
+    *wish = (struct leader_wish){
         .from = from, .lane = lane, .session = session, .sequence = sequence};
     server_give(server, &input);
 }
@@ -77,8 +94,12 @@ void leader_receive(struct server *server, raft_id from, uint8_t kind,
 void leader_accepted(struct server *server, uint64_t tag,
                      struct raft_position position)
 {
+    struct leader_wish *wish =
+        wish_of(server, tag >> 8 & UINT32_MAX, tag & 255);
     if (tag >> 56 == SERVER_SESSION) {
-        wish_of(server, tag >> 8 & UINT32_MAX, tag & 255)->opening = position;
+        wish->opening = position;
+    } else if (tag >> 56 == SERVER_PROPOSAL) {
+        wish->entry = position;
     }
 }
 

@@ -17,6 +17,7 @@ struct leader_wish {
     struct raft_position opening; /* the entry that opens its session; or ... */
     uint64_t session;             /* ... the session and sequence of a batch */
     uint64_t sequence;
+    struct raft_position entry; /* where that batch was added to the log */
 };
 
 #define LEADER_WISHES 64u
