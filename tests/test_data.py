@@ -152,7 +152,8 @@ class Consent(Folder):
         self.assertFalse(self.replays(file))
 
     def test_an_absolute_path_counts_everywhere_for_this_user(self):
-        self.assertTrue(self.sweeps_and_replays(f"{NODES}/tick.so"))
+        adapter = shutil.copy(f"{NODES}/tick.so", self.top / "home/my raft.so")
+        self.assertTrue(self.sweeps_and_replays(str(adapter)))
         file, self.work = self.work / "raftsim-failures/s-1.json", self.top / "other"
         self.assertTrue(self.replays(file))
         self.environment["HOME"] = str(self.top / "other")

@@ -40,10 +40,13 @@ static bool is_name(const char *node)
 static bool is_anchored(const char *node)
 {
     static const char between[] = SPACES "'\"=";
+    if (access(node, F_OK) == 0) { /* a path, which may have spaces */
+        return node[0] == '/';
+    }
     char *words = sim_strdup(node);
     char *rest = NULL;
     bool absolute = false;
-    bool relative = node[0] != '/' && access(node, F_OK) == 0;
+    bool relative = false;
     bool is_program = true;
     for (const char *word = strtok_r(words, between, &rest); word != NULL;
          word = strtok_r(NULL, between, &rest)) {
