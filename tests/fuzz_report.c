@@ -1,6 +1,8 @@
 /* Any bytes as the report of a sweep: `raftsim merge` refuses them, or writes a
  * report that it can read again. */
+#ifndef _GNU_SOURCE
 #define _GNU_SOURCE
+#endif
 
 #undef NDEBUG
 #include <assert.h>

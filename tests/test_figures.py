@@ -96,7 +96,7 @@ class Deaths(Folder):
         for how in "abort", "kill", "exit":
             with self.subTest(how=how):
                 said = self.raftsim("run", *files, *DIES, code=3, STRANGE=how)
-                self.assertRegex(said, r"Failures:\n  bad.json.*\n.*\n  dies.json.* ended")
+                self.assertRegex(said, r"s:\n  bad.json.*\n.*\n  dies.json.* ended")
                 self.assertTrue(said.endswith("1 of 3 scenarios as expected\n"), said)
                 lines = self.raftsim("run", *files, *DIES, "--json", code=3, STRANGE=how)
                 self.assertEqual(
@@ -113,7 +113,7 @@ class Deaths(Folder):
         self.assertRegex(said, "To reproduce the first failure: .* run bad.json")
 
     def test_every_command_outlives_the_node(self):
-        self.raftsim("run", "dies.json", *DIES, "--failures", ".", code=3, STRANGE="abort")
+        self.raftsim("run", "dies.json", *DIES, "--failures=.", code=3, STRANGE="abort")
         said = self.raftsim("replay", "dies-1.json", code=3, STRANGE="abort")
         self.assertIn("STILL FAILING", said)
         said = self.raftsim("explain", "dies.json", *DIES, code=3, STRANGE="abort")

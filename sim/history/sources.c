@@ -18,6 +18,11 @@ struct givers {
     bool gives_there; /* if so: one can take effect in the window */
 };
 
+struct wanted {
+    uint32_t value;
+    uint32_t needer; /* LINEAR_NONE: something is appended to it */
+};
+
 struct finder {
     struct linear_window window;
     struct givers *putters;   /* by value */
@@ -26,10 +31,7 @@ struct finder {
     uint32_t *first_step;     /* by value: the steps that lead to it */
     uint32_t *next_step;
     bool *is_named; /* by operation */
-    struct wanted {
-        uint32_t value;
-        uint32_t needer; /* LINEAR_NONE: something is appended to it */
-    } * queue;
+    struct wanted *queue;
     uint32_t n_queued;
     bool *was_queued; /* by value: for an operation that needs it */
     bool *was_grown;  /* by value: because something is appended to it */

@@ -131,9 +131,10 @@ static uint8_t take_escape(struct cursor *line)
         return (uint8_t)strtoul(digits, NULL, 16);
     }
     static const char letters[] = "nrtba";
+    static const uint8_t meanings[] = "\n\r\t\b\a";
     const char *letter = memchr(letters, at[0], sizeof letters - 1);
     line->at++;
-    return letter == NULL ? at[0] : (uint8_t) "\n\r\t\b\a"[letter - letters];
+    return letter == NULL ? at[0] : meanings[letter - letters];
 }
 
 /* The rest of a word after an opening quote. False unless a quote ends it. */
