@@ -23,7 +23,7 @@ static const struct help_line description[] = {
      "same run. After each step, raftsim checks the properties that Raft "
      "promises."},
     {NULL, "A scenario that comes with raftsim can be given by its name, such "
-           "as leader-crash or etcd/change-torn; a file NAME or NAME.json in "
+           "as leader-crash; a file NAME or NAME.json in "
            "the current folder wins. 'scenarios' stands for the folder of all "
            "of them, unless the current folder has one of that name."},
     {NULL, "'raftsim help COMMAND' prints the page about a command, as does "
