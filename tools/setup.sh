@@ -45,7 +45,7 @@ has_header() {
 }
 
 has_system_program() {
-    (PATH=$PATH:/usr/sbin:/sbin && command -v "$1")
+    command -v "$1" || command -v "/usr/sbin/$1" || command -v "/sbin/$1"
 }
 
 # Prints a Python that has the module. The first on the PATH may be one of pyenv
