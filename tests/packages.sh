@@ -31,7 +31,10 @@ for field in Depends Recommends; do
 done | grep -e -dev && fail "the command needs development files"
 
 if command -v lintian >/dev/null; then
-    lintian --allow-root --fail-on error,warning "$packages"/*.deb ||
+    # The maintainer is whoever builds them, and may have no address.
+    of_maintainer=bogus-mail-host,bogus-mail-host-in-debian-changelog,root-in-contact
+    lintian --allow-root --fail-on error,warning --suppress-tags "$of_maintainer" \
+        "$packages"/*.deb ||
         fail "lintian is not content"
 fi
 
