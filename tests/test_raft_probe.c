@@ -253,18 +253,25 @@ Test(raft_probe, a_lost_window_is_found_by_a_heartbeat)
     harness_free(&h);
 }
 
+/* Entry 10, of a hundred times the usual size, is on its way to server 2. */
+static void start_with_large(struct harness *h)
+{
+    static char large[10001];
+    struct raft_config config = harness_config(1);
+    config.max_bytes_per_message = 100;
+    start_leader(h, &config);
+    accepts(h, 9, 0);
+    memset(large, 'x', sizeof large - 1);
+    harness_propose(h, 1, large);
+}
+
 /* A message of a hundred times the usual size is waited for a hundred times as
  * long, though heartbeats overtake it; then it counts as lost. */
 Test(raft_probe, a_large_message_takes_its_time)
 {
-    static char large[10001];
     struct raft_config config = harness_config(1);
     struct harness h;
-    config.max_bytes_per_message = 100;
-    start_leader(&h, &config);
-    accepts(&h, 9, 0);
-    memset(large, 'x', sizeof large - 1);
-    harness_propose(&h, 1, large);
+    start_with_large(&h);
     uint64_t sent_us = h.now_us;
     harness_propose(&h, 2, "small");
     uint64_t after = last_to(&h, 2).append_request.sequence;
@@ -290,14 +297,8 @@ Test(raft_probe, a_large_message_takes_its_time)
  * large one has arrived, and the large one is not. */
 Test(raft_probe, what_overtook_a_large_message_follows_it_at_once)
 {
-    static char large[10001];
-    struct raft_config config = harness_config(1);
     struct harness h;
-    config.max_bytes_per_message = 100;
-    start_leader(&h, &config);
-    accepts(&h, 9, 0);
-    memset(large, 'x', sizeof large - 1);
-    harness_propose(&h, 1, large);
+    start_with_large(&h);
     uint64_t first = last_to(&h, 2).append_request.sequence;
     harness_propose(&h, 2, "small");
     refuses(&h, 10, 10, last_to(&h, 2).append_request.sequence);

@@ -54,6 +54,13 @@ const struct help_line help_environment[] = {
     {NULL, NULL},
 };
 
+const char help_failing_scenario[] =
+    "echo '{\"description\": \"A disk is lost.\", \"faults\": [{\"at\": "
+    "\"1s\",";
+const char help_failing_scenario_end[] =
+    "    \"crash\": \"a follower\", \"lost_writes\": \"all\", \"for\": "
+    "\"1s\"}]}' > lost.json";
+
 static const struct help_line examples[] = {
     {NULL, "Run a shipped scenario with seed 7:"},
     {"raftsim run leader-crash --seed 7", NULL},

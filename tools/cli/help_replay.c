@@ -60,12 +60,8 @@ static const struct help_line exit_status[] = {
 
 static const struct help_line examples[] = {
     {NULL, "Save the failures of ten seeds:"},
-    {"echo '{\"description\": \"A disk is lost.\", \"faults\": [{\"at\": "
-     "\"1s\",",
-     NULL},
-    {"    \"crash\": \"a follower\", \"lost_writes\": \"all\", \"for\": "
-     "\"1s\"}]}' > lost.json",
-     NULL},
+    {help_failing_scenario, NULL},
+    {help_failing_scenario_end, NULL},
     {"raftsim run lost.json --seeds 1..10 --failures failures", NULL},
     {NULL, "After a change to the code, see which of them still fail:"},
     {"raftsim replay failures/*.json", NULL},

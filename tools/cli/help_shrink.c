@@ -75,12 +75,8 @@ static const struct help_line exit_status[] = {
 
 static const struct help_line examples[] = {
     {NULL, "Save a failure, and shrink it:"},
-    {"echo '{\"description\": \"A disk is lost.\", \"faults\": [{\"at\": "
-     "\"1s\",",
-     NULL},
-    {"    \"crash\": \"a follower\", \"lost_writes\": \"all\", \"for\": "
-     "\"1s\"}]}' > lost.json",
-     NULL},
+    {help_failing_scenario, NULL},
+    {help_failing_scenario_end, NULL},
     {"raftsim run lost.json --seed 7 --failures failures", NULL},
     {"raftsim shrink failures/lost-7.json -o min.json --time 5s", NULL},
     {NULL, "See it fail:"},
