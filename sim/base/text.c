@@ -1,0 +1,103 @@
+#undef NDEBUG
+#include "sim/base/text.h"
+
+#include <assert.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "sim/base/memory.h"
+
+#define US_PER_S UINT64_C(1000000)
+#define CUT "..."
+
+struct sim_text sim_text_in(char *buffer, size_t capacity)
+{
+    assert(capacity >= sizeof CUT);
+    buffer[0] = '\0';
+    return (struct sim_text){
+        .bytes = buffer, .capacity = capacity, .is_fixed = true};
+}
+
+/* The text counts as more than full from then on. */
+static void cut(struct sim_text *text)
+{
+    size_t end = text->capacity - sizeof CUT;
+    while (end > 0 && ((unsigned char)text->bytes[end] & 0xc0) == 0x80) {
+        end--;
+    }
+    memcpy(text->bytes + end, CUT, sizeof CUT);
+    text->size = end + strlen(CUT);
+    text->capacity = 0;
+}
+
+void sim_text_add_list(struct sim_text *text, const char *format, va_list list)
+{
+    if (text->is_fixed && text->capacity == 0) {
+        return;
+    }
+    va_list again;
+    va_copy(again, list);
+    size_t room = text->capacity - text->size;
+    int length = vsnprintf(room == 0 ? NULL : text->bytes + text->size, room,
+                           format, list);
+    assert(length >= 0);
+    size_t size = (size_t)length;
+    if (size < room) {
+        text->size += size;
+    } else if (text->is_fixed) {
+        cut(text);
+    } else {
+        text->bytes =
+            sim_grow(text->bytes, &text->capacity, text->size + size + 1, 1);
+        vsnprintf(text->bytes + text->size, size + 1, format, again);
+        text->size += size;
+    }
+    va_end(again);
+}
+
+void sim_text_add(struct sim_text *text, const char *format, ...)
+{
+    va_list list;
+    va_start(list, format);
+    sim_text_add_list(text, format, list);
+    va_end(list);
+}
+
+void sim_text_put(struct sim_text *text, const char *string)
+{
+    sim_text_add(text, "%s", string);
+}
+
+struct sim_figure sim_seconds_cut(uint64_t us, unsigned decimals)
+{
+    assert(decimals >= 1);
+    assert(decimals <= 6);
+    uint64_t fraction = us % US_PER_S;
+    for (unsigned i = decimals; i < 6; i++) {
+        fraction /= 10;
+    }
+    struct sim_figure figure;
+    snprintf(figure.text, sizeof figure.text, "%" PRIu64 ".%0*" PRIu64 " s",
+             us / US_PER_S, (int)decimals, fraction);
+    return figure;
+}
+
+struct sim_figure sim_seconds(uint64_t us)
+{
+    return sim_seconds_cut(us, 6);
+}
+
+struct sim_figure sim_duration(uint64_t us)
+{
+    const char *unit = us >= US_PER_S ? "s" : us >= 1000 ? "ms" : "us";
+    uint64_t one = us >= US_PER_S ? US_PER_S : us >= 1000 ? 1000 : 1;
+    struct sim_figure figure;
+    struct sim_text text = sim_text_in(figure.text, sizeof figure.text);
+    sim_text_add(&text, "%" PRIu64 "%s", us / one, us % one == 0 ? "" : ".");
+    for (uint64_t rest = us % one; rest > 0; rest = rest * 10 % one) {
+        sim_text_add(&text, "%" PRIu64, rest * 10 / one);
+    }
+    sim_text_add(&text, "%s", unit);
+    return figure;
+}
