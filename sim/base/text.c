@@ -78,8 +78,9 @@ struct sim_figure sim_seconds_cut(uint64_t us, unsigned decimals)
         fraction /= 10;
     }
     struct sim_figure figure;
-    snprintf(figure.text, sizeof figure.text, "%" PRIu64 ".%0*" PRIu64 " s",
-             us / US_PER_S, (int)decimals, fraction);
+    struct sim_text text = sim_text_in(figure.text, sizeof figure.text);
+    sim_text_add(&text, "%" PRIu64 ".%0*" PRIu64 " s", us / US_PER_S,
+                 (int)decimals, fraction);
     return figure;
 }
 
