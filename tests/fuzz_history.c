@@ -13,7 +13,7 @@
 #define STEPS 2000u
 
 /* Whatever the file had, the output is lines of text. */
-static void check_is_text(struct text *text)
+static void check_is_text(struct sim_text *text)
 {
     assert(text->size > 0);
     assert(text->bytes[text->size - 1] == '\n');
@@ -56,8 +56,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
             .begin = one, .end = one + 1, .kind = DATA_WORD};
     }
     struct verdict verdict;
-    struct text text = {0};
-    struct text json = {0};
+    struct sim_text text = {0};
+    struct sim_text json = {0};
     verdict_judge(&verdict, file, size, &options);
     check_verdict(&verdict);
     verdict_add_text(&text, &verdict, "file");

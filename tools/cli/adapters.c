@@ -8,15 +8,15 @@
 #include <unistd.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/text.h"
 #include "tools/cli/command.h"
 #include "tools/cli/self.h"
-#include "tools/cli/text.h"
 
 /* DIRECTORY/NAME.so, to be freed; NULL if there is no such file. */
 static char *in_directory(const char *directory, size_t size, const char *name)
 {
-    struct text path = {0};
-    text_add_format(&path, "%.*s/%s.so", (int)size, directory, name);
+    struct sim_text path = {0};
+    sim_text_add(&path, "%.*s/%s.so", (int)size, directory, name);
     if (size > 0 && access(path.bytes, R_OK) == 0) {
         return path.bytes;
     }
@@ -61,15 +61,15 @@ struct names {
 static void visit_folder(const char *path, size_t size,
                          const struct names *names)
 {
-    struct text folder = {0};
-    text_add_format(&folder, "%.*s", (int)size, path);
+    struct sim_text folder = {0};
+    sim_text_add(&folder, "%.*s", (int)size, path);
     DIR *stream = opendir(folder.bytes);
     const struct dirent *entry;
     while (stream != NULL && (entry = readdir(stream)) != NULL) {
         size_t length = strlen(entry->d_name);
         if (length > 3 && strcmp(entry->d_name + length - 3, ".so") == 0) {
-            struct text name = {0};
-            text_add_format(&name, "%.*s", (int)length - 3, entry->d_name);
+            struct sim_text name = {0};
+            sim_text_add(&name, "%.*s", (int)length - 3, entry->d_name);
             names->visit(name.bytes, names->context);
             free(name.bytes);
         }

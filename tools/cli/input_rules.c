@@ -3,8 +3,8 @@
 #include <string.h>
 
 #include "sim/base/json.h"
+#include "sim/base/text.h"
 #include "tools/cli/input.h"
-#include "tools/cli/text.h"
 
 static bool expects_rules;
 
@@ -20,22 +20,22 @@ bool input_expects_rules(void)
 
 /* Puts the key in front of the end of `object`, or in place of what `object`
  * says of it. */
-static void set(struct text *text, const char *bytes,
+static void set(struct sim_text *text, const char *bytes,
                 const struct sim_json_value *object,
                 const struct sim_json_value *there, const char *key)
 {
     size_t from = there != NULL ? there->key : object->end - 1;
     size_t to = there != NULL ? there->end : from;
-    text_add_format(text, "%.*s%s%s%s", (int)from, bytes,
-                    there == NULL && object->n_values > 0 ? ", " : "", key,
-                    bytes + to);
+    sim_text_add(text, "%.*s%s%s%s", (int)from, bytes,
+                 there == NULL && object->n_values > 0 ? ", " : "", key,
+                 bytes + to);
 }
 
 char *input_with_rules(char *bytes, size_t *size)
 {
     struct sim_json json = {0};
     struct sim_scenario_problems problems = {0};
-    struct text text = {0};
+    struct sim_text text = {0};
     if (sim_json_open(&json, bytes, *size) &&
         sim_json_top(&json)->kind == SIM_JSON_OBJECT) {
         const struct sim_json_value *top = sim_json_top(&json);

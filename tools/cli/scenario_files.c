@@ -10,8 +10,8 @@
 #include <sys/stat.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/text.h"
 #include "tools/cli/shipped.h"
-#include "tools/cli/text.h"
 
 static void add_path(struct scenario_files *files, char *path)
 {
@@ -51,8 +51,8 @@ static bool add_folder(struct scenario_files *files, const char *folder)
         return false;
     }
     for (struct dirent *entry; (entry = readdir(stream)) != NULL;) {
-        struct text path = {0};
-        text_add_format(&path, "%s%s%s", folder, between, entry->d_name);
+        struct sim_text path = {0};
+        sim_text_add(&path, "%s%s%s", folder, between, entry->d_name);
         if (is_scenario(entry->d_name) && !is_folder(path.bytes)) {
             add_path(files, path.bytes);
         } else {

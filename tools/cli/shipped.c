@@ -11,8 +11,8 @@
 
 #include "sim/base/json.h"
 #include "sim/base/memory.h"
+#include "sim/base/text.h"
 #include "tools/cli/self.h"
-#include "tools/cli/text.h"
 
 static const char folder_name[] = "scenarios";
 static const char ending[] = ".json";
@@ -35,8 +35,8 @@ char *shipped_folder(void)
 /* The three parts in a row, to be freed; NULL if there is no such path. */
 static char *existing(const char *first, const char *second, const char *third)
 {
-    struct text path = {0};
-    text_add_format(&path, "%s%s%s", first, second, third);
+    struct sim_text path = {0};
+    sim_text_add(&path, "%s%s%s", first, second, third);
     if (exists(path.bytes)) {
         return path.bytes;
     }
@@ -52,8 +52,8 @@ static char *find_name(const char *folder, const char *name)
     }
     char *path = existing("", name, ending);
     if (path == NULL) {
-        struct text within = {0};
-        text_add_format(&within, "/%s", name);
+        struct sim_text within = {0};
+        sim_text_add(&within, "/%s", name);
         path = existing(folder, within.bytes, ending);
         free(within.bytes);
     }
@@ -105,8 +105,8 @@ void shipped_each_name(void (*visit)(const char *name, void *context),
     for (struct dirent *entry; (entry = readdir(stream)) != NULL;) {
         size_t size = stem_size(entry->d_name);
         if (entry->d_name[size] != '\0') {
-            struct text name = {0};
-            text_add_format(&name, "%.*s", (int)size, entry->d_name);
+            struct sim_text name = {0};
+            sim_text_add(&name, "%.*s", (int)size, entry->d_name);
             visit(name.bytes, context);
             free(name.bytes);
         }
@@ -143,8 +143,8 @@ void shipped_suggest(const char *path)
     }
     /* The same one of two that are equally near, on every machine. */
     qsort(names.items, names.count, sizeof *names.items, compare_names);
-    struct text stem = {0};
-    text_add_format(&stem, "%.*s", (int)stem_size(path), path);
+    struct sim_text stem = {0};
+    sim_text_add(&stem, "%.*s", (int)stem_size(path), path);
     const char *nearest = sim_json_nearest(
         stem.bytes, (const char *const *)names.items, names.count);
     if (nearest != NULL) {

@@ -17,7 +17,7 @@
 #define MAX_BYTES ((size_t)UINT32_MAX)
 
 /* Prints the text at once, and frees it. */
-static void print(struct text *text)
+static void print(struct sim_text *text)
 {
     if (text->bytes != NULL) {
         fputs(text->bytes, stdout);
@@ -34,7 +34,7 @@ struct announcer {
 /* `base` is the first member of the struct that is meant. */
 static void announce(struct sim_linearizability_listener *base)
 {
-    struct text text = {0};
+    struct sim_text text = {0};
     verdict_add_failure(&text, ((struct announcer *)base)->name);
     print(&text);
 }
@@ -50,7 +50,7 @@ static int code_of(const struct verdict *verdict)
 
 static int check(const char *path, struct verdict_options options, bool as_json)
 {
-    struct text out = {0};
+    struct sim_text out = {0};
     size_t size = 0;
     char *text = input_read_any(path, MAX_BYTES, "history", &size);
     if (text == NULL) {

@@ -119,12 +119,12 @@ bool fields_need(struct operations *operations, const struct fields *fields,
            next_ignored(operations->format, &inside, &name)) {
         notes_ignore(&others, &name);
     }
-    struct text *text = notes_remark(&others);
-    text_add_format(text, "%s needs %s%s%s", what, before, known[field].name,
-                    after);
+    struct sim_text *text = notes_remark(&others);
+    sim_text_add(text, "%s needs %s%s%s", what, before, known[field].name,
+                 after);
     for (size_t i = 0; i < others.n_ignored; i++) {
-        text_add_format(text, "%s%s%.*s%s", i == 0 ? "; unknown here: " : ", ",
-                        before, DATA_SHOWN(others.ignored[i]), after);
+        sim_text_add(text, "%s%s%.*s%s", i == 0 ? "; unknown here: " : ", ",
+                     before, DATA_SHOWN(others.ignored[i]), after);
     }
     operations_refuse(operations, fields->map.begin, "%s", text->bytes);
     notes_free(&others);

@@ -33,8 +33,8 @@ static bool has_results(struct operations *operations)
             return true;
         }
     }
-    text_add(notes_remark(&operations->notes),
-             "No read or compare_and_set has a result, so any order fits");
+    sim_text_put(notes_remark(&operations->notes),
+                 "No read or compare_and_set has a result, so any order fits");
     return true;
 }
 

@@ -44,7 +44,7 @@ void notes_ignore(struct notes *notes, const struct data_value *name)
     }
 }
 
-struct text *notes_remark(struct notes *notes)
+struct sim_text *notes_remark(struct notes *notes)
 {
     assert(notes->n_remarks < NOTES_MOST_REMARKS);
     return &notes->remarks[notes->n_remarks++];

@@ -2,7 +2,7 @@
 #ifndef TOOLS_HISTORY_NOTES_H
 #define TOOLS_HISTORY_NOTES_H
 
-#include "tools/cli/text.h"
+#include "sim/base/text.h"
 #include "tools/history/data.h"
 
 /* Why a line or a map is skipped. */
@@ -31,7 +31,8 @@ struct notes {
     struct data_value ignored[NOTES_MOST_IGNORED];
     size_t n_ignored;
     bool ignores_more;
-    struct text remarks[NOTES_MOST_REMARKS]; /* sentences without their stop */
+    struct sim_text
+        remarks[NOTES_MOST_REMARKS]; /* sentences without their stop */
     size_t n_remarks;
 };
 
@@ -41,7 +42,7 @@ void notes_skip(struct notes *notes, enum skip reason, const char *at);
 void notes_ignore(struct notes *notes, const struct data_value *name);
 
 /* A new remark, to be written by the caller. */
-struct text *notes_remark(struct notes *notes);
+struct sim_text *notes_remark(struct notes *notes);
 
 /* The reason for programs, and what `count` of them are called for people. */
 const char *notes_reason(enum skip reason);

@@ -89,7 +89,7 @@ static bool is_appended_to(const struct operations *operations, uint64_t key)
 }
 
 /* Something had been appended before the last read, and is not there. */
-static bool add_missing(struct text *text, const struct verdict *verdict,
+static bool add_missing(struct sim_text *text, const struct verdict *verdict,
                         const struct operation *last)
 {
     struct bytes seen = bytes_of(verdict, last->result.value);
@@ -98,9 +98,9 @@ static bool add_missing(struct text *text, const struct verdict *verdict,
         uint64_t part = other->request.value;
         if (other->request.appends && part != 0 && other->ended < last->began &&
             !contains(seen, bytes_of(verdict, part))) {
-            text_add(text, ": the last read lacks ");
+            sim_text_put(text, ": the last read lacks ");
             value_add_part(text, &verdict->operations, part);
-            text_add(text, ", which had been appended before");
+            sim_text_put(text, ", which had been appended before");
             return true;
         }
     }
@@ -125,7 +125,7 @@ static uint32_t common_size(struct bytes a, struct bytes b)
 
 /* How a value goes on from there: the next item of a list, or all that is left
  * of a string. */
-static void add_rest(struct text *text, const struct verdict *verdict,
+static void add_rest(struct sim_text *text, const struct verdict *verdict,
                      struct bytes value, uint32_t from)
 {
     const uint8_t *at = value.at + from;
@@ -139,7 +139,7 @@ static void add_rest(struct text *text, const struct verdict *verdict,
 }
 
 /* Two reads that cannot both be right: what grows begins with what it was. */
-static void add_fork(struct text *text, const struct verdict *verdict,
+static void add_fork(struct sim_text *text, const struct verdict *verdict,
                      const struct operation *last)
 {
     struct bytes seen = bytes_of(verdict, last->result.value);
@@ -153,12 +153,12 @@ static void add_fork(struct text *text, const struct verdict *verdict,
         if (common == before.size) {
             continue;
         }
-        text_add(text, common == 0 ? ": one read begins with "
-                                   : ": after the same beginning, one read "
-                                     "goes on with ");
+        sim_text_put(text, common == 0 ? ": one read begins with "
+                                       : ": after the same beginning, one read "
+                                         "goes on with ");
         add_rest(text, verdict, before, common);
-        text_add(text, common == seen.size ? ", and the last one ends"
-                                           : ", and the last one with ");
+        sim_text_put(text, common == seen.size ? ", and the last one ends"
+                                               : ", and the last one with ");
         if (common < seen.size) {
             add_rest(text, verdict, seen, common);
         }
@@ -167,7 +167,7 @@ static void add_fork(struct text *text, const struct verdict *verdict,
 }
 
 /* What was put may have ended what was there: then these say nothing. */
-static void add_growth(struct text *text, const struct verdict *verdict,
+static void add_growth(struct sim_text *text, const struct verdict *verdict,
                        const struct operation *last)
 {
     for (size_t i = 0; i < verdict->found.n_window; i++) {
@@ -208,7 +208,7 @@ static bool met_unwritten(const struct verdict *verdict,
     return true;
 }
 
-static void add_possible(struct text *text, const struct verdict *verdict,
+static void add_possible(struct sim_text *text, const struct verdict *verdict,
                          const struct operation *last)
 {
     uint64_t values[MOST_VALUES];
@@ -218,23 +218,23 @@ static void add_possible(struct text *text, const struct verdict *verdict,
     if (n == 0) {
         return;
     }
-    text_add(text, ": when ");
+    sim_text_put(text, ": when ");
     verdict_add_action(text, &verdict->operations, last);
-    text_add(text, ", the value could only be ");
+    sim_text_put(text, ", the value could only be ");
     for (size_t i = 0; i < n; i++) {
-        text_add(text, i == 0 ? "" : i + 1 < n ? ", " : " or ");
+        sim_text_put(text, i == 0 ? "" : i + 1 < n ? ", " : " or ");
         value_add(text, &verdict->operations, values[i]);
     }
 }
 
-void verdict_add_reason(struct text *text, const struct verdict *verdict)
+void verdict_add_reason(struct sim_text *text, const struct verdict *verdict)
 {
     const struct operation *last = last_of(verdict);
     uint64_t value = 0;
     if (met_unwritten(verdict, last, &value)) {
-        text_add(text, ": no client had written ");
+        sim_text_put(text, ": no client had written ");
         value_add(text, &verdict->operations, value);
-        text_add(text, " by then");
+        sim_text_put(text, " by then");
     } else if (!is_appended_to(&verdict->operations, last->request.key)) {
         add_possible(text, verdict, last);
     } else if (last->request.kind == SIM_HISTORY_READ &&
@@ -252,18 +252,18 @@ void verdict_hint(struct verdict *verdict)
     uint64_t value = 0;
     if (verdict->found.from_start && operations->initial == 0 &&
         operations->format != FORMAT_TRACE) {
-        struct text *text = notes_remark(&operations->notes);
-        text_add(text, "If every key has a value at first, give it with "
-                       "--initial-value");
+        struct sim_text *text = notes_remark(&operations->notes);
+        sim_text_put(text, "If every key has a value at first, give it with "
+                           "--initial-value");
         if (met_unwritten(verdict, last, &value)) {
-            text_add(text, ", such as ");
+            sim_text_put(text, ", such as ");
             value_add(text, operations, value);
         }
     }
     if (format_is_jepsen(operations->format) &&
         last->request.kind == SIM_HISTORY_READ && last->result.value == 0) {
-        text_add(notes_remark(&operations->notes),
-                 "A read of nil means that the key had no value; Knossos "
-                 "accepts it at any time");
+        sim_text_put(notes_remark(&operations->notes),
+                     "A read of nil means that the key had no value; Knossos "
+                     "accepts it at any time");
     }
 }

@@ -84,10 +84,11 @@ static uint64_t *find_meanings(struct operations *operations, bool has_appends)
         meanings[empty[1]] = 0;
     }
     if (both != 0) {
-        struct text *text = notes_remark(&operations->notes);
+        struct sim_text *text = notes_remark(&operations->notes);
         value_add(text, operations, both);
-        text_add(text, " is in the file with and without quotes; in JSON Lines "
-                       "that is one value");
+        sim_text_put(text,
+                     " is in the file with and without quotes; in JSON Lines "
+                     "that is one value");
     }
     return meanings;
 }

@@ -81,7 +81,7 @@ static bool has_tuples(struct operations *operations)
         return true;
     }
     if (signs.pair_put != NULL && signs.plain_put == NULL) {
-        text_add_format(
+        sim_text_add(
             notes_remark(&operations->notes),
             "A list of two, as in line %zu, is taken for one value and not for "
             "[key value], because not every read is invoked with [key nil]",
@@ -209,12 +209,11 @@ bool tuples_read(struct operations *operations)
         }
     }
     if (n_other > 0) {
-        text_add_format(notes_remark(&operations->notes),
-                        "%zu %s ok with another value than invoked, first in "
-                        "line %zu; as in Knossos, the value of the ok counts",
-                        n_other,
-                        n_other == 1 ? "operation is" : "operations are",
-                        operations_line(operations, other_at));
+        sim_text_add(notes_remark(&operations->notes),
+                     "%zu %s ok with another value than invoked, first in "
+                     "line %zu; as in Knossos, the value of the ok counts",
+                     n_other, n_other == 1 ? "operation is" : "operations are",
+                     operations_line(operations, other_at));
     }
     return operations->problem == NULL;
 }

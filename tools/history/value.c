@@ -21,36 +21,36 @@ static bool is_plain(const uint8_t *bytes, uint32_t size)
 }
 
 /* A byte that is not UTF-8 is shown as its letter of Latin-1. */
-static void add_escaped(struct text *text, const uint8_t *bytes, size_t size,
-                        bool is_in_quotes)
+static void add_escaped(struct sim_text *text, const uint8_t *bytes,
+                        size_t size, bool is_in_quotes)
 {
     for (size_t i = 0, n; i < size; i += n) {
         const char *at = (const char *)bytes + i;
         n = bytes[i] != 0 ? sim_utf8_character(at, size - i) : 0;
         if (n == 0 || bytes[i] < ' ' || bytes[i] == 0x7f) {
-            text_add_format(text, "\\u%04x", bytes[i]);
+            sim_text_add(text, "\\u%04x", bytes[i]);
             n = 1;
         } else if (bytes[i] == 0xc2 && bytes[i + 1] < 0xa0) {
-            text_add_format(text, "\\u%04x", bytes[i + 1]);
+            sim_text_add(text, "\\u%04x", bytes[i + 1]);
         } else {
             char character[SIM_UTF8_MAX_SIZE + 1] = {0};
             memcpy(character, at, n);
-            text_add(text,
-                     is_in_quotes && (*at == '"' || *at == '\\') ? "\\" : "");
-            text_add(text, character);
+            sim_text_put(
+                text, is_in_quotes && (*at == '"' || *at == '\\') ? "\\" : "");
+            sim_text_put(text, character);
         }
     }
 }
 
-void value_add_quoted(struct text *text, const void *bytes, size_t size)
+void value_add_quoted(struct sim_text *text, const void *bytes, size_t size)
 {
-    text_add(text, "\"");
+    sim_text_put(text, "\"");
     add_escaped(text, bytes, size, true);
-    text_add(text, "\"");
+    sim_text_put(text, "\"");
 }
 
 /* Of anything but a list with items. */
-static void add_item(struct text *text, const struct operations *operations,
+static void add_item(struct sim_text *text, const struct operations *operations,
                      const uint8_t *bytes, uint32_t size)
 {
     if (size > 0 && bytes[0] == NAMES_OTHER) {
@@ -63,8 +63,9 @@ static void add_item(struct text *text, const struct operations *operations,
     }
 }
 
-static void add_whole(struct text *text, const struct operations *operations,
-                      const uint8_t *bytes, uint32_t size)
+static void add_whole(struct sim_text *text,
+                      const struct operations *operations, const uint8_t *bytes,
+                      uint32_t size)
 {
     if (size == 0 || bytes[0] != NAMES_ITEM) {
         add_item(text, operations, bytes, size);
@@ -73,20 +74,20 @@ static void add_whole(struct text *text, const struct operations *operations,
     for (uint32_t begin = 1, end; begin <= size; begin = end + 1) {
         const uint8_t *next = memchr(bytes + begin, NAMES_ITEM, size - begin);
         end = next != NULL ? (uint32_t)(next - bytes) : size;
-        text_add(text, begin > 1 ? " " : "[");
+        sim_text_put(text, begin > 1 ? " " : "[");
         add_item(text, operations, bytes + begin, end - begin);
     }
-    text_add(text, "]");
+    sim_text_put(text, "]");
 }
 
-void value_add_bytes(struct text *text, const struct operations *operations,
+void value_add_bytes(struct sim_text *text, const struct operations *operations,
                      const uint8_t *bytes, uint32_t size)
 {
-    struct text whole = {0};
-    text_add(&whole, "");
+    struct sim_text whole = {0};
+    sim_text_put(&whole, "");
     add_whole(&whole, operations, bytes, size);
     if (whole.size <= SHOWN_BYTES) {
-        text_add(text, whole.bytes);
+        sim_text_put(text, whole.bytes);
     } else {
         size_t head = SHOWN_BYTES / 2;
         size_t tail = whole.size - SHOWN_BYTES / 2;
@@ -96,18 +97,18 @@ void value_add_bytes(struct text *text, const struct operations *operations,
         while ((whole.bytes[tail] & 0xc0) == 0x80) {
             tail++;
         }
-        text_add_format(text, "%.*s ... %s", (int)head, whole.bytes,
-                        whole.bytes + tail);
+        sim_text_add(text, "%.*s ... %s", (int)head, whole.bytes,
+                     whole.bytes + tail);
     }
     free(whole.bytes);
 }
 
-void value_add(struct text *text, const struct operations *operations,
+void value_add(struct sim_text *text, const struct operations *operations,
                uint64_t value)
 {
     uint32_t size;
     if (value == 0) {
-        text_add(text, "nothing");
+        sim_text_put(text, "nothing");
         return;
     }
     const uint8_t *bytes =
@@ -115,7 +116,7 @@ void value_add(struct text *text, const struct operations *operations,
     value_add_bytes(text, operations, bytes, size);
 }
 
-void value_add_part(struct text *text, const struct operations *operations,
+void value_add_part(struct sim_text *text, const struct operations *operations,
                     uint64_t value)
 {
     uint32_t size = 0;

@@ -3,24 +3,24 @@
 #ifndef TOOLS_HISTORY_VALUE_H
 #define TOOLS_HISTORY_VALUE_H
 
-#include "tools/cli/text.h"
+#include "sim/base/text.h"
 #include "tools/history/operations.h"
 
 /* 5, "two words", [1 2], or nothing. A string of one word has no quotes in the
  * formats that have nothing to confuse it with. What is too long for a line
  * loses its middle. */
-void value_add(struct text *text, const struct operations *operations,
+void value_add(struct sim_text *text, const struct operations *operations,
                uint64_t value);
 
 /* The same of something that was appended: an item of a list stands alone. */
-void value_add_part(struct text *text, const struct operations *operations,
+void value_add_part(struct sim_text *text, const struct operations *operations,
                     uint64_t value);
 
 /* The same of a value's bytes, or of some of them. */
-void value_add_bytes(struct text *text, const struct operations *operations,
+void value_add_bytes(struct sim_text *text, const struct operations *operations,
                      const uint8_t *bytes, uint32_t size);
 
 /* Any bytes, whole, as a string of JSON. */
-void value_add_quoted(struct text *text, const void *bytes, size_t size);
+void value_add_quoted(struct sim_text *text, const void *bytes, size_t size);
 
 #endif

@@ -12,48 +12,50 @@
 
 /* --- an operation in words ------------------------------------------------ */
 
-static void add_client(struct text *text, const struct operations *operations,
+static void add_client(struct sim_text *text,
+                       const struct operations *operations,
                        const struct operation *operation)
 {
     if (operation->client == 0) {
-        text_add(text, "a client ");
+        sim_text_put(text, "a client ");
     } else {
-        text_add(text, "client ");
+        sim_text_put(text, "client ");
         value_add(text, operations, operation->client);
-        text_add(text, " ");
+        sim_text_put(text, " ");
     }
 }
 
-void verdict_add_action(struct text *text, const struct operations *operations,
+void verdict_add_action(struct sim_text *text,
+                        const struct operations *operations,
                         const struct operation *operation)
 {
     add_client(text, operations, operation);
     const struct sim_history_request *request = &operation->request;
     bool is_known = operation->outcome == SIM_HISTORY_RETURNED;
     bool succeeded = operation->result.succeeded;
-    text_add(text, is_known ? "" : "may have ");
+    sim_text_put(text, is_known ? "" : "may have ");
     switch (request->kind) {
     case SIM_HISTORY_READ:
-        text_add(text, "read ");
+        sim_text_put(text, "read ");
         value_add(text, operations, operation->result.value);
         break;
     case SIM_HISTORY_WRITE:
         if (request->appends) {
-            text_add(text, "appended ");
+            sim_text_put(text, "appended ");
             value_add_part(text, operations, request->value);
         } else {
-            text_add(text, is_known ? "wrote " : "written ");
+            sim_text_put(text, is_known ? "wrote " : "written ");
             value_add(text, operations, request->value);
         }
         break;
     case SIM_HISTORY_COMPARE_AND_SET:
-        text_add(text,
-                 succeeded || !is_known ? "changed " : "could not change ");
+        sim_text_put(text,
+                     succeeded || !is_known ? "changed " : "could not change ");
         value_add(text, operations, request->expected);
-        text_add(text, " to ");
+        sim_text_put(text, " to ");
         value_add(text, operations, request->value);
         if (operation->result.saw_value && !succeeded) {
-            text_add(text, " when it saw ");
+            sim_text_put(text, " when it saw ");
             value_add(text, operations, operation->result.value);
         }
         break;
@@ -61,7 +63,7 @@ void verdict_add_action(struct text *text, const struct operations *operations,
 }
 
 /* A whole number of `per_second`, in seconds. */
-static bool add_seconds(struct text *text, const struct data_value *value,
+static bool add_seconds(struct sim_text *text, const struct data_value *value,
                         uint64_t per_second)
 {
     uint64_t time = 0;
@@ -74,13 +76,13 @@ static bool add_seconds(struct text *text, const struct data_value *value,
         }
         time = time * 10 + (uint64_t)(*at - '0');
     }
-    text_add_format(text, "%" PRIu64 ".%06" PRIu64 " s", time / per_second,
-                    time % per_second / (per_second / 1000000));
+    sim_text_add(text, "%" PRIu64 ".%06" PRIu64 " s", time / per_second,
+                 time % per_second / (per_second / 1000000));
     return true;
 }
 
 /* The time that the file tells at that place, if it does. */
-static bool add_time(struct text *text, const struct operations *operations,
+static bool add_time(struct sim_text *text, const struct operations *operations,
                      size_t at, enum field of_span)
 {
     struct fields fields;
@@ -93,7 +95,7 @@ static bool add_time(struct text *text, const struct operations *operations,
     }
     fields_read(&map, &fields); /* it stops at the closing brace */
     if (operations->format == FORMAT_LINES) {
-        text_add_format(text, "%.*s", DATA_SHOWN(fields.of[of_span]));
+        sim_text_add(text, "%.*s", DATA_SHOWN(fields.of[of_span]));
         return true;
     }
     return operations->format == FORMAT_TRACE
@@ -102,19 +104,20 @@ static bool add_time(struct text *text, const struct operations *operations,
 }
 
 /* When it was, and in which lines. */
-static void add_place(struct text *text, const struct operations *operations,
+static void add_place(struct sim_text *text,
+                      const struct operations *operations,
                       const struct operation *operation)
 {
     bool has_ended = operation->outcome == SIM_HISTORY_RETURNED;
-    struct text begin = {0};
-    struct text end = {0};
+    struct sim_text begin = {0};
+    struct sim_text end = {0};
     bool has_time =
         add_time(&begin, operations, operation->began_at, FIELD_START);
     if (has_time && !has_ended) {
-        text_add_format(text, "from %s on, ", begin.bytes);
+        sim_text_add(text, "from %s on, ", begin.bytes);
     } else if (has_time &&
                add_time(&end, operations, operation->ended_at, FIELD_END)) {
-        text_add_format(text, "%s to %s, ", begin.bytes, end.bytes);
+        sim_text_add(text, "%s to %s, ", begin.bytes, end.bytes);
     }
     free(begin.bytes);
     free(end.bytes);
@@ -122,80 +125,83 @@ static void add_place(struct text *text, const struct operations *operations,
     size_t last =
         has_ended ? operations_line(operations, operation->ended_at) : first;
     if (first == last) {
-        text_add_format(text, "line %zu", first);
+        sim_text_add(text, "line %zu", first);
     } else {
-        text_add_format(text, "lines %zu and %zu", first, last);
+        sim_text_add(text, "lines %zu and %zu", first, last);
     }
 }
 
 /* --- the verdict ---------------------------------------------------------- */
 
-static void add_contradiction(struct text *text, const struct verdict *verdict)
+static void add_contradiction(struct sim_text *text,
+                              const struct verdict *verdict)
 {
     const struct operations *operations = &verdict->operations;
     const struct sim_linearizability *found = &verdict->found;
     if (found->key != 0) {
-        text_add(text, "  Key ");
+        sim_text_put(text, "  Key ");
         value_add(text, operations, found->key);
     } else {
-        text_add(text, "  The register");
+        sim_text_put(text, "  The register");
     }
     if (found->from_start && operations->initial == 0) {
-        text_add(text, ", at first without a value");
+        sim_text_put(text, ", at first without a value");
     } else if (found->from_start) {
-        text_add(text, ", at first ");
+        sim_text_put(text, ", at first ");
         value_add(text, operations, operations->initial);
     }
-    text_add(text, ":\n");
+    sim_text_put(text, ":\n");
     size_t n = verdict->proof.n_operations;
     for (size_t i = 0; i < n; i++) {
         if (n > SHOWN_OPERATIONS && i == SHOWN_OPERATIONS / 2) {
-            text_add_format(text, "    and %zu more, which --json lists\n",
-                            n - SHOWN_OPERATIONS);
+            sim_text_add(text, "    and %zu more, which --json lists\n",
+                         n - SHOWN_OPERATIONS);
             i = n - SHOWN_OPERATIONS / 2;
         }
         const struct operation *operation =
             verdict_get(verdict, verdict->proof.operations[i]);
-        text_add(text, "    ");
+        sim_text_put(text, "    ");
         verdict_add_action(text, operations, operation);
-        text_add(text, " (");
+        sim_text_put(text, " (");
         add_place(text, operations, operation);
-        text_add(text, ")\n");
+        sim_text_put(text, ")\n");
     }
-    text_add(text, "  No order fits");
+    sim_text_put(text, "  No order fits");
     verdict_add_reason(text, verdict);
-    text_add(text, found->smallest
-                       ? ".\n"
-                       : ".\n  Perhaps fewer of these are enough: the search "
-                         "reached --max-steps.\n");
+    sim_text_put(text,
+                 found->smallest
+                     ? ".\n"
+                     : ".\n  Perhaps fewer of these are enough: the search "
+                       "reached --max-steps.\n");
 }
 
 /* "5 operations on 1 key; 2 with unknown result, 1 failed". */
-static void add_counts(struct text *text, const struct verdict *verdict)
+static void add_counts(struct sim_text *text, const struct verdict *verdict)
 {
     const struct operations *operations = &verdict->operations;
     size_t n_keys = verdict->found.n_keys;
     size_t n_unknown = operations_count(operations, SIM_HISTORY_UNANSWERED);
     size_t n_failed = operations_count(operations, SIM_HISTORY_FAILED);
-    text_add_format(text, "%zu operation%s on %zu key%s", operations->count,
-                    operations->count == 1 ? "" : "s", n_keys,
-                    n_keys == 1 ? "" : "s");
+    sim_text_add(text, "%zu operation%s on %zu key%s", operations->count,
+                 operations->count == 1 ? "" : "s", n_keys,
+                 n_keys == 1 ? "" : "s");
     if (n_unknown > 0) {
-        text_add_format(text, "; %zu with unknown result", n_unknown);
+        sim_text_add(text, "; %zu with unknown result", n_unknown);
     }
     if (n_failed > 0) {
-        text_add_format(text, "%s %zu failed", n_unknown > 0 ? "," : ";",
-                        n_failed);
+        sim_text_add(text, "%s %zu failed", n_unknown > 0 ? "," : ";",
+                     n_failed);
     }
 }
 
-static void add_notes(struct text *text, const struct operations *operations)
+static void add_notes(struct sim_text *text,
+                      const struct operations *operations)
 {
     const struct notes *notes = &operations->notes;
     for (int i = 0; i < SKIP_COUNT; i++) {
         const struct skipped *skipped = &notes->skipped[i];
         if (skipped->count > 0) {
-            text_add_format(
+            sim_text_add(
                 text, "  Skipped %zu %s (%sline %zu).\n", skipped->count,
                 notes_words((enum skip)i, skipped->count),
                 skipped->count > 1 ? "first in " : "",
@@ -205,48 +211,48 @@ static void add_notes(struct text *text, const struct operations *operations)
     }
     for (size_t i = 0; i < notes->n_ignored; i++) {
         const struct data_value *name = &notes->ignored[i];
-        text_add(text, i == 0 ? "  Ignored fields: " : ", ");
+        sim_text_put(text, i == 0 ? "  Ignored fields: " : ", ");
         value_add_quoted(text, name->begin, (size_t)(name->end - name->begin));
     }
     if (notes->n_ignored > 0) {
-        text_add(text, notes->ignores_more ? ", and more.\n" : ".\n");
+        sim_text_put(text, notes->ignores_more ? ", and more.\n" : ".\n");
     }
     for (size_t i = 0; i < notes->n_remarks; i++) {
-        text_add_format(text, "  %s.\n", notes->remarks[i].bytes);
+        sim_text_add(text, "  %s.\n", notes->remarks[i].bytes);
     }
 }
 
-void verdict_add_failure(struct text *text, const char *name)
+void verdict_add_failure(struct sim_text *text, const char *name)
 {
-    text_add_format(text, "%s: not linearizable\n", name);
+    sim_text_add(text, "%s: not linearizable\n", name);
 }
 
-void verdict_add_text(struct text *text, const struct verdict *verdict,
+void verdict_add_text(struct sim_text *text, const struct verdict *verdict,
                       const char *name)
 {
     const struct operations *operations = &verdict->operations;
     const struct sim_linearizability *found = &verdict->found;
     if (operations->problem != NULL) {
-        text_add_format(text, "%s:%zu: %s\n", name,
-                        operations_line(operations, operations->problem_at),
-                        operations->problem);
+        sim_text_add(text, "%s:%zu: %s\n", name,
+                     operations_line(operations, operations->problem_at),
+                     operations->problem);
     } else if (found->verdict == SIM_LINEARIZABLE) {
-        text_add_format(text, "%s: linearizable (", name);
+        sim_text_add(text, "%s: linearizable (", name);
         add_counts(text, verdict);
-        text_add(text, ")\n");
+        sim_text_put(text, ")\n");
     } else {
         if (found->verdict == SIM_NOT_LINEARIZABLE) {
             add_contradiction(text, verdict);
         } else {
-            text_add_format(
+            sim_text_add(
                 text,
                 "%s: not evaluated: %zu of %zu keys took more than %" PRIu64
                 " steps; see --max-steps\n",
                 name, found->n_undecided, found->n_keys, verdict->max_steps);
         }
-        text_add(text, "  The history has ");
+        sim_text_put(text, "  The history has ");
         add_counts(text, verdict);
-        text_add(text, ".\n");
+        sim_text_put(text, ".\n");
     }
     if (verdict->is_read) {
         add_notes(text, operations);

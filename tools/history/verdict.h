@@ -2,7 +2,7 @@
 #ifndef TOOLS_HISTORY_VERDICT_H
 #define TOOLS_HISTORY_VERDICT_H
 
-#include "tools/cli/text.h"
+#include "sim/base/text.h"
 #include "tools/history/operations.h"
 
 /* All zero: as usual. */
@@ -36,7 +36,7 @@ const struct operation *verdict_get(const struct verdict *verdict, uint32_t id);
 /* --- reason.c: of a history that is not linearizable ---------------------- */
 
 /* Adds why no order fits, behind a colon, if that can be said in short. */
-void verdict_add_reason(struct text *text, const struct verdict *verdict);
+void verdict_add_reason(struct sim_text *text, const struct verdict *verdict);
 
 /* Makes remarks on what the user may have meant otherwise. */
 void verdict_hint(struct verdict *verdict);
@@ -44,21 +44,22 @@ void verdict_hint(struct verdict *verdict);
 /* --- verdict.c: for people, who know the file as `name` ------------------- */
 
 /* Adds "client 2 read 5". */
-void verdict_add_action(struct text *text, const struct operations *operations,
+void verdict_add_action(struct sim_text *text,
+                        const struct operations *operations,
                         const struct operation *operation);
 
 /* Adds the line that says "not linearizable", for which no more is needed. */
-void verdict_add_failure(struct text *text, const char *name);
+void verdict_add_failure(struct sim_text *text, const char *name);
 
 /* Adds all lines but that one. */
-void verdict_add_text(struct text *text, const struct verdict *verdict,
+void verdict_add_text(struct sim_text *text, const struct verdict *verdict,
                       const char *name);
 
 /* --- verdict_json.c: one line for programs -------------------------------- */
 
-void verdict_add_json(struct text *text, const struct verdict *verdict,
+void verdict_add_json(struct sim_text *text, const struct verdict *verdict,
                       const char *path);
-void verdict_add_json_unopened(struct text *text, const char *path,
+void verdict_add_json_unopened(struct sim_text *text, const char *path,
                                const char *why);
 
 #endif

@@ -8,7 +8,7 @@
 static void put_string(struct sim_json_writer *json, const char *name,
                        const void *bytes, size_t size)
 {
-    struct text text = {0};
+    struct sim_text text = {0};
     value_add_quoted(&text, bytes, size);
     sim_json_put_raw(json, name, text.bytes, text.size);
     free(text.bytes);
@@ -111,8 +111,8 @@ static void put_contradiction(struct sim_json_writer *json,
                       !is_in_window);
     }
     sim_json_close_list(json);
-    struct text reason = {0};
-    text_add(&reason, "no order fits");
+    struct sim_text reason = {0};
+    sim_text_put(&reason, "no order fits");
     verdict_add_reason(&reason, verdict);
     sim_json_put_text(json, "message", reason.bytes);
     free(reason.bytes);
@@ -165,16 +165,16 @@ static void put_notes(struct sim_json_writer *json,
     sim_json_close_list(json);
 }
 
-static void end_line(struct text *text, struct sim_json_writer *json)
+static void end_line(struct sim_text *text, struct sim_json_writer *json)
 {
     sim_json_close_object(json);
     sim_json_end_line(json);
     sim_json_put_end(json);
-    text_add(text, json->text);
+    sim_text_put(text, json->text);
     sim_json_writer_clear(json);
 }
 
-void verdict_add_json(struct text *text, const struct verdict *verdict,
+void verdict_add_json(struct sim_text *text, const struct verdict *verdict,
                       const char *path)
 {
     const struct operations *operations = &verdict->operations;
@@ -207,7 +207,7 @@ void verdict_add_json(struct text *text, const struct verdict *verdict,
     end_line(text, &json);
 }
 
-void verdict_add_json_unopened(struct text *text, const char *path,
+void verdict_add_json_unopened(struct sim_text *text, const char *path,
                                const char *why)
 {
     struct sim_json_writer json = {0};

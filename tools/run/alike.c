@@ -7,8 +7,8 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/text.h"
 #include "tools/cli/input.h"
-#include "tools/cli/text.h"
 
 static struct alike_kind *find(struct alike *alike, const char *path,
                                const char *what, const char *kind)
@@ -91,8 +91,8 @@ void alike_clear(struct alike *alike)
 
 static char *enough_line(const char *path, const char *what, const char *kind)
 {
-    struct text line = {0};
-    text_add_format(&line, "\n%s\t%s\t%s\n", path, what, kind);
+    struct sim_text line = {0};
+    sim_text_add(&line, "\n%s\t%s\t%s\n", path, what, kind);
     return line.bytes;
 }
 
@@ -100,9 +100,9 @@ void alike_tell_enough(const char *path, const char *what, const char *kind)
 {
     const char *before = getenv(ENOUGH);
     char *line = enough_line(path, what, kind);
-    struct text all = {0};
-    text_add(&all, before != NULL ? before : "");
-    text_add(&all, line);
+    struct sim_text all = {0};
+    sim_text_put(&all, before != NULL ? before : "");
+    sim_text_put(&all, line);
     if (strlen(all.bytes) < ENOUGH_SIZE) {
         setenv(ENOUGH, all.bytes, 1);
     }

@@ -13,9 +13,9 @@
 
 #include "sim/base/hash.h"
 #include "sim/base/memory.h"
+#include "sim/base/text.h"
 #include "tools/cli/input.h"
 #include "tools/cli/terminal.h"
-#include "tools/cli/text.h"
 #include "tools/run/report.h"
 
 #define SPACES " \t\n"
@@ -75,18 +75,18 @@ static const char *folder_in(const char *variable)
 }
 
 /* Empty if there is none. */
-static void add_store(struct text *path, enum store store)
+static void add_store(struct sim_text *path, enum store store)
 {
     const char *temporary = folder_in("TMPDIR");
-    text_add(path, "");
+    sim_text_put(path, "");
     if (store == IN_TEMPORARY) {
-        text_add_format(path, "%s/raftsim-%ju",
-                        temporary != NULL ? temporary : "/tmp",
-                        (uintmax_t)geteuid());
+        sim_text_add(path, "%s/raftsim-%ju",
+                     temporary != NULL ? temporary : "/tmp",
+                     (uintmax_t)geteuid());
     } else if (folder_in("XDG_STATE_HOME") != NULL) {
-        text_add_format(path, "%s/raftsim", folder_in("XDG_STATE_HOME"));
+        sim_text_add(path, "%s/raftsim", folder_in("XDG_STATE_HOME"));
     } else if (folder_in("HOME") != NULL) {
-        text_add_format(path, "%s/.local/state/raftsim", folder_in("HOME"));
+        sim_text_add(path, "%s/.local/state/raftsim", folder_in("HOME"));
     }
 }
 
@@ -103,7 +103,7 @@ static void make_folders(char *path)
 /* -1 unless it is there, and only this user can write to it. */
 static int open_store(enum store store, bool make)
 {
-    struct text path = {0};
+    struct sim_text path = {0};
     struct stat status;
     add_store(&path, store);
     if (make) {
@@ -123,7 +123,7 @@ static int open_store(enum store store, bool make)
 
 /* A file of the store. Its name only finds it: the whole text has to agree. */
 struct record {
-    struct text text;
+    struct sim_text text;
     char name[32];
 };
 
@@ -131,8 +131,8 @@ static struct record record_of(const char *node, const char *folder)
 {
     struct record record = {.text = {0}};
     struct sim_hash hash = {0};
-    text_add_format(&record.text, "in %zu:%s\nnode %s\n", strlen(folder),
-                    folder, node);
+    sim_text_add(&record.text, "in %zu:%s\nnode %s\n", strlen(folder), folder,
+                 node);
     sim_hash_bytes(&hash, (const uint8_t *)record.text.bytes, record.text.size);
     snprintf(record.name, sizeof record.name, "node-%016" PRIx64,
              sim_hash_value(&hash));
@@ -232,14 +232,14 @@ bool consent_ask(const char *node, const char *path, const char *command)
     if (is_name(node) || is_known(node, false)) {
         return true;
     }
-    struct text text = {0};
-    text_add_format(&text,
-                    "raftsim: %s names a node that you have not given with "
-                    "--node here:",
-                    input_name(path));
+    struct sim_text text = {0};
+    sim_text_add(&text,
+                 "raftsim: %s names a node that you have not given with "
+                 "--node here:",
+                 input_name(path));
     print_line(text.bytes);
-    text = (struct text){0};
-    text_add_format(&text, "    %s", node);
+    text = (struct sim_text){0};
+    sim_text_add(&text, "    %s", node);
     print_line(text.bytes);
     if (terminal_is(stdin) && terminal_is(stderr) && agrees()) {
         consent_remember(node);

@@ -6,9 +6,9 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/text.h"
 #include "tools/cli/input.h"
 #include "tools/cli/options.h"
-#include "tools/cli/text.h"
 
 /* Takes the seeds one by one; false if there are more or fewer, or one is not
  * good. */
@@ -91,11 +91,11 @@ struct sim_scenario *draws_scenario(const char *path,
 
 char *draws_add(char *command, const char *draws)
 {
-    struct text text = {0};
+    struct sim_text text = {0};
     if (draws[0] == '\0') {
         return command;
     }
-    text_add_format(&text, "%s --draws %s", command, draws);
+    sim_text_add(&text, "%s --draws %s", command, draws);
     free(command);
     return text.bytes;
 }

@@ -3,9 +3,9 @@
 #include <stdlib.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/text.h"
 #include "tools/cli/github.h"
 #include "tools/cli/input.h"
-#include "tools/cli/text.h"
 
 void ending_add(struct ending *ending, const char *path, const char *title,
                 const char *problem, const char *command)
@@ -39,9 +39,9 @@ void ending_tell_github(const struct ending *ending, FILE *out)
          i < ending->count && i < GITHUB_MAX_ANNOTATIONS && github_is_reading();
          i++) {
         const struct ending_failure *failure = &ending->failures[i];
-        struct text title = {0};
-        text_add_format(&title, "raftsim%s%s",
-                        failure->title[0] != '\0' ? ": " : "", failure->title);
+        struct sim_text title = {0};
+        sim_text_add(&title, "raftsim%s%s",
+                     failure->title[0] != '\0' ? ": " : "", failure->title);
         github_annotate(failure->path, title.bytes, failure->problem,
                         failure->command, out);
         free(title.bytes);

@@ -11,7 +11,7 @@
 #include <wordexp.h>
 
 #include "sim/base/memory.h"
-#include "tools/cli/text.h"
+#include "sim/base/text.h"
 #include "tools/run/program_internal.h"
 
 /* Java starts in a second, on a machine that does nothing else. */
@@ -204,9 +204,9 @@ static bool can_be_run(const char *program)
     }
     while (list != NULL && !found) {
         size_t size = strcspn(list, ":");
-        struct text path = {0};
-        text_add_format(&path, "%.*s/%s", size == 0 ? 1 : (int)size,
-                        size == 0 ? "." : list, program);
+        struct sim_text path = {0};
+        sim_text_add(&path, "%.*s/%s", size == 0 ? 1 : (int)size,
+                     size == 0 ? "." : list, program);
         found = access(path.bytes, X_OK) == 0;
         free(path.bytes);
         list = list[size] == ':' ? list + size + 1 : NULL;
@@ -218,11 +218,11 @@ static bool can_be_run(const char *program)
  * of "python3-my-raft.py". */
 static void name_it(struct program *program)
 {
-    struct text name = {0};
+    struct sim_text name = {0};
     for (char **word = program->argv; *word != NULL; word++) {
         const char *slash = strrchr(*word, '/');
-        text_add(&name, word == program->argv ? "" : "-");
-        text_add(&name, slash == NULL ? *word : slash + 1);
+        sim_text_put(&name, word == program->argv ? "" : "-");
+        sim_text_put(&name, slash == NULL ? *word : slash + 1);
     }
     static const char good[] =
         "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789.";

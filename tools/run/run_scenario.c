@@ -7,11 +7,11 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text.h"
 #include "tools/cli/github.h"
 #include "tools/cli/input.h"
 #include "tools/cli/output.h"
 #include "tools/cli/scenario_files.h"
-#include "tools/cli/text.h"
 #include "tools/run/run.h"
 
 /* How many of the steps that led to a violation are told. */
@@ -165,8 +165,8 @@ static void tell_with_commands(struct run *run, struct report *report,
         report->reads_stream = is_stream;
     }
     if (report_is_too_idle(report)) {
-        struct text strict = {0};
-        text_add_format(&strict, "%s --strict", repeat);
+        struct sim_text strict = {0};
+        sim_text_add(&strict, "%s --strict", repeat);
         free(repeat);
         repeat = strict.bytes;
     }

@@ -8,8 +8,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "sim/base/text.h"
 #include "tools/cli/command.h"
-#include "tools/cli/text.h"
 #include "tools/pool/pool.h"
 #include "tools/run/artifact.h"
 #include "tools/run/runner.h"
@@ -18,7 +18,7 @@ struct painter {
     struct pool_client client;
     const struct sweep *sweep;
     struct pool *pool;
-    struct text text; /* what workers print */
+    struct sim_text text; /* what workers print */
     size_t n_done;
     bool failed;
 };
@@ -31,8 +31,8 @@ static void take_line(struct pool_client *self, uint32_t job, const char *line,
     struct painter *painter = (struct painter *)self;
     (void)job;
     (void)size;
-    text_add(&painter->text, line);
-    text_add(&painter->text, "\n");
+    sim_text_put(&painter->text, line);
+    sim_text_put(&painter->text, "\n");
 }
 
 static void take_end(struct pool_client *self, uint32_t job,
@@ -121,10 +121,10 @@ bool sweep_pages_check(const char *folder)
 static bool draw_page(struct painter *painter, const char *path,
                       const char *folder)
 {
-    struct text page = {0};
+    struct sim_text page = {0};
     size_t size;
     const char *name = artifact_name(path, &size);
-    text_add_format(&page, "%s/%.*s.html", folder, (int)size, name);
+    sim_text_add(&page, "%s/%.*s.html", folder, (int)size, name);
     const char *argv[] = {painter->sweep->options.executable,
                           "view",
                           "--output",

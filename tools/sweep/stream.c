@@ -12,9 +12,9 @@
 
 #include "sim/base/hash.h"
 #include "sim/base/memory.h"
+#include "sim/base/text.h"
 #include "tools/cli/atomic_file.h"
 #include "tools/cli/input.h"
-#include "tools/cli/text.h"
 
 static bool make_folder(struct sweep_streams *streams, const char *folder)
 {
@@ -31,10 +31,10 @@ static bool make_folder(struct sweep_streams *streams, const char *folder)
 static char *path_of(const char *folder, const char *bytes, size_t size)
 {
     struct sim_hash hash = {0};
-    struct text path = {0};
+    struct sim_text path = {0};
     sim_hash_bytes(&hash, (const uint8_t *)bytes, size);
-    text_add_format(&path, "%s/stdin-%08" PRIx32, folder,
-                    (uint32_t)(sim_hash_value(&hash) >> 32));
+    sim_text_add(&path, "%s/stdin-%08" PRIx32, folder,
+                 (uint32_t)(sim_hash_value(&hash) >> 32));
     return path.bytes;
 }
 

@@ -8,12 +8,12 @@
 #include <string.h>
 
 #include "sim/base/json_write.h"
+#include "sim/base/text.h"
 #include "sim/explain/why.h"
 #include "sim/run/records.h"
 #include "tools/cli/atomic_file.h"
 #include "tools/cli/input.h"
 #include "tools/cli/output.h"
-#include "tools/cli/text.h"
 #include "tools/run/died.h"
 #include "tools/run/explain_json.h"
 #include "tools/run/node.h"
@@ -32,14 +32,14 @@
  * another ending. To be freed. */
 static char *usual_output(const struct subject *subject)
 {
-    struct text path = {0};
+    struct sim_text path = {0};
     size_t size;
     const char *name = artifact_name(subject->path, &size);
-    text_add_format(&path, "%.*s", (int)size, name);
+    sim_text_add(&path, "%.*s", (int)size, name);
     if (subject->artifact.scenario == NULL) {
-        text_add_format(&path, "-%" PRIu64, subject->runner.simulation.seed);
+        sim_text_add(&path, "-%" PRIu64, subject->runner.simulation.seed);
     }
-    text_add(&path, ".html");
+    sim_text_put(&path, ".html");
     return path.bytes;
 }
 
