@@ -15,10 +15,16 @@ from pathlib import Path
 ORDER = (
     ("tools", "tools/benchmark", "tools/nodes", "tools/nodes/etcd",
      "tools/server"),
-    ("tools/compare", "tools/history", "tools/hunt", "tools/shrink", "tools/sweep",
+    ("tools/commands/check", "tools/commands/compare", "tools/commands/explain",
+     "tools/commands/history", "tools/commands/hunt", "tools/commands/replay",
+     "tools/commands/run", "tools/commands/shrink", "tools/commands/sweep",
      "tools/view", "tools/view/playground"),
+    ("tools/jobs",),
+    ("tools/report",),
+    ("tools/failure",),
     ("tools/run",),
-    ("tools/pool",),
+    ("tools/load",),
+    ("tools/process",),
     ("tools/cli",),
     ("sim/run",),
     ("sim/faults",),
@@ -37,7 +43,7 @@ ORDER = (
 # The rest of the simulator does not depend on which Raft it runs.
 USERS = {
     "raft": ("sim/builtin", "tools/benchmark", "tools/server"),
-    "sim/builtin": ("tools/benchmark", "tools/run", "tools/view/playground"),
+    "sim/builtin": ("tools/benchmark", "tools/load", "tools/view/playground"),
 }
 
 # Their README.md is a part of the user's manual.

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "tests/shell_harness.h"
-#include "tools/run/program_child.h"
+#include "tools/load/program_child.h"
 
 /* $follower is a node that does what $DOES says. */
 static const char prelude[] =

@@ -6,7 +6,7 @@
 #include <stdbool.h>
 
 #include "sim/scenario/draws.h"
-#include "tools/run/artifact.h"
+#include "tools/failure/artifact.h"
 
 /* Room for the word and its end. */
 #define DRAWS_SIZE 336u

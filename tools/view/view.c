@@ -14,10 +14,10 @@
 #include "tools/cli/atomic_file.h"
 #include "tools/cli/input.h"
 #include "tools/cli/output.h"
-#include "tools/run/died.h"
-#include "tools/run/explain_json.h"
-#include "tools/run/node.h"
-#include "tools/run/program.h"
+#include "tools/failure/died.h"
+#include "tools/load/node.h"
+#include "tools/load/program.h"
+#include "tools/report/explain_json.h"
 #include "tools/view/page.h"
 
 /* So many lines of a story are read at a glance, as in 'raftsim explain'. */

@@ -3,7 +3,7 @@
 #define TOOLS_VIEW_H
 
 #include "tools/cli/command.h"
-#include "tools/run/subject.h"
+#include "tools/failure/subject.h"
 
 struct view {
     struct subject subject;

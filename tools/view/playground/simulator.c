@@ -11,7 +11,7 @@
 #include "sim/explain/why.h"
 #include "sim/run/records.h"
 #include "sim/simulation.h"
-#include "tools/run/explain_json.h"
+#include "tools/report/explain_json.h"
 
 /* What the page can call. */
 #ifdef __wasm__

@@ -1,0 +1,138 @@
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/json_write.h"
+#include "tools/cli/command.h"
+#include "tools/cli/help.h"
+#include "tools/cli/input.h"
+#include "tools/cli/options.h"
+#include "tools/cli/scenario_files.h"
+#include "tools/commands/check/check_remarks.h"
+
+/* `id`: of a remark; NULL for a problem. */
+static void put_problem(struct sim_json_writer *json, const char *id,
+                        uint32_t line, uint32_t column, const char *pointer,
+                        const char *message)
+{
+    sim_json_open_object(json, NULL);
+    if (id != NULL) {
+        sim_json_put_text(json, "id", id);
+    }
+    sim_json_put_number(json, "line", line);
+    sim_json_put_number(json, "column", column);
+    sim_json_put_text(json, "pointer", pointer);
+    sim_json_put_text(json, "message", message);
+    sim_json_close_object(json);
+}
+
+static void put_remarks(struct sim_json_writer *json,
+                        const struct sim_remarks *remarks,
+                        const struct sim_scenario_problems *places)
+{
+    sim_json_open_list(json, "remarks");
+    for (uint32_t i = 0; i < places->count; i++) {
+        const struct sim_scenario_problem *item = &places->items[i];
+        const struct sim_remark *remark =
+            sim_remarks_find(remarks, item->pointer);
+        put_problem(json, sim_remark_name(remark->kind), item->line,
+                    item->column, item->pointer, item->message);
+    }
+    sim_json_close_list(json);
+}
+
+/* `error`: why the file cannot be read, or 0. */
+static void print_json(const char *path, int error,
+                       const struct sim_scenario_problems *problems,
+                       const struct sim_remarks *remarks,
+                       const struct sim_scenario_problems *places)
+{
+    struct sim_json_writer json = {0};
+    sim_json_open_object(&json, NULL);
+    sim_json_put_text(&json, "scenario", path);
+    sim_json_put_bool(&json, "valid", error == 0 && problems->count == 0);
+    sim_json_open_list(&json, "problems");
+    if (error != 0) {
+        put_problem(&json, NULL, 0, 0, "", strerror(error));
+    }
+    for (uint32_t i = 0; i < problems->count; i++) {
+        const struct sim_scenario_problem *problem = &problems->items[i];
+        put_problem(&json, NULL, problem->line, problem->column,
+                    problem->pointer, problem->message);
+    }
+    sim_json_close_list(&json);
+    put_remarks(&json, remarks, places);
+    sim_json_close_object(&json);
+    sim_json_end_line(&json);
+    fwrite(json.text, 1, json.size, stdout);
+    sim_json_writer_clear(&json);
+}
+
+static int check(const char *path, bool json)
+{
+    struct sim_scenario_problems problems = {0};
+    struct sim_scenario_problems places = {0};
+    struct sim_remarks remarks = {0};
+    size_t size = 0;
+    char *text = input_read(path, &size);
+    int error = text == NULL ? errno : 0;
+    struct sim_scenario *scenario =
+        text != NULL ? input_try(text, size, NULL, &problems) : NULL;
+    if (scenario != NULL) {
+        check_remarks(text, size, &remarks, &places);
+    }
+    if (json) {
+        print_json(path, error, &problems, &remarks, &places);
+    } else if (scenario != NULL) {
+        printf("%s: ok%s\n", input_name(path),
+               places.count > 0 ? ", with remarks:" : "");
+        input_print_problems(path, &places, stdout);
+    } else {
+        input_print_problems(path, &problems, stdout);
+    }
+    int code = scenario != NULL ? EXIT_AS_EXPECTED : EXIT_BAD_INPUT;
+    sim_scenario_free(scenario);
+    sim_scenario_problems_free(&problems);
+    sim_scenario_problems_free(&places);
+    sim_remarks_clear(&remarks);
+    free(text);
+    return code;
+}
+
+int cmd_check(const char *program, int argc, char **argv)
+{
+    struct options options = {"check", help_check_options, argc, argv};
+    int code = EXIT_AS_EXPECTED;
+    const char *value;
+    bool json = false;
+    int key;
+    int count;
+    (void)program;
+    while ((key = options_next(&options, &value)) != OPTIONS_END) {
+        if (key == 'h') {
+            return help_page("check", stdout) ? EXIT_AS_EXPECTED : EXIT_BROKEN;
+        }
+        if (key != 'j') {
+            return EXIT_BAD_INPUT;
+        }
+        json = true;
+    }
+    struct scenario_files files = {0};
+    char **operands = options_operands(&options, &count);
+    if (count == 0) {
+        fputs("raftsim: check needs a scenario file, or a folder of them\n",
+              stderr);
+        options_hint("check");
+        return EXIT_BAD_INPUT;
+    }
+    if (!scenario_files_add(&files, operands, count)) {
+        code = EXIT_BAD_INPUT;
+    }
+    for (size_t i = 0; i < files.count; i++) {
+        int result = check(files.paths[i], json);
+        code = result > code ? result : code;
+    }
+    scenario_files_free(&files);
+    return code;
+}

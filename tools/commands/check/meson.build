@@ -1,0 +1,4 @@
+command_sources += files(
+  'check_remarks.c',
+  'cmd_check.c',
+)

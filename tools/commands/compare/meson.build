@@ -1,0 +1,5 @@
+command_sources += files(
+  'cmd_compare.c',
+  'compare.c',
+  'table.c',
+)

@@ -1,0 +1,521 @@
+/* The story of a violation, or of what a scenario expected and did not see: the
+ * few steps that led there. */
+#define _POSIX_C_SOURCE 200809L
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/explain/why.h"
+#include "tools/cli/command.h"
+#include "tools/cli/help.h"
+#include "tools/cli/input.h"
+#include "tools/cli/options.h"
+#include "tools/cli/terminal.h"
+#include "tools/commands/explain/explain_mermaid.h"
+#include "tools/failure/decided.h"
+#include "tools/failure/died.h"
+#include "tools/failure/subject.h"
+#include "tools/report/explain_json.h"
+#include "tools/report/report.h"
+
+/* So many lines are read in a minute. */
+#define USUAL_LINES 24u
+
+/* Where a line's words begin. */
+#define WORDS_COLUMN 27u
+
+/* Of a run without a story, and of one whose path was not found. */
+#define LAST_STEPS 20u
+
+/* They take some ten seconds. */
+#define STEPS_TO_DECIDE UINT64_C(20000000)
+
+enum format { AS_TEXT, AS_JSON, AS_MERMAID };
+
+struct explanation {
+    struct subject subject;
+    bool all, when;
+    struct decided decided; /* with `when` */
+    enum format format;
+    struct runner_outcome outcome;
+    struct sim_remarks remarks; /* of a scenario; a saved failure has none */
+};
+
+/* --- reading -------------------------------------------------------------- */
+
+static bool take_format(struct explanation *explanation, const char *value)
+{
+    static const char *const formats[] = {
+        [AS_TEXT] = "text", [AS_JSON] = "json", [AS_MERMAID] = "mermaid"};
+    for (size_t i = 0; i < sizeof formats / sizeof *formats; i++) {
+        if (strcmp(value, formats[i]) == 0) {
+            explanation->format = (enum format)i;
+            return true;
+        }
+    }
+    options_unknown("format", value, formats, sizeof formats / sizeof *formats);
+    return false;
+}
+
+/* True if the command line was good; else `*code` is what to exit with. */
+static bool parse_options(struct explanation *explanation,
+                          const struct options *options, int *code)
+{
+    const char *value;
+    int key;
+    *code = EXIT_BAD_INPUT;
+    while ((key = options_next(options, &value)) != OPTIONS_END) {
+        switch (key) {
+        case 'h':
+            *code =
+                help_page("explain", stdout) ? EXIT_AS_EXPECTED : EXIT_BROKEN;
+            return false;
+        case 'a':
+            explanation->all = true;
+            break;
+        case HELP_EXPLAIN_WHEN:
+            explanation->when = true;
+            break;
+        case 'j':
+            explanation->format = AS_JSON;
+            break;
+        case HELP_EXPLAIN_FORMAT:
+            if (!take_format(explanation, value)) {
+                return false;
+            }
+            break;
+        default:
+            if (!subject_take(&explanation->subject, key, value)) {
+                return false;
+            }
+        }
+    }
+    return true;
+}
+
+/* --- telling -------------------------------------------------------------- */
+
+static void print_line(const struct sim_why_line *line, FILE *out)
+{
+    char place[32] = "--";
+    char when[64];
+    if (line->node != SIM_NONE) {
+        snprintf(place, sizeof place, "%" PRIu32, line->node);
+    }
+    snprintf(when, sizeof when, "[%4" PRIu64 ".%06" PRIu64 "] %8" PRIu64 "  ",
+             line->time_us / 1000000, line->time_us % 1000000, line->step);
+    fputs(when, out);
+    fprintf(out, "%-3s ", place);
+    terminal_hang(out, line->breach ? TERMINAL_BAD : TERMINAL_PLAIN, line->text,
+                  WORDS_COLUMN, terminal_width(out));
+}
+
+static void print_path(const struct sim_why_story *story, FILE *out)
+{
+    fprintf(out, "\n%13s %8s  node\n", "time, s", "step");
+    for (size_t i = 0; i < story->n_lines; i++) {
+        print_line(&story->lines[i], out);
+    }
+    if (story->n_left_out > 0) {
+        fprintf(out,
+                "\n  %zu less relevant line%s %s left out; --all shows %s.\n",
+                story->n_left_out, story->n_left_out == 1 ? "" : "s",
+                story->n_left_out == 1 ? "is" : "are",
+                story->n_left_out == 1 ? "it" : "them");
+    }
+}
+
+static void print_paragraph(const char *title, const char *text, FILE *out)
+{
+    fputs("\n  ", out);
+    terminal_print(out, TERMINAL_TITLE, title);
+    fputc('\n', out);
+    terminal_wrap(out, text, 4, terminal_width(out));
+}
+
+/* Who did what against which rule. `obstacle`: what was in the way is told. */
+static void print_breach(const struct sim_why_story *story, bool obstacle,
+                         FILE *out)
+{
+    const struct sim_why_line *breach = &story->breach;
+    char text[SIM_WHY_LINE_SIZE + 128];
+    if (story->rule == NULL) {
+        print_paragraph(
+            "The rule",
+            obstacle ? "No step above breaks a rule of the paper or the "
+                       "dissertation; the cause is what was in the way."
+                     : "No single step above breaks a rule of the paper or the "
+                       "dissertation; the steps violate the property together.",
+            out);
+        return;
+    }
+    print_paragraph("The rule", story->rule, out);
+    if (!story->has_breach) {
+        return;
+    }
+    snprintf(text, sizeof text, "Step %" PRIu64 ", node %" PRIu32 ": %s.",
+             breach->step, breach->node, breach->text);
+    print_paragraph(story->breach_on_path
+                        ? "Broken in"
+                        : "Broken in a step that is not shown above",
+                    text, out);
+}
+
+static void print_violation(const struct runner_outcome *outcome, FILE *out)
+{
+    const struct sim_violation *violation = &outcome->result.violation;
+    char title[64];
+    snprintf(title, sizeof title, "What was violated, in step %" PRIu64,
+             violation->step);
+    print_paragraph(title, violation->text, out);
+    report_print_obstacle(outcome, SIM_OBSTACLE_TO_PROGRESS, out);
+    print_paragraph("The property says", sim_property_text(violation->property),
+                    out);
+}
+
+/* No way back: the last steps are all that can be shown. */
+static void print_last_steps(const struct explanation *explanation, FILE *out)
+{
+    bool differs = false;
+    if (explanation->subject.artifact.recording != NULL) {
+        sim_recording_follow(explanation->subject.artifact.recording);
+    }
+    char *story = runner_story(explanation->subject.scenario,
+                               &explanation->subject.runner,
+                               &explanation->outcome, LAST_STEPS, &differs);
+    fputs("\n  The cause could not be traced back; these are the last "
+          "steps:\n\n",
+          out);
+    fputs(story != NULL ? story : "", out);
+    free(story);
+}
+
+/* The violation ended the run before the time of this expectation. */
+static bool is_cut_short(const struct sim_result *result, uint32_t number)
+{
+    return result->violated &&
+           strstr(result->unmet[number].text, "the run ended at ") != NULL;
+}
+
+static bool has_unmet(const struct sim_result *result)
+{
+    uint32_t n = 0;
+    while (n < result->n_unmet && is_cut_short(result, n)) {
+        n++;
+    }
+    return n < result->n_unmet;
+}
+
+static void print_unmet(const struct runner_outcome *outcome, FILE *out)
+{
+    const struct sim_result *result = &outcome->result;
+    fputs("\n  ", out);
+    terminal_print(out, TERMINAL_TITLE, "What was expected");
+    fputc('\n', out);
+    uint32_t order[SIM_MAX_UNMET];
+    report_order_unmet(result, order);
+    for (uint32_t i = 0; i < result->n_unmet; i++) {
+        const struct sim_unmet *unmet = &result->unmet[order[i]];
+        char text[sizeof unmet->pointer + sizeof unmet->text + 4];
+        if (is_cut_short(result, order[i])) {
+            continue;
+        }
+        snprintf(text, sizeof text, "%s: %s", unmet->pointer, unmet->text);
+        terminal_wrap(out, text, 4, terminal_width(out));
+        report_print_next_obstacle(outcome, order, i, out);
+    }
+}
+
+static void print_missed(const struct explanation *explanation,
+                         const struct sim_why_story *story, FILE *out)
+{
+    if (story->told) {
+        print_path(story, out);
+    }
+    print_unmet(&explanation->outcome, out);
+    if (story->rule != NULL) {
+        print_breach(story, true, out);
+    }
+}
+
+static void print_story(const struct explanation *explanation,
+                        const struct sim_why_story *story, FILE *out)
+{
+    const struct sim_result *result = &explanation->outcome.result;
+    if (!result->violated && result->verdict != SIM_VERDICT_CONTRACT) {
+        print_missed(explanation, story, out);
+        return;
+    }
+    if (story->told) {
+        print_path(story, out);
+    } else {
+        print_last_steps(explanation, out);
+    }
+    if (result->violated) {
+        print_violation(&explanation->outcome, out);
+    } else {
+        print_paragraph("The node broke its contract with the simulator",
+                        result->contract, out);
+    }
+    if (has_unmet(result)) {
+        print_unmet(&explanation->outcome, out);
+    }
+    if (result->violated || story->has_breach) {
+        print_breach(
+            story,
+            explanation->outcome.obstacles[SIM_OBSTACLE_TO_PROGRESS][0] != '\0',
+            out);
+    }
+}
+
+static void print_decided(const struct decided *decided, FILE *out)
+{
+    char text[256];
+    if (decided->count == 0) {
+        print_paragraph("When it was decided",
+                        "The run is too long to be repeated often enough.",
+                        out);
+        return;
+    }
+    snprintf(text, sizeof text,
+             "If chance goes another way from a moment on, and the faults stay "
+             "as they fell, so many of %" PRIu32 " runs fail:",
+             decided->tries);
+    print_paragraph("When it was decided", text, out);
+    decided_print(decided, out);
+    if (decided->moments[0].failed == decided->tries) {
+        fputs("    So the faults alone lead to it, whatever chance does.\n",
+              out);
+    } else {
+        fprintf(out,
+                "    From %" PRIu64 ".%06" PRIu64
+                " s on, it fails whatever chance does.\n",
+                decided->always_us / 1000000u, decided->always_us % 1000000u);
+    }
+}
+
+static void print_title(const struct explanation *explanation, FILE *out)
+{
+    terminal_print(out, TERMINAL_TITLE, input_name(explanation->subject.path));
+    fprintf(out, ", seed %" PRIu64 "\n",
+            explanation->subject.runner.simulation.seed);
+    if (explanation->subject.scenario->description != NULL) {
+        terminal_wrap(out, explanation->subject.scenario->description, 2,
+                      terminal_width(out));
+    }
+}
+
+/* A run without a story. */
+static void print_nothing(const struct explanation *explanation, FILE *out)
+{
+    switch (explanation->outcome.result.verdict) {
+    case SIM_VERDICT_RUNNING:
+        fputs("\nINTERRUPTED: nothing was violated so far\n", out);
+        break;
+    case SIM_VERDICT_AS_EXPECTED:
+        fputs("\nNothing to explain: the run is as expected.\n", out);
+        break;
+    case SIM_VERDICT_STEP_LIMIT:
+    case SIM_VERDICT_TIME_LIMIT:
+        fputs("\nNothing to explain: the run was stopped at its limit, and no "
+              "property was violated\nuntil then.\n",
+              out);
+        break;
+    case SIM_VERDICT_UNEXPECTED:
+    case SIM_VERDICT_CONTRACT:
+        break; /* these have one */
+    }
+}
+
+/* --- the run -------------------------------------------------------------- */
+
+static void explain_as_json(const struct explanation *explanation,
+                            const struct sim_why_story *story, FILE *out)
+{
+    struct sim_json_writer json = {.text = NULL};
+    char *repeat = subject_repeat(&explanation->subject);
+    explain_put_json(
+        &json, NULL, explanation->subject.path, &explanation->outcome, story,
+        explanation->subject.runner.remarks, &explanation->decided, repeat);
+    sim_json_end_line(&json);
+    fwrite(json.text, 1, json.size, out);
+    sim_json_writer_clear(&json);
+    free(repeat);
+}
+
+static void explain_as_text(const struct explanation *explanation,
+                            const struct sim_why_story *story, FILE *out)
+{
+    print_title(explanation, out);
+    if (story == NULL) {
+        print_nothing(explanation, out);
+        report_print_remarks(&explanation->remarks, out);
+        return;
+    }
+    print_story(explanation, story, out);
+    if (explanation->when) {
+        print_decided(&explanation->decided, out);
+    }
+    report_print_remarks(&explanation->remarks, out);
+    char *repeat = subject_repeat(&explanation->subject);
+    fprintf(out, "\nTo see the whole run: %s --trace -\n", repeat);
+    free(repeat);
+}
+
+static enum exit_code exit_code_of(const struct sim_result *result)
+{
+    if (result->verdict == SIM_VERDICT_RUNNING) {
+        return EXIT_INTERRUPTED;
+    }
+    return result->violated || result->verdict == SIM_VERDICT_CONTRACT
+               ? EXIT_AS_EXPECTED
+               : EXIT_UNEXPECTED;
+}
+
+static enum exit_code explain(struct explanation *explanation, FILE *out)
+{
+    struct progress_bar bar;
+    struct sim_why_story story;
+    runner_catch_interrupt();
+    progress_bar_start(&bar);
+    explanation->subject.runner.simulation.explain = true;
+    explanation->subject.runner.remarks =
+        explanation->subject.artifact.scenario == NULL ? &explanation->remarks
+                                                       : NULL;
+    bool told = runner_explain(
+        explanation->subject.scenario, &explanation->subject.runner, &bar,
+        explanation->all ? 0 : USUAL_LINES, &explanation->outcome, &story);
+    if (explanation->when) {
+        decided_find(explanation->subject.scenario,
+                     &explanation->subject.runner.simulation,
+                     &explanation->outcome.result, STEPS_TO_DECIDE,
+                     &explanation->decided);
+    }
+    switch (explanation->format) {
+    case AS_TEXT:
+        explain_as_text(explanation, told ? &story : NULL, out);
+        break;
+    case AS_JSON:
+        explain_as_json(explanation, told ? &story : NULL, out);
+        break;
+    case AS_MERMAID:
+        explain_print_mermaid(failure_words(&explanation->outcome.result),
+                              told ? &story : NULL, out);
+        break;
+    }
+    if (told) {
+        sim_why_story_free(&story);
+    }
+    return exit_code_of(&explanation->outcome.result);
+}
+
+/* --- a node that ended its process ---------------------------------------- */
+
+struct explain_work {
+    struct died_work base;
+    struct explanation *explanation;
+};
+
+static enum exit_code go_apart(struct died_work *self)
+{
+    struct explain_work *work = (struct explain_work *)self;
+    work->explanation->subject.runner.tells_death = false;
+    return explain(work->explanation, stdout);
+}
+
+/* A death that no file has told of. */
+static enum exit_code tell_new_death(struct explanation *explanation,
+                                     const struct death *death)
+{
+    char words[DIED_WORDS_SIZE];
+    struct subject *subject = &explanation->subject;
+    uint64_t seed = subject->runner.simulation.seed;
+    char *repeat = subject_repeat(subject);
+    if (explanation->format == AS_JSON) {
+        struct artifact told = {
+            .seed = seed, .steps = death->at.step, .last_steps = ""};
+        died_print_json(&told, &death->failure, false, subject->path, repeat,
+                        stdout);
+    } else if (explanation->format == AS_MERMAID) {
+        explain_print_mermaid(died_words(death, words), NULL, stdout);
+    } else {
+        printf("%s, seed %" PRIu64
+               ": %s\nTo see the steps before it: %s --trace -\n",
+               input_name(subject->path), seed, died_words(death, words),
+               repeat);
+    }
+    free(repeat);
+    return EXIT_BROKEN;
+}
+
+/* The last steps are all that is known. */
+static enum exit_code explain_death(struct explanation *explanation)
+{
+    struct explain_work work = {{go_apart}, explanation};
+    const struct subject *subject = &explanation->subject;
+    const struct artifact *artifact = &subject->artifact;
+    struct death death;
+    enum exit_code code;
+    if (died_run(&work.base, &code, &death)) {
+        return code;
+    }
+    if (!died_is_one(artifact)) {
+        return tell_new_death(explanation, &death);
+    }
+    struct failure failure = death.failure;
+    char *repeat = subject_repeat(&explanation->subject);
+    if (explanation->format == AS_JSON) {
+        died_print_json(artifact, &failure, false, explanation->subject.path,
+                        repeat, stdout);
+    } else if (explanation->format == AS_MERMAID) {
+        char words[FAILURE_TEXT_SIZE];
+        explain_print_mermaid(artifact_words(artifact, words), NULL, stdout);
+    } else {
+        died_print(artifact, &failure, stdout);
+        fprintf(stdout, "\nTo see the whole run: %s --trace -\n", repeat);
+    }
+    free(repeat);
+    return EXIT_AS_EXPECTED;
+}
+
+static enum exit_code explain_input(struct explanation *explanation)
+{
+    enum exit_code code = subject_read(&explanation->subject, "explain");
+    if (code != EXIT_AS_EXPECTED) {
+        return code;
+    }
+    return died_is_one(&explanation->subject.artifact) ||
+                   died_is_possible(&explanation->subject.runner)
+               ? explain_death(explanation)
+               : explain(explanation, stdout);
+}
+
+int cmd_explain(const char *program, int argc, char **argv)
+{
+    struct options options = {"explain", help_explain_options, argc, argv};
+    struct explanation explanation = {.subject = {.program = program}};
+    int code;
+    int count;
+    explanation.subject.runner.simulation = (struct sim_options){
+        .checks = true,
+        .max_steps = SIM_UNLIMITED,
+    };
+    explanation.subject.runner.tells_death = true;
+    if (parse_options(&explanation, &options, &code)) {
+        char **files = options_operands(&options, &count);
+        if (count != 1) {
+            fputs(
+                "raftsim: explain needs exactly one failure or scenario file\n",
+                stderr);
+            options_hint("explain");
+        } else {
+            explanation.subject.path = files[0];
+            code = (int)explain_input(&explanation);
+        }
+    }
+    subject_clear(&explanation.subject);
+    sim_remarks_clear(&explanation.remarks);
+    return code;
+}

@@ -1,0 +1,4 @@
+command_sources += files(
+  'cmd_explain.c',
+  'explain_mermaid.c',
+)

@@ -1,0 +1,13 @@
+command_sources += files(
+  'again.c',
+  'cmd_hunt.c',
+  'control.c',
+  'corpus.c',
+  'figures.c',
+  'grounds.c',
+  'hunt.c',
+  'jobs.c',
+  'scenarios.c',
+  'summary.c',
+  'table.c',
+)

@@ -1,0 +1,3 @@
+command_sources += files(
+  'cmd_replay.c',
+)

@@ -1,0 +1,8 @@
+command_sources += files(
+  'cmd_run.c',
+  'run_apart.c',
+  'run_batches.c',
+  'run_options.c',
+  'run_scenario.c',
+  'run_seeds.c',
+)

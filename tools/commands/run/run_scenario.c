@@ -1,0 +1,258 @@
+#define _POSIX_C_SOURCE 200809L
+
+/* One run of `raftsim run`: makes it, saves its failure and reports it. */
+#include <errno.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/text.h"
+#include "tools/cli/github.h"
+#include "tools/cli/input.h"
+#include "tools/cli/output.h"
+#include "tools/cli/scenario_files.h"
+#include "tools/commands/run/run.h"
+
+/* How many of the steps that led to a violation are told. */
+#define STORY_STEPS 20u
+
+/* --- the trace ------------------------------------------------------------ */
+
+static void complain(struct run *run, const char *file, int error)
+{
+    run->failed = true;
+    fprintf(stderr, "raftsim: cannot write %s: %s\n",
+            strcmp(file, "-") == 0 ? "standard output" : file, strerror(error));
+}
+
+bool run_open_trace(struct run *run)
+{
+    if (run->trace_path == NULL || run->trace != NULL) {
+        return true;
+    }
+    if (strcmp(run->trace_path, "-") == 0) {
+        run->trace = stdout;
+        return true;
+    }
+    if (!output_may_replace("--trace", run->trace_path, FILE_TRACE)) {
+        run->failed = true;
+        return false;
+    }
+    run->trace = output_open(run->trace_path);
+    if (run->trace == NULL) {
+        complain(run, run->trace_path, errno);
+    }
+    return run->trace != NULL;
+}
+
+static void close_trace(struct run *run)
+{
+    if (run->trace == NULL || run->trace == stdout) {
+        return;
+    }
+    if (fclose(run->trace) != 0 && !run->failed) {
+        complain(run, run->trace_path, errno);
+    }
+}
+
+enum exit_code run_finish(struct run *run, enum exit_code code)
+{
+    close_trace(run);
+    if (!run->json) {
+        ending_tell_github(&run->ending, stdout);
+    }
+    return run->failed && code < EXIT_BAD_INPUT ? EXIT_BAD_INPUT : code;
+}
+
+/* --- the run -------------------------------------------------------------- */
+
+/* `surplus`: there were enough of its kind. */
+static void tell(struct run *run, const struct report *report, bool surplus)
+{
+    bool good = report_exit_code(report) == EXIT_AS_EXPECTED;
+    if (!run->json && (surplus || (good && (run->many || run->quiet)))) {
+        return; /* and the progress bar stays */
+    }
+    progress_bar_clear(&run->bar);
+    if (run->quiet && !run->json && !run->many && run->ending.count > 0) {
+        putchar('\n');
+    }
+    if (run->json) {
+        report_print_json(report, stdout);
+    } else if (run->many) {
+        run_tell_short(run, report);
+    } else {
+        report_print(report, stdout);
+    }
+    if (fflush(stdout) != 0) {
+        complain(run, "-", errno);
+    }
+}
+
+/* Whether there were enough failures of its kind without this one. */
+static bool is_surplus(struct run *run, const char *path,
+                       const struct report *report)
+{
+    struct failure failure;
+    failure_of(&failure, &report->outcome->result, report->differs);
+    if (failure.what[0] == '\0') {
+        return false;
+    }
+    const char *kind = failure_exactly(&failure);
+    uint64_t count = alike_add(&run->alike, path, failure.what, kind,
+                               report->outcome->result.seed);
+    return run->many && (count > run->max_alike ||
+                         alike_is_enough(path, failure.what, kind));
+}
+
+/* For the end. Of many, the first are enough. */
+static void note_failure(struct run *run, const struct report *report)
+{
+    char title[32];
+    char problem[REPORT_PROBLEM_SIZE];
+    if (report_exit_code(report) == EXIT_AS_EXPECTED ||
+        (run->many && run->ending.count >= GITHUB_MAX_ANNOTATIONS)) {
+        return;
+    }
+    snprintf(title, sizeof title, "seed %" PRIu64,
+             report->outcome->result.seed);
+    report_problem(report, problem);
+    ending_add(&run->ending, report->path, title, problem, report->repeat);
+}
+
+/* A failure leaves its file before anybody is told of it. */
+static char *keep(struct run *run, const char *path,
+                  const struct artifact_text *text, const struct report *report)
+{
+    char *kept = NULL;
+    enum exit_code code = report_exit_code(report);
+    if (run->failures == NULL || report_is_too_idle(report) ||
+        (code != EXIT_UNEXPECTED && code != EXIT_BROKEN)) {
+        return NULL;
+    }
+    struct artifact_text made =
+        draws_make(text, run->runner.simulation.seed, run->draws);
+    if (!artifact_keep(run->failures, path, &made, &run->runner,
+                       report->outcome, report->differs, &kept)) {
+        run->failed = true;
+    }
+    free((char *)made.bytes);
+    return kept;
+}
+
+/* With the commands that repeat the run: from the file that keeps it, if its
+ * scenario came from a stream and cannot be read again. */
+static void tell_with_commands(struct run *run, struct report *report,
+                               bool surplus)
+{
+    const struct sim_options *simulation = &run->runner.simulation;
+    const char *without = run->without.text;
+    const char *node = run->runner.node;
+    bool is_stream = scenario_files_is_stream(report->path);
+    char *repeat;
+    char *explain;
+    if (is_stream && report->kept != NULL && !run->json) {
+        repeat = report_command(run->program, "replay", report->kept);
+        explain = report_command(run->program, "explain", report->kept);
+    } else {
+        repeat = report_repeat(run->program, report->path, simulation, without,
+                               report->difference != NULL, node);
+        repeat = draws_add(repeat, run->draws);
+        explain = report_explain(run->program, report->path, simulation,
+                                 without, node);
+        explain = draws_add(explain, run->draws);
+        report->reads_stream = is_stream;
+    }
+    if (report_is_too_idle(report)) {
+        struct sim_text strict = {0};
+        sim_text_add(&strict, "%s --strict", repeat);
+        free(repeat);
+        repeat = strict.bytes;
+    }
+    report->repeat = repeat;
+    report->explain = explain;
+    tell(run, report, surplus);
+    note_failure(run, report);
+    free(explain);
+    free(repeat);
+}
+
+/* Once, or twice if its seed is one of those. */
+static void make_run(const struct run *run, struct report *report,
+                     struct progress_bar *bar, struct runner_outcome *outcome,
+                     struct sim_difference *difference)
+{
+    uint64_t seed = run->runner.simulation.seed;
+    report->twice = run->double_check > 0 && seed % run->double_check == 0;
+    if (!report->twice) {
+        runner_run(report->scenario, &run->runner, bar, outcome);
+    } else if (runner_run_twice(report->scenario, &run->runner, bar, outcome,
+                                difference)) {
+        report->differs = true;
+        report->difference = difference;
+    }
+}
+
+enum exit_code run_scenario(struct run *run, const char *path,
+                            const struct artifact_text *text,
+                            const struct sim_scenario *scenario, uint64_t seed)
+{
+    struct sim_options *simulation = &run->runner.simulation;
+    struct runner_outcome outcome;
+    struct sim_difference difference = {.step = 0};
+    struct sim_remarks remarks = {0};
+    simulation->seed = seed;
+    run->runner.remarks = &remarks;
+    run->runner.trace = run->trace;
+    if (run->trace != NULL && simulation->trace_format == SIM_TRACE_STORY) {
+        fprintf(run->trace, "# %s, seed %" PRIu64 "\n", input_name(path),
+                simulation->seed);
+    }
+    runner_catch_interrupt();
+    bool bar = !run->many && !run->runner.verbose && !run->quiet;
+    if (bar) {
+        progress_bar_start(&run->bar);
+    }
+    struct report report = {.path = path,
+                            .scenario = scenario,
+                            .options = &run->runner,
+                            .outcome = &outcome,
+                            .remarks = &remarks,
+                            .strict = run->strict && !run->many};
+    make_run(run, &report, bar ? &run->bar : NULL, &outcome, &difference);
+    if (outcome.trace_error != 0) {
+        complain(run, run->trace_path, outcome.trace_error);
+        sim_remarks_clear(&remarks);
+        return EXIT_BAD_INPUT;
+    }
+    char *story = NULL;
+    enum exit_code code = report_exit_code(&report);
+    if (run->counts != NULL) {
+        remark_counts_add_run(run->counts, &remarks, seed);
+    }
+    if (run->guide != NULL) {
+        guide_learn(run->guide, &outcome.result);
+    }
+    if ((run->json || !run->many) && !report.differs &&
+        !report_is_too_idle(&report) &&
+        (code == EXIT_BROKEN ||
+         (code == EXIT_UNEXPECTED && outcome.result.violated))) {
+        story = runner_story(scenario, &run->runner, &outcome, STORY_STEPS,
+                             &report.differs);
+    }
+    if ((run->json || !run->many) && !report.differs) {
+        runner_find_obstacles(scenario, &run->runner, &outcome);
+    }
+    report.story = story;
+    bool surplus = is_surplus(run, path, &report);
+    char *kept = surplus ? NULL : keep(run, path, text, &report);
+    report.kept = kept;
+    tell_with_commands(run, &report, surplus);
+    code = report_exit_code(&report);
+    free(kept);
+    free(story);
+    sim_remarks_clear(&remarks);
+    sim_difference_clear(&difference);
+    return code;
+}

@@ -1,0 +1,385 @@
+#define _POSIX_C_SOURCE 200809L
+
+#include <cjson/cJSON.h>
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/json_pretty.h"
+#include "sim/base/memory.h"
+#include "sim/scenario/expand.h"
+#include "tools/cli/amounts.h"
+#include "tools/cli/atomic_file.h"
+#include "tools/cli/command.h"
+#include "tools/cli/help.h"
+#include "tools/cli/input.h"
+#include "tools/cli/options.h"
+#include "tools/cli/output.h"
+#include "tools/cli/shipped.h"
+#include "tools/cli/wall_clock.h"
+#include "tools/commands/shrink/script.h"
+#include "tools/commands/shrink/shrink.h"
+#include "tools/commands/shrink/words.h"
+#include "tools/failure/artifact.h"
+#include "tools/load/node.h"
+#include "tools/process/pool.h"
+
+#define DEFAULT_LIMIT_US UINT64_C(60000000)
+
+struct shrinking {
+    const char *program;
+    const char *output; /* NULL: standard output */
+    bool has_seed;
+    uint64_t seed;
+    uint64_t limit_us;
+    uint64_t workers;
+    const char *node;          /* as typed; NULL: that of the failure */
+    const char *control;       /* as typed; NULL: the usual one */
+    const char *file;          /* where the failure came from */
+    struct trial_result first; /* the failure as it was */
+    bool is_late;              /* the time ran out */
+    struct artifact artifact;  /* all zero: it was a scenario */
+    struct shrink shrink;
+};
+
+static bool take_option(struct shrinking *shrinking, int key, const char *value)
+{
+    switch (key) {
+    case 's':
+        shrinking->has_seed = true;
+        return options_take_number("seed", value, &shrinking->seed);
+    case 'o':
+        shrinking->output = value;
+        return true;
+    case 'j':
+        return amounts_count("jobs", value, 1, POOL_MAX_WORKERS,
+                             &shrinking->workers);
+    case HELP_SHRINK_NODE:
+        shrinking->node = value;
+        return true;
+    case HELP_SHRINK_CONTROL:
+        shrinking->control = value;
+        return true;
+    case HELP_SHRINK_TIME:
+        return amounts_duration("time", value, &shrinking->limit_us);
+    default:
+        return false;
+    }
+}
+
+/* A failure that can be shrunk; false after saying why not. */
+static bool can_shrink(struct shrinking *shrinking, const char *path,
+                       const struct failure *failure)
+{
+    struct shrink *shrink = &shrinking->shrink;
+    const char *reason =
+        failure_unshrinkable(failure, shrink->control.command != NULL);
+    shrink->needs_control = failure_unshrinkable(failure, false) != NULL;
+    if (reason != NULL) {
+        fprintf(stderr, "raftsim: %s: %s\n", input_name(path), reason);
+    }
+    return reason == NULL;
+}
+
+static void begin_with(struct shrinking *shrinking, const char *expanded,
+                       const struct failure *failure,
+                       const struct trial_result *found)
+{
+    struct shrink *shrink = &shrinking->shrink;
+    shrink->best = cJSON_Parse(expanded);
+    shrink->trials.wanted = *failure;
+    shrink_expectations(shrink->best, &shrink->trials.wanted);
+    shrink->found = *found;
+    shrinking->first = *found;
+}
+
+/* Whose Raft: as typed, or else `node`, which the file at `path` names. The
+ * library that is built in is the usual control for another one; for itself
+ * there is none. */
+static enum exit_code choose_node(struct shrinking *shrinking, const char *node,
+                                  const char *path)
+{
+    struct runner_options runner = {.node = shrinking->node};
+    enum exit_code code =
+        node_set_from(&runner, node, path, shrinking->program, "shrink");
+    const char *control = shrinking->control != NULL     ? shrinking->control
+                          : node_is_builtin(runner.node) ? NULL
+                                                         : NODE_BUILTIN;
+    shrinking->shrink.trials.node_type = runner.simulation.node_type;
+    if (control != NULL) {
+        shrinking->shrink.control = control_of(control, shrinking->program);
+    }
+    return code;
+}
+
+/* Why the failure was not seen (again). */
+static enum exit_code tell_not_seen(const struct shrinking *shrinking,
+                                    const char *path)
+{
+    const struct trials *trials = &shrinking->shrink.trials;
+    const char *file = input_name(path);
+    const struct shrink *shrink = &shrinking->shrink;
+    if (shrink->control_said == CONTROL_UNUSABLE) {
+        fprintf(stderr, "raftsim: --control %s: it cannot run this scenario\n",
+                control_name(&shrink->control));
+        return EXIT_BAD_INPUT;
+    }
+    if (shrink->control_said == CONTROL_FAILS && shrink->needs_control) {
+        fprintf(stderr,
+                "raftsim: %s: cannot shrink this failure, because %s does not "
+                "meet the expectation either; name an implementation that "
+                "does with --control\n",
+                file, control_name(&shrink->control));
+        return EXIT_BAD_INPUT;
+    }
+    if (trials->error != 0) {
+        fprintf(stderr, "raftsim: cannot start a process: %s\n",
+                strerror(trials->error));
+        return EXIT_BAD_INPUT;
+    }
+    if (runner_is_interrupted()) {
+        fprintf(stderr,
+                "raftsim: %s: interrupted before the failure was reproduced\n",
+                file);
+        return EXIT_INTERRUPTED;
+    }
+    if (trials_are_over(trials)) {
+        fprintf(stderr,
+                "raftsim: %s: time ran out before the failure was reproduced; "
+                "allow more with --time\n",
+                file);
+        return EXIT_UNEXPECTED;
+    }
+    fprintf(stderr,
+            "raftsim: %s: the failure could not be reproduced, so it cannot be "
+            "shrunk\n",
+            file);
+    return EXIT_UNEXPECTED;
+}
+
+/* The failure of a scenario's seed. */
+static enum exit_code find_failure(struct shrinking *shrinking,
+                                   const char *path, const char *text,
+                                   size_t size)
+{
+    struct sim_scenario *scenario =
+        input_parse(path, text, size,
+                    shrinking->has_seed ? &shrinking->seed : NULL, stderr);
+    if (scenario == NULL) {
+        return EXIT_BAD_INPUT;
+    }
+    enum exit_code code = choose_node(shrinking, NODE_BUILTIN, path);
+    if (code != EXIT_AS_EXPECTED) {
+        sim_scenario_free(scenario);
+        return code;
+    }
+    shrinking->seed = shrinking->has_seed ? shrinking->seed : scenario->seed;
+    struct trial_result found;
+    struct failure failure;
+    bool ended = trials_first(&shrinking->shrink.trials, scenario,
+                              shrinking->seed, &failure, &found);
+    sim_scenario_free(scenario);
+    if (!ended) {
+        return tell_not_seen(shrinking, path);
+    }
+    if (!can_shrink(shrinking, path, &failure)) {
+        return EXIT_BAD_INPUT;
+    }
+    char *expanded = sim_scenario_expand(text, size, shrinking->seed);
+    begin_with(shrinking, expanded, &failure, &found);
+    free(expanded);
+    return EXIT_AS_EXPECTED;
+}
+
+static enum exit_code take_artifact(struct shrinking *shrinking,
+                                    const char *path,
+                                    const struct artifact_text *text)
+{
+    struct artifact *artifact = &shrinking->artifact;
+    if (!artifact_parse(path, text, artifact)) {
+        return EXIT_BAD_INPUT;
+    }
+    struct trial_result found = {
+        .found = true, .seed = artifact->seed, .steps = artifact->steps};
+    shrinking->seed = artifact->seed;
+    shrinking->file = artifact->file;
+    enum exit_code code = choose_node(shrinking, artifact->node, path);
+    if (code != EXIT_AS_EXPECTED) {
+        return code;
+    }
+    if (!can_shrink(shrinking, path, &artifact->failure)) {
+        return EXIT_BAD_INPUT;
+    }
+    begin_with(shrinking, artifact->expanded.bytes, &artifact->failure, &found);
+    return EXIT_AS_EXPECTED;
+}
+
+static enum exit_code read_input(struct shrinking *shrinking, const char *path)
+{
+    struct artifact_text text;
+    char *bytes = artifact_input(path, &text.size);
+    enum exit_code code = EXIT_BAD_INPUT;
+    if (bytes == NULL) {
+        return code;
+    }
+    text.bytes = bytes;
+    shrinking->file = input_name(path);
+    if (!artifact_is_one(&text)) {
+        code = find_failure(shrinking, path, bytes, text.size);
+    } else if (shrinking->has_seed) {
+        fprintf(stderr,
+                "raftsim: %s contains the seed that failed; leave --seed out\n",
+                input_name(path));
+    } else {
+        code = take_artifact(shrinking, path, &text);
+    }
+    free(bytes);
+    return code;
+}
+
+static bool to_stdout(const struct shrinking *shrinking)
+{
+    return shrinking->output == NULL || strcmp(shrinking->output, "-") == 0;
+}
+
+/* Shrinking may take minutes: better said before than after. */
+static bool check_output(const struct shrinking *shrinking, const char *path)
+{
+    if (to_stdout(shrinking)) {
+        return true;
+    }
+    if (input_is_same_file(shrinking->output, path)) {
+        fprintf(stderr, "raftsim: -o %s would overwrite the input file\n",
+                shrinking->output);
+        return false;
+    }
+    return output_may_replace("-o", shrinking->output, FILE_SHRUNK) &&
+           atomic_file_probe(shrinking->output);
+}
+
+static bool write_output(const struct shrinking *shrinking)
+{
+    char *text = shrink_text(shrinking->shrink.best);
+    char *pretty = sim_json_pretty(text, strlen(text));
+    bool good =
+        to_stdout(shrinking)
+            ? fputs(pretty, stdout) >= 0
+            : atomic_file_write(shrinking->output, pretty, strlen(pretty));
+    free(text);
+    free(pretty);
+    return good;
+}
+
+static void tell_control(const struct shrink *shrink)
+{
+    if (shrink->control.command == NULL) {
+        fputs("  not run without the defect: to make sure that it passes "
+              "there, name a correct implementation with --control\n",
+              stderr);
+    } else if (shrink->control_said == CONTROL_PASSES) {
+        fprintf(stderr, "  passes with %s\n", control_name(&shrink->control));
+    } else {
+        fprintf(stderr,
+                "  not a regression test: %s fails in this scenario as well, "
+                "so the scenario asks for too much, or both have the defect\n",
+                control_name(&shrink->control));
+    }
+}
+
+static void tell(const struct shrinking *shrinking, bool certain)
+{
+    const struct shrink *shrink = &shrinking->shrink;
+    uint64_t us = wall_clock_us() - shrink->started_us;
+    fprintf(stderr, "%s, seed %" PRIu64 ": %s\n  ", shrinking->file,
+            shrinking->seed, shrink->trials.wanted.what);
+    if (shrinking->first.steps > 0) {
+        fprintf(stderr, "from %" PRIu64 " step%s to ", shrinking->first.steps,
+                shrinking->first.steps == 1 ? "" : "s");
+    }
+    fprintf(stderr, "%" PRIu64 "%s", shrink->found.steps,
+            shrinking->first.steps > 0 ? ""
+            : shrink->found.steps == 1 ? " step"
+                                       : " steps");
+    if (certain) {
+        unsigned size = script_size(shrink->best);
+        fprintf(stderr, " and %u action%s; any seed reproduces it\n", size,
+                size == 1 ? "" : "s");
+    } else {
+        fprintf(stderr,
+                "; some randomness is left%s; reproduce it with seed "
+                "%" PRIu64 "\n",
+                shrinking->is_late
+                    ? ", because the time ran out (allow more with --time)"
+                    : "",
+                shrink->found.seed);
+    }
+    tell_control(shrink);
+    fprintf(stderr,
+            "  %" PRIu64 " changes tried in %" PRIu64 " runs, %" PRIu64
+            ".%01" PRIu64 " s\n",
+            shrink->n_tried, shrink->trials.n_runs, us / 1000000,
+            us % 1000000 / 100000);
+}
+
+static enum exit_code shrink_input(struct shrinking *shrinking,
+                                   const char *path)
+{
+    struct shrink *shrink = &shrinking->shrink;
+    shrink->started_us = wall_clock_us();
+    shrink->trials.deadline_us = shrink->started_us + shrinking->limit_us;
+    shrink->trials.workers = (uint32_t)shrinking->workers;
+    progress_bar_start(&shrink->bar);
+    enum exit_code code = check_output(shrinking, path)
+                              ? read_input(shrinking, path)
+                              : EXIT_BAD_INPUT;
+    if (code != EXIT_AS_EXPECTED) {
+        return code;
+    }
+    bool certain = false;
+    if (!shrink_all(shrink, shrinking->artifact.recording, &certain)) {
+        progress_bar_clear(&shrink->bar);
+        return tell_not_seen(shrinking, path);
+    }
+    shrinking->is_late = wall_clock_us() >= shrink->trials.deadline_us;
+    progress_bar_clear(&shrink->bar);
+    shrink_describe(shrink, shrinking->file, shrinking->seed, certain);
+    if (!write_output(shrinking)) {
+        return EXIT_BAD_INPUT;
+    }
+    tell(shrinking, certain);
+    return runner_is_interrupted() ? EXIT_INTERRUPTED : EXIT_AS_EXPECTED;
+}
+
+int cmd_shrink(const char *program, int argc, char **argv)
+{
+    struct options options = {"shrink", help_shrink_options, argc, argv};
+    struct shrinking shrinking = {.program = program,
+                                  .limit_us = DEFAULT_LIMIT_US,
+                                  .workers = pool_processors()};
+    const char *value;
+    int key;
+    int count;
+    while ((key = options_next(&options, &value)) != OPTIONS_END) {
+        if (key == 'h') {
+            return help_page("shrink", stdout) ? EXIT_AS_EXPECTED : EXIT_BROKEN;
+        }
+        if (!take_option(&shrinking, key, value)) {
+            return EXIT_BAD_INPUT;
+        }
+    }
+    char **files = options_operands(&options, &count);
+    if (count != 1) {
+        fputs("raftsim: shrink needs exactly one failure or scenario file\n",
+              stderr);
+        options_hint("shrink");
+        return EXIT_BAD_INPUT;
+    }
+    runner_catch_interrupt();
+    char *path = shipped_find(files[0]);
+    enum exit_code code = shrink_input(&shrinking, path);
+    free(path);
+    cJSON_Delete(shrinking.shrink.best);
+    control_clear(&shrinking.shrink.control);
+    artifact_clear(&shrinking.artifact);
+    return (int)code;
+}

@@ -1,0 +1,16 @@
+command_sources += files(
+  'acts.c',
+  'chance.c',
+  'cmd_shrink.c',
+  'control.c',
+  'expectations.c',
+  'nodes.c',
+  'script.c',
+  'shrink.c',
+  'steps.c',
+  'trials.c',
+  'trials_first.c',
+  'wishes.c',
+  'words.c',
+  'write.c',
+)

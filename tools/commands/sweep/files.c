@@ -1,0 +1,68 @@
+#include "tools/commands/sweep/files.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "tools/cli/atomic_file.h"
+#include "tools/cli/input.h"
+#include "tools/cli/output.h"
+
+static bool is_stdout(const char *path)
+{
+    return path != NULL && strcmp(path, "-") == 0;
+}
+
+static bool check(const char *option, const char *path, enum file_kind kind)
+{
+    return path == NULL || is_stdout(path) ||
+           (output_may_replace(option, path, kind) && atomic_file_probe(path));
+}
+
+bool sweep_files_check(const struct sweep_files *files)
+{
+    if (files->json != NULL && files->junit != NULL &&
+        (strcmp(files->json, files->junit) == 0 ||
+         input_is_same_file(files->json, files->junit))) {
+        fprintf(stderr,
+                "raftsim: --json and --junit both write to %s; give each its "
+                "own file\n",
+                is_stdout(files->json) ? "standard output" : files->json);
+        return false;
+    }
+    return check("--json", files->json, FILE_REPORT) &&
+           check("--junit", files->junit, FILE_JUNIT);
+}
+
+FILE *sweep_files_out(const struct sweep_files *files)
+{
+    return is_stdout(files->json) || is_stdout(files->junit) ? stderr : stdout;
+}
+
+/* Frees the text. */
+static bool write_text(const char *path, char *text)
+{
+    bool good = true;
+    if (is_stdout(path)) {
+        good = fputs(text, stdout) >= 0;
+    } else {
+        good = atomic_file_write(path, text, strlen(text));
+    }
+    free(text);
+    return good;
+}
+
+bool sweep_files_write(const struct sweep_files *files,
+                       const struct sweep_report *report)
+{
+    bool good = true;
+    if (files->json != NULL) {
+        good = write_text(files->json, sweep_report_json(report));
+    }
+    if (files->junit != NULL) {
+        good = write_text(files->junit,
+                          sweep_report_junit(report, files->strict)) &&
+               good;
+    }
+    sweep_tell_github(report, sweep_files_out(files));
+    return good;
+}

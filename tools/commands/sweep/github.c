@@ -1,0 +1,210 @@
+#define _POSIX_C_SOURCE 200809L
+
+/* What GitHub's runner is told, where it runs the command: annotations, which
+ * are lines that it looks for, and a summary of the step, which is a file. */
+#include <errno.h>
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/text.h"
+#include "tools/cli/github.h"
+#include "tools/commands/sweep/report.h"
+
+/* Of the summary. */
+#define MAX_ROWS 100u
+
+/* The runner shows nothing of a larger summary. All commands of a step add to
+ * one file. */
+#define MAX_SUMMARY_BYTES (1024L * 1024L)
+
+static void annotate(const struct sweep_scenario *scenario,
+                     const struct sweep_failure *failure, FILE *out)
+{
+    char title[48];
+    snprintf(title, sizeof title, "raftsim: seed %" PRIu64, failure->seed);
+    github_annotate(scenario->path, title, failure->problem, failure->repeat,
+                    out);
+}
+
+static void annotate_kept(const struct sweep_kept *kept, FILE *out)
+{
+    char *text = sweep_kept_text(kept);
+    struct sim_text title = {0};
+    sim_text_add(&title, "raftsim: corpus, %s", kept->file);
+    github_annotate(NULL, title.bytes, text, kept->run.repeat, out);
+    free(title.bytes);
+    free(text);
+}
+
+/* In a table a bar would end the cell. */
+static void print_cell(FILE *out, const char *text)
+{
+    for (; *text != '\0'; text++) {
+        if (*text == '|' || *text == '<' || *text == '`') {
+            fputc('\\', out);
+        }
+        fputc(*text == '\n' ? ' ' : *text, out);
+    }
+}
+
+static void print_rows(const struct sweep_report *report, FILE *out)
+{
+    uint64_t rows = 0;
+    uint64_t failed = sweep_report_failed(report);
+    if (failed == 0) {
+        return;
+    }
+    fputs(
+        "\n| scenario | seed | what | to reproduce it |\n|---|---:|---|---|\n",
+        out);
+    for (uint32_t i = 0; i < report->n_scenarios; i++) {
+        const struct sweep_scenario *scenario = &report->scenarios[i];
+        for (size_t k = 0; k < scenario->n_failures && rows < MAX_ROWS; k++) {
+            fputs("| ", out);
+            print_cell(out, scenario->path);
+            fprintf(out, " | %" PRIu64 " | ", scenario->failures[k].seed);
+            print_cell(out, scenario->failures[k].problem);
+            fputs(" | ", out);
+            print_cell(out, scenario->failures[k].repeat);
+            fputs(" |\n", out);
+            rows++;
+        }
+    }
+    if (rows < failed) {
+        fprintf(out, "\nand %" PRIu64 " more\n", failed - rows);
+    }
+}
+
+/* Of the corpus, what fails and what parted: somebody should look at it. */
+static void print_corpus(const struct sweep_report *report, FILE *out)
+{
+    const struct sweep_corpus *corpus = &report->corpus;
+    uint64_t rows = 0;
+    for (size_t i = 0; i < corpus->count && rows < MAX_ROWS; i++) {
+        const struct sweep_kept *kept = &corpus->items[i];
+        if (sweep_kept_state(kept) == SWEEP_FIXED) {
+            continue;
+        }
+        if (rows == 0) {
+            fputs("\n| corpus | what | to reproduce it |\n|---|---|---|\n",
+                  out);
+        }
+        char *text = sweep_kept_text(kept);
+        fputs("| ", out);
+        print_cell(out, kept->file);
+        fputs(" | ", out);
+        print_cell(out, text);
+        fputs(" | ", out);
+        print_cell(out, kept->run.repeat);
+        fputs(" |\n", out);
+        free(text);
+        rows++;
+    }
+}
+
+static void print_diagram(const struct sweep_report *report, FILE *out)
+{
+    if (report->diagram != NULL) {
+        fprintf(out,
+                "\nHow the first failure came about:\n\n```mermaid\n%s```\n",
+                report->diagram);
+    }
+}
+
+/* Its table tells how many rows it leaves out. */
+static void print_markdown(const struct sweep_report *report, bool tables,
+                           FILE *out)
+{
+    const struct sweep_summary all = {.max_alike = UINT64_MAX};
+    fputs("### raftsim sweep\n\n```\n", out);
+    sweep_print_summary(report, &all, out);
+    sweep_print_missing(report, out);
+    sweep_print_first(report, out);
+    fputs("```\n", out);
+    if (tables) {
+        print_corpus(report, out);
+        print_rows(report, out);
+        print_diagram(report, out);
+    }
+}
+
+/* False if there is no room for it; NULL is no file. */
+static bool add_part(const struct sweep_report *report, bool tables, long room,
+                     FILE *file)
+{
+    char *text = NULL;
+    size_t size = 0;
+    FILE *memory = open_memstream(&text, &size);
+    if (memory == NULL) {
+        return false;
+    }
+    print_markdown(report, tables, memory);
+    bool fits = fclose(memory) == 0 && (long)size <= room;
+    if (fits) {
+        fwrite(text, 1, size, file);
+    }
+    free(text);
+    return fits;
+}
+
+/* The file may have been begun by the commands before. The summary is no reason
+ * for a sweep to fail. */
+static void add_summary(const struct sweep_report *report, const char *path)
+{
+    FILE *file = fopen(path, "a");
+    bool good = file != NULL;
+    if (good) {
+        long used = fseek(file, 0, SEEK_END) == 0 ? ftell(file) : 0;
+        long room = MAX_SUMMARY_BYTES - used;
+        if (!add_part(report, true, room, file) &&
+            !add_part(report, false, room, file)) {
+            fprintf(stderr,
+                    "raftsim: %s: the summary of this step is full; for the "
+                    "results of this sweep, see its output\n",
+                    path);
+        }
+        good = ferror(file) == 0;
+    }
+    good = (file == NULL || fclose(file) == 0) && good;
+    if (!good) {
+        fprintf(stderr, "raftsim: cannot add to the summary %s: %s\n", path,
+                strerror(errno));
+    }
+}
+
+static const char *summary_path(void)
+{
+    const char *path = getenv("GITHUB_STEP_SUMMARY");
+    return path != NULL && path[0] != '\0' ? path : NULL;
+}
+
+bool sweep_has_github_summary(void)
+{
+    return summary_path() != NULL;
+}
+
+void sweep_tell_github(const struct sweep_report *report, FILE *out)
+{
+    bool wanted = github_is_reading();
+    uint32_t annotations = 0;
+    for (size_t i = 0; i < report->corpus.count && wanted; i++) {
+        const struct sweep_kept *kept = &report->corpus.items[i];
+        if (sweep_kept_fails(kept) && annotations < GITHUB_MAX_ANNOTATIONS) {
+            annotate_kept(kept, out);
+            annotations++;
+        }
+    }
+    for (uint32_t i = 0; i < report->n_scenarios && wanted; i++) {
+        const struct sweep_scenario *scenario = &report->scenarios[i];
+        for (size_t k = 0;
+             k < scenario->n_failures && annotations < GITHUB_MAX_ANNOTATIONS;
+             k++) {
+            annotate(scenario, &scenario->failures[k], out);
+            annotations++;
+        }
+    }
+    if (summary_path() != NULL) {
+        add_summary(report, summary_path());
+    }
+}

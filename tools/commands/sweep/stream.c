@@ -1,0 +1,98 @@
+#define _POSIX_C_SOURCE 200809L
+
+#include "tools/commands/sweep/stream.h"
+
+#include <errno.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "sim/base/hash.h"
+#include "sim/base/memory.h"
+#include "sim/base/text.h"
+#include "tools/cli/atomic_file.h"
+#include "tools/cli/input.h"
+
+static bool make_folder(struct sweep_streams *streams, const char *folder)
+{
+    if (mkdir(folder, 0777) == 0) {
+        streams->made_folder = true;
+    } else if (errno != EEXIST) {
+        fprintf(stderr, "raftsim: cannot make the directory %s: %s\n", folder,
+                strerror(errno));
+        return false;
+    }
+    return true;
+}
+
+static char *path_of(const char *folder, const char *bytes, size_t size)
+{
+    struct sim_hash hash = {0};
+    struct sim_text path = {0};
+    sim_hash_bytes(&hash, (const uint8_t *)bytes, size);
+    sim_text_add(&path, "%s/stdin-%08" PRIx32, folder,
+                 (uint32_t)(sim_hash_value(&hash) >> 32));
+    return path.bytes;
+}
+
+/* The path, to be freed; NULL if that failed. */
+static char *save(struct sweep_streams *streams, const char *name,
+                  const char *folder)
+{
+    size_t size = 0;
+    char *bytes = input_read(name, &size);
+    struct sim_scenario *scenario =
+        bytes != NULL ? input_parse(name, bytes, size, NULL, stderr) : NULL;
+    char *path = NULL;
+    if (scenario != NULL && make_folder(streams, folder)) {
+        path = path_of(folder, bytes, size);
+        bool is_new = access(path, F_OK) != 0;
+        if (!atomic_file_write(path, bytes, size)) {
+            free(path);
+            path = NULL;
+        } else if (is_new) {
+            streams->paths = sim_grow(streams->paths, &streams->capacity,
+                                      streams->count + 1, sizeof(char *));
+            streams->paths[streams->count++] = sim_strdup(path);
+        }
+    }
+    sim_scenario_free(scenario);
+    free(bytes);
+    return path;
+}
+
+bool sweep_streams_save(struct sweep_streams *streams,
+                        struct scenario_files *files, const char *folder)
+{
+    for (size_t i = 0; i < files->count; i++) {
+        if (!scenario_files_is_stream(files->paths[i])) {
+            continue;
+        }
+        char *path = save(streams, files->paths[i], folder);
+        if (path == NULL) {
+            return false;
+        }
+        free(files->paths[i]);
+        files->paths[i] = path;
+    }
+    return true;
+}
+
+void sweep_streams_end(struct sweep_streams *streams, const char *folder,
+                       bool keep)
+{
+    for (size_t i = 0; i < streams->count; i++) {
+        if (!keep) {
+            unlink(streams->paths[i]);
+        }
+        free(streams->paths[i]);
+    }
+    if (!keep && streams->made_folder) {
+        rmdir(folder); /* unless there is something else in it by now */
+    }
+    free(streams->paths);
+    *streams = (struct sweep_streams){0};
+}

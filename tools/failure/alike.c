@@ -1,0 +1,120 @@
+#define _POSIX_C_SOURCE 200809L
+
+#include "tools/failure/alike.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/memory.h"
+#include "sim/base/text.h"
+#include "tools/cli/input.h"
+
+static struct alike_kind *find(struct alike *alike, const char *path,
+                               const char *what, const char *kind)
+{
+    for (size_t i = 0; i < alike->count; i++) {
+        struct alike_kind *one = &alike->kinds[i];
+        if (strcmp(one->path, path) == 0 && strcmp(one->what, what) == 0 &&
+            strcmp(one->kind, kind) == 0) {
+            return one;
+        }
+    }
+    return NULL;
+}
+
+uint64_t alike_add(struct alike *alike, const char *path, const char *what,
+                   const char *kind, uint64_t seed)
+{
+    struct alike_kind *one = find(alike, path, what, kind);
+    if (one == NULL) {
+        alike->kinds = sim_grow(alike->kinds, &alike->capacity,
+                                alike->count + 1, sizeof *alike->kinds);
+        one = &alike->kinds[alike->count++];
+        *one = (struct alike_kind){.path = path,
+                                   .what = sim_strdup(what),
+                                   .kind = sim_strdup(kind),
+                                   .first = seed};
+    }
+    return ++one->count;
+}
+
+void alike_print_rest(const struct alike *alike, uint64_t most,
+                      const char *none, FILE *out)
+{
+    for (size_t i = 0; i < alike->count; i++) {
+        const struct alike_kind *one = &alike->kinds[i];
+        if (one->count > most) {
+            uint64_t rest = one->count - most;
+            fprintf(out,
+                    "%s: %" PRIu64 " more seed%s failed like seed %" PRIu64
+                    "; not %s (--max-alike %" PRIu64 ")\n",
+                    input_name(one->path), rest, rest == 1 ? "" : "s",
+                    one->first, none, most);
+        }
+    }
+}
+
+void alike_print_hint(const struct alike *alike, const char *path,
+                      uint64_t runs, FILE *out)
+{
+    for (size_t i = 0; i < alike->count && runs > 1; i++) {
+        const struct alike_kind *one = &alike->kinds[i];
+        if (one->count == runs && strcmp(one->path, path) == 0 &&
+            strcmp(one->what, "expectation") == 0 && one->kind[0] != '\0') {
+            fprintf(out,
+                    "%s: none of %" PRIu64 " seeds met %s; the expectation "
+                    "itself may be wrong\n",
+                    input_name(path), runs, one->kind);
+        }
+    }
+}
+
+void alike_clear(struct alike *alike)
+{
+    for (size_t i = 0; i < alike->count; i++) {
+        free(alike->kinds[i].what);
+        free(alike->kinds[i].kind);
+    }
+    free(alike->kinds);
+    *alike = (struct alike){0};
+}
+
+/* --- of which there are enough -------------------------------------------- */
+
+/* Lines, each between two newlines. */
+#define ENOUGH "RAFTSIM_ENOUGH_ALIKE"
+
+/* Linux starts no process with a longer one. What is not in it only takes time.
+ */
+#define ENOUGH_SIZE 65536u
+
+static char *enough_line(const char *path, const char *what, const char *kind)
+{
+    struct sim_text line = {0};
+    sim_text_add(&line, "\n%s\t%s\t%s\n", path, what, kind);
+    return line.bytes;
+}
+
+void alike_tell_enough(const char *path, const char *what, const char *kind)
+{
+    const char *before = getenv(ENOUGH);
+    char *line = enough_line(path, what, kind);
+    struct sim_text all = {0};
+    sim_text_put(&all, before != NULL ? before : "");
+    sim_text_put(&all, line);
+    if (strlen(all.bytes) < ENOUGH_SIZE) {
+        setenv(ENOUGH, all.bytes, 1);
+    }
+    free(all.bytes);
+    free(line);
+}
+
+bool alike_is_enough(const char *path, const char *what, const char *kind)
+{
+    const char *all = getenv(ENOUGH);
+    char *line = enough_line(path, what, kind);
+    bool found = all != NULL && strstr(all, line) != NULL;
+    free(line);
+    return found;
+}

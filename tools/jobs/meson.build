@@ -1,0 +1,4 @@
+command_sources += files(
+  'run_line.c',
+  'workers.c',
+)

@@ -1,0 +1,175 @@
+#define _POSIX_C_SOURCE 200809L
+
+#include "tools/load/node.h"
+
+#include <dlfcn.h>
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "sim/base/memory.h"
+#include "sim/builtin/raft_node.h"
+#include "sim/node/node_type.h"
+#include "tools/cli/adapters.h"
+#include "tools/jobs/workers.h"
+#include "tools/load/consent.h"
+#include "tools/load/program.h"
+#include "tools/report/report.h"
+
+#define SYMBOL "raftsim_node_type"
+
+/* Half a million steps of a program in Python take as long. */
+#define PROGRAM_SILENCE_US UINT64_C(600000000)
+
+bool node_is_builtin(const char *word)
+{
+    return strcmp(word, NODE_BUILTIN) == 0;
+}
+
+static enum exit_code complain(const char *path, const char *problem)
+{
+    fprintf(stderr, "raftsim: %s: %s\n", path, problem);
+    return EXIT_BROKEN;
+}
+
+static enum exit_code run_program(const char *word, bool is_path,
+                                  struct runner_options *options)
+{
+    options->simulation.node_type = program_type(word, is_path);
+    return options->simulation.node_type == NULL ? EXIT_BAD_INPUT
+                                                 : EXIT_AS_EXPECTED;
+}
+
+static bool is_named_as_library(const char *path)
+{
+    size_t size = strlen(path);
+    return size >= 3 && strcmp(path + size - 3, ".so") == 0;
+}
+
+/* Whether a file that cannot be loaded is there to be run. */
+static bool is_program(const char *path)
+{
+    struct stat file;
+    return stat(path, &file) == 0 && S_ISREG(file.st_mode) &&
+           access(path, X_OK) == 0 && !is_named_as_library(path);
+}
+
+static enum exit_code load(const char *path, struct runner_options *options)
+{
+    char problem[SIM_NODE_TYPE_PROBLEM_SIZE];
+    void *library = dlopen(path, RTLD_NOW | RTLD_LOCAL);
+    if (library == NULL && is_program(path)) {
+        return run_program(path, true, options);
+    }
+    if (library == NULL) {
+        /* The linker's words begin with the path, most of the time. */
+        fprintf(stderr, "raftsim: cannot load %s: %s\n", path, dlerror());
+        if (!is_named_as_library(path)) {
+            fputs("If it is a program, make it executable, or give it with its "
+                  "interpreter, as in --node 'python3 my_raft.py'.\n",
+                  stderr);
+        }
+        return EXIT_BROKEN;
+    }
+    const struct sim_node_type *type = dlsym(library, SYMBOL);
+    if (type == NULL) {
+        dlclose(library);
+        return complain(path, "it has no symbol " SYMBOL
+                              ", which an adapter defines (see sim/node.h)");
+    }
+    if (!sim_node_type_check(type, problem)) {
+        dlclose(library);
+        return complain(path, problem);
+    }
+    options->simulation.node_type = type;
+    return EXIT_AS_EXPECTED;
+}
+
+#define NOT_BUILT_YET "'ninja -C build' builds it"
+#ifndef LIBRAFT_MISSING
+#define LIBRAFT_MISSING NOT_BUILT_YET
+#endif
+#ifndef ETCD_MISSING
+#define ETCD_MISSING NOT_BUILT_YET
+#endif
+
+/* Why an adapter that belongs to raftsim is not there; NULL if it is none of
+ * them. */
+static const char *why_missing(const char *word)
+{
+    return strcmp(word, "libraft") == 0 ? LIBRAFT_MISSING
+           : strcmp(word, "etcd") == 0  ? ETCD_MISSING
+                                        : NULL;
+}
+
+static enum exit_code choose(struct runner_options *options)
+{
+    const char *word = options->node;
+    options->simulation.node_type = &sim_raft_node_type;
+    if (node_is_builtin(word)) {
+        return EXIT_AS_EXPECTED;
+    }
+    if (program_is_command(word)) {
+        return run_program(word, false, options);
+    }
+    char *path = adapters_find(word);
+    if (path == NULL && access(word, R_OK) == 0) {
+        fprintf(stderr,
+                "raftsim: --node %s: to load a file, give a path with a '/', "
+                "such as ./%s\n",
+                word, word);
+        return EXIT_BAD_INPUT;
+    }
+    const char *missing = path == NULL ? why_missing(word) : NULL;
+    if (missing != NULL) {
+        fprintf(stderr,
+                "raftsim: --node %s: raftsim was built without this adapter: "
+                "%s\n",
+                word, missing);
+        return EXIT_BAD_INPUT;
+    }
+    if (path == NULL) {
+        fprintf(stderr,
+                "raftsim: --node %s: no %s.so in RAFTSIM_NODES or among the "
+                "adapters installed with raftsim; to load a file, give a path "
+                "with a '/', such as ./mine.so\n",
+                word, word);
+        return EXIT_BAD_INPUT;
+    }
+    if (access(path, R_OK) != 0) {
+        fprintf(stderr, "raftsim: --node %s: %s\n", word, strerror(errno));
+        free(path);
+        return EXIT_BAD_INPUT;
+    }
+    enum exit_code code = load(path, options);
+    free(path);
+    return code;
+}
+
+enum exit_code node_set(struct runner_options *options)
+{
+    consent_remember(options->node);
+    return choose(options);
+}
+
+enum exit_code node_set_from(struct runner_options *options, const char *node,
+                             const char *path, const char *program,
+                             const char *command)
+{
+    if (options->node != NULL) {
+        return node_set(options);
+    }
+    char *line = report_command(program, command, path);
+    bool allowed = consent_ask(node, path, line);
+    free(line);
+    options->node = node;
+    return allowed ? choose(options) : EXIT_BAD_INPUT;
+}
+
+uint64_t node_patience_us(const struct sim_node_type *type)
+{
+    return program_is_type(type) ? PROGRAM_SILENCE_US : WORKERS_SILENCE_US;
+}

@@ -1,0 +1,4 @@
+command_sources += files(
+  'pool.c',
+  'worker.c',
+)

@@ -1,0 +1,19 @@
+/* The explanation of a failure for programs. */
+#ifndef TOOLS_EXPLAIN_JSON_H
+#define TOOLS_EXPLAIN_JSON_H
+
+#include "sim/base/json_write.h"
+#include "sim/explain/why.h"
+#include "tools/failure/decided.h"
+
+/* One object; 'raftsim help explain' lists its fields. `name` as for all of the
+ * writer's functions. `path`: the file as typed. `story`: NULL if there is
+ * none. `remarks`, `decided`: NULL if nobody asked. `repeat`: the command that
+ * repeats the run, or NULL. */
+void explain_put_json(struct sim_json_writer *json, const char *name,
+                      const char *path, const struct runner_outcome *outcome,
+                      const struct sim_why_story *story,
+                      const struct sim_remarks *remarks,
+                      const struct decided *decided, const char *repeat);
+
+#endif

@@ -1,0 +1,340 @@
+#include "tools/report/report.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/text.h"
+#include "tools/cli/input.h"
+#include "tools/cli/terminal.h"
+#include "tools/report/remark_counts.h"
+
+/* What came of the run itself. */
+static enum exit_code code_of_run(const struct report *report)
+{
+    if (report->differs) {
+        return EXIT_BROKEN;
+    }
+    switch (report->outcome->result.verdict) {
+    case SIM_VERDICT_RUNNING:
+        return EXIT_INTERRUPTED;
+    case SIM_VERDICT_AS_EXPECTED:
+        return EXIT_AS_EXPECTED;
+    case SIM_VERDICT_UNEXPECTED:
+    case SIM_VERDICT_STEP_LIMIT:
+    case SIM_VERDICT_TIME_LIMIT:
+        return EXIT_UNEXPECTED;
+    case SIM_VERDICT_CONTRACT:
+        return EXIT_BROKEN;
+    }
+    return EXIT_BROKEN;
+}
+
+bool report_is_too_idle(const struct report *report)
+{
+    struct remark_counts counts = {0};
+    if (!report->strict || report->remarks == NULL ||
+        code_of_run(report) != EXIT_AS_EXPECTED) {
+        return false;
+    }
+    remark_counts_add_run(&counts, report->remarks,
+                          report->outcome->result.seed);
+    bool idle = remark_counts_failed(&counts, 1) > 0;
+    remark_counts_clear(&counts);
+    return idle;
+}
+
+enum exit_code report_exit_code(const struct report *report)
+{
+    return report_is_too_idle(report) ? EXIT_UNEXPECTED : code_of_run(report);
+}
+
+static void print_property(FILE *out, const struct report *report,
+                           enum sim_property property)
+{
+    const struct sim_result *result = &report->outcome->result;
+    const char *hidden =
+        sim_property_hidden(property, report->options->simulation.node_type);
+    bool violated = result->violated && result->violation.property == property;
+    uint64_t evaluated = result->evaluated[property];
+    char text[REPORT_NUMBER_SIZE];
+    fputs("    ", out);
+    if (violated) {
+        terminal_print(out, TERMINAL_BAD, "violated");
+    } else if (evaluated == 0) {
+        terminal_print(out, TERMINAL_CAUTION, "?       ");
+    } else {
+        terminal_print(out, TERMINAL_GOOD, "holds   ");
+    }
+    fprintf(out, "  %-50s", sim_property_title(property));
+    if (hidden != NULL && !violated) {
+        terminal_print(out, TERMINAL_CAUTION, "   not evaluated: ");
+        fputs(hidden, out);
+    } else if (evaluated == 0) {
+        terminal_print(out, TERMINAL_CAUTION, " never evaluated");
+    } else {
+        fprintf(out, "%16s", report_grouped(text, evaluated));
+    }
+    fputc('\n', out);
+}
+
+static void print_properties(FILE *out, const struct report *report)
+{
+    if (!report->options->simulation.checks) {
+        fputs("\n  ", out);
+        terminal_print(out, TERMINAL_CAUTION,
+                       "CHECKS WERE OFF (--no-checks): nothing was verified.");
+        fputc('\n', out);
+        return;
+    }
+    fprintf(out, "\n  %-62s%16s\n", "property", "times evaluated");
+    for (unsigned i = 0; i < SIM_PROPERTY_COUNT; i++) {
+        print_property(out, report, (enum sim_property)i);
+    }
+}
+
+void report_print_obstacle(const struct runner_outcome *outcome,
+                           uint32_t number, FILE *out)
+{
+    const char *obstacle = outcome->obstacles[number];
+    struct sim_text text = {0};
+    if (obstacle[0] != '\0') {
+        sim_text_add(&text, "In the way: %s.", obstacle);
+        terminal_wrap(out, text.bytes, 6, terminal_width(out));
+        free(text.bytes);
+    }
+}
+
+void report_print_next_obstacle(const struct runner_outcome *outcome,
+                                const uint32_t *order, uint32_t place,
+                                FILE *out)
+{
+    const char *obstacle = outcome->obstacles[order[place]];
+    if (place > 0 && obstacle[0] != '\0' &&
+        strcmp(obstacle, outcome->obstacles[order[place - 1]]) == 0) {
+        terminal_wrap(out, "In the way: the same.", 6, terminal_width(out));
+    } else {
+        report_print_obstacle(outcome, order[place], out);
+    }
+}
+
+/* The checker's paragraph says the rest. */
+static void print_violation(FILE *out, const struct runner_outcome *outcome)
+{
+    const struct sim_violation *violation = &outcome->result.violation;
+    fputs("\n  ", out);
+    terminal_print(out, TERMINAL_BAD, "A property was violated");
+    fprintf(out, " in step %" PRIu64, violation->step);
+    for (uint32_t i = 0; i < violation->n_nodes; i++) {
+        if (i == 0) {
+            fputs(violation->n_nodes == 1 ? ", node" : ", nodes", out);
+        }
+        fprintf(out, "%s %u", i > 0 ? "," : "", (unsigned)violation->nodes[i]);
+    }
+    fputs(":\n", out);
+    terminal_wrap(out, violation->text, 4, terminal_width(out));
+    report_print_obstacle(outcome, SIM_OBSTACLE_TO_PROGRESS, out);
+}
+
+/* Whether the last steps have nothing to do with what went wrong. */
+static bool is_of_history(const struct report *report)
+{
+    const struct sim_result *result = &report->outcome->result;
+    return result->violated &&
+           result->violation.property == SIM_LINEARIZABILITY &&
+           code_of_run(report) == EXIT_UNEXPECTED;
+}
+
+static void print_story(FILE *out, const struct report *report)
+{
+    if (report->difference != NULL) {
+        report_print_difference(report->difference, out);
+    } else if (report->differs) {
+        fputc('\n', out);
+        terminal_wrap(out,
+                      "The same scenario and seed, run a second time to print "
+                      "its last steps, ended differently. A run must be "
+                      "reproducible: the node or the simulator depends on "
+                      "something besides the scenario and the seed.",
+                      2, terminal_width(out));
+    }
+    if (is_of_history(report)) {
+        fputc('\n', out);
+        terminal_wrap(out,
+                      "Client histories are checked at the end of a run. The "
+                      "cause lies near the times above: rerun with --trace "
+                      "FILE and look there.",
+                      2, terminal_width(out));
+    } else if (report->story != NULL) {
+        bool led = report->outcome->result.violation.property != SIM_PROGRESS;
+        fprintf(out, "\n  The last steps %s:\n\n%s",
+                led ? "that led there" : "before that", report->story);
+    }
+}
+
+void report_order_unmet(const struct sim_result *result,
+                        uint32_t order[SIM_MAX_UNMET])
+{
+    uint32_t n = 0;
+    for (int rest = 0; rest < 2; rest++) {
+        for (uint32_t i = 0; i < result->n_unmet; i++) {
+            bool is_step =
+                strncmp(result->unmet[i].pointer, "/faults/", 8) == 0;
+            if (is_step != (rest == 1)) {
+                order[n++] = i;
+            }
+        }
+    }
+}
+
+static void print_reasons(FILE *out, const struct report *report)
+{
+    const struct sim_result *result = &report->outcome->result;
+    unsigned width = terminal_width(out);
+    if (result->verdict == SIM_VERDICT_CONTRACT) {
+        fputs("\n  The contract between node and simulator was broken:\n", out);
+        terminal_wrap(out, result->contract, 4, width);
+    }
+    if (result->violated) {
+        print_violation(out, report->outcome);
+    }
+    if (result->n_unmet > 0) {
+        fputs("\n  Expectations of the scenario that were not met:\n", out);
+    }
+    uint32_t order[SIM_MAX_UNMET];
+    report_order_unmet(result, order);
+    for (uint32_t i = 0; i < result->n_unmet; i++) {
+        const struct sim_unmet *unmet = &result->unmet[order[i]];
+        fprintf(out, "    %s: %s\n", unmet->pointer, unmet->text);
+        report_print_next_obstacle(report->outcome, order, i, out);
+    }
+    print_story(out, report);
+}
+
+/* There may be many that the seed left out: so many are named. */
+#define NAMED_LEFT_OUT 3u
+
+static void print_left_out(FILE *out, const struct sim_remarks *remarks)
+{
+    size_t count = 0;
+    for (size_t i = 0; i < remarks->count; i++) {
+        if (remarks->items[i].kind == SIM_REMARK_LEFT_OUT) {
+            if (count < NAMED_LEFT_OUT) {
+                fprintf(out, "%s%s", count == 0 ? "    " : ", ",
+                        remarks->items[i].pointer);
+            }
+            count++;
+        }
+    }
+    if (count > NAMED_LEFT_OUT) {
+        fprintf(out, " and %zu more", count - NAMED_LEFT_OUT);
+    }
+    if (count > 0) {
+        fputs(": left out of this run, by \"chance\" or --without\n", out);
+    }
+}
+
+void report_print_remarks(const struct sim_remarks *remarks, FILE *out)
+{
+    if (remarks == NULL || remarks->count == 0) {
+        return;
+    }
+    fputs("\n  Remarks:\n", out);
+    for (size_t i = 0; i < remarks->count; i++) {
+        const struct sim_remark *remark = &remarks->items[i];
+        if (remark->kind != SIM_REMARK_LEFT_OUT) {
+            fprintf(out, "    %s: %s\n", remark->pointer, remark->text);
+        }
+    }
+    print_left_out(out, remarks);
+}
+
+bool report_can_be_explained(const struct report *report)
+{
+    const struct sim_result *result = &report->outcome->result;
+    return !report->differs && (result->violated || result->n_unmet > 0 ||
+                                result->verdict == SIM_VERDICT_CONTRACT);
+}
+
+static void print_verdict(FILE *out, const struct report *report)
+{
+    const struct sim_result *result = &report->outcome->result;
+    fputc('\n', out);
+    if (report->differs) {
+        terminal_print(out, TERMINAL_BAD,
+                       "FAILED: the run is not reproducible");
+        return;
+    }
+    switch (result->verdict) {
+    case SIM_VERDICT_RUNNING:
+        terminal_print(out, TERMINAL_CAUTION,
+                       "INTERRUPTED: undecided; this covers the run so far");
+        break;
+    case SIM_VERDICT_AS_EXPECTED:
+        if (report_is_too_idle(report)) {
+            terminal_print(out, TERMINAL_BAD,
+                           "FAILED: a part of the scenario tested nothing, or "
+                           "not what it seems to (--strict)");
+            break;
+        }
+        terminal_print(out, TERMINAL_GOOD, "AS EXPECTED");
+        if (result->violated) {
+            fprintf(out, ": %s was violated",
+                    sim_property_name(result->violation.property));
+        }
+        break;
+    case SIM_VERDICT_UNEXPECTED:
+        terminal_print(out, TERMINAL_BAD, "FAILED");
+        if (result->violated) {
+            fprintf(out, ": %s was violated",
+                    sim_property_name(result->violation.property));
+        } else {
+            fputs(": an expectation was not met", out);
+        }
+        break;
+    case SIM_VERDICT_CONTRACT:
+        terminal_print(out, TERMINAL_BAD,
+                       "FAILED: the contract between node and simulator was "
+                       "broken");
+        break;
+    case SIM_VERDICT_STEP_LIMIT:
+        terminal_print(out, TERMINAL_CAUTION,
+                       "UNDECIDED: stopped by --max-steps");
+        break;
+    case SIM_VERDICT_TIME_LIMIT:
+        terminal_print(out, TERMINAL_CAUTION,
+                       "UNDECIDED: stopped by --max-virtual-time");
+        break;
+    }
+}
+
+void report_print(const struct report *report, FILE *out)
+{
+    const struct sim_result *result = &report->outcome->result;
+    const char *description = report->scenario->description;
+    terminal_print(out, TERMINAL_TITLE, input_name(report->path));
+    fprintf(out, ", seed %" PRIu64 "\n", result->seed);
+    if (description != NULL) {
+        terminal_wrap(out, description, 2, terminal_width(out));
+    }
+    fputc('\n', out);
+    report_print_figures(report, out);
+    print_properties(out, report);
+    if (report->options->situations && report->options->simulation.checks) {
+        report_print_situations(result, out);
+    }
+    print_reasons(out, report);
+    report_print_remarks(report->remarks, out);
+    print_verdict(out, report);
+    fputc('\n', out);
+    if (report_exit_code(report) != EXIT_AS_EXPECTED) {
+        const char *again = report->reads_stream ? " with the same input" : "";
+        fprintf(out, "To reproduce it%s: %s\n", again, report->repeat);
+        if (report_can_be_explained(report)) {
+            fprintf(out, "To explain it%s: %s\n", again, report->explain);
+        }
+    }
+    if (report->kept != NULL) {
+        fprintf(out, "Saved in: %s\n", report->kept);
+    }
+}

@@ -1,0 +1,119 @@
+/* What a person, or a program, is told of a run that ended. */
+#ifndef TOOLS_REPORT_H
+#define TOOLS_REPORT_H
+
+#include "tools/cli/command.h"
+#include "tools/run/runner.h"
+
+struct replay;
+/* Room for what is wrong with a run. */
+#define REPORT_PROBLEM_SIZE 512u
+
+struct report {
+    const char *path; /* of the scenario, as typed */
+    const struct sim_scenario *scenario;
+    const struct runner_options *options;
+    const struct runner_outcome *outcome;
+    const char *story; /* of the last steps, or NULL */
+    bool twice;        /* it was run twice, and compared */
+    bool differs;      /* a second run did not end as the first did */
+    const struct sim_difference *difference; /* how; or NULL: not known */
+    const char *repeat;          /* the command that repeats the run */
+    const char *explain;         /* the command that explains a violation */
+    bool reads_stream; /* they read a stream, such as standard input */
+    const char *kept;            /* the file that keeps it, or NULL */
+    const struct replay *replay; /* of a failure, or NULL */
+    const struct sim_remarks *remarks; /* what it did not test; NULL: not known */
+    bool strict; /* for which it fails */
+};
+
+enum exit_code report_exit_code(const struct report *report);
+
+/* Whether a run that is as expected fails because of its remarks. */
+bool report_is_too_idle(const struct report *report);
+
+/* The summary, for people. */
+void report_print(const struct report *report, FILE *out);
+
+/* A part of it: the outcome's obstacle of this number; nothing if it is
+ * empty. */
+void report_print_obstacle(const struct runner_outcome *outcome,
+                           uint32_t number, FILE *out);
+
+/* The same of what was missed, at that place of an order; short where it is that
+ * of the one before. */
+void report_print_next_obstacle(const struct runner_outcome *outcome,
+                                const uint32_t *order, uint32_t place,
+                                FILE *out);
+
+/* What was missed, in the order in which it is told: steps that never happened
+ * come first, because what follows may come from them. */
+void report_order_unmet(const struct sim_result *result,
+                        uint32_t order[SIM_MAX_UNMET]);
+
+/* A part of it: each situation, and how often the run reached it. */
+void report_print_situations(const struct sim_result *result, FILE *out);
+
+/* How many situations a run reached. */
+uint32_t report_situations_reached(const struct sim_result *result);
+
+/* The summary for programs: one JSON object on one line. */
+void report_print_json(const struct report *report, FILE *out);
+
+/* What is wrong with a run that is not as expected, in a word and a half:
+ * "election_safety was violated in step 812". */
+void report_problem(const struct report *report,
+                    char text[REPORT_PROBLEM_SIZE]);
+
+/* The same for a line of its own among many: "FILE, seed 7: election_safety was
+ * violated in step 812". */
+void report_print_short(const struct report *report, FILE *out);
+
+/* The command `word` of the program with a file, quoted for a shell: "raftsim
+ * replay f/swarm-7.json"; to be freed. */
+char *report_command(const char *program, const char *word, const char *path);
+
+/* The command with --node added; to be freed. */
+char *report_with_node(const char *command, const char *node);
+
+/* Whether a command from a file has the form of those that repeat a run: one
+ * 'run' or 'replay', with nothing in it that a shell would act on. */
+bool report_is_repeat(const char *command);
+
+/* The command that repeats a run, quoted for a shell; to be freed. `without`:
+ * the nemeses that it left out, as typed, or NULL. `twice`: it takes two runs
+ * to see what is wrong. `node`: whose Raft (tools/load/node.h). */
+char *report_repeat(const char *program, const char *path,
+                    const struct sim_options *options, const char *without,
+                    bool twice, const char *node);
+
+/* The command that explains the violation that ended a run, in the same way. */
+char *report_explain(const char *program, const char *path,
+                     const struct sim_options *options, const char *without,
+                     const char *node);
+
+/* Whether 'raftsim explain' has a story of what went wrong. */
+bool report_can_be_explained(const struct report *report);
+
+/* What tested nothing, under a title; nothing if there is none (NULL). */
+void report_print_remarks(const struct sim_remarks *remarks, FILE *out);
+
+/* The column of figures (report_figures.c). */
+void report_print_figures(const struct report *report, FILE *out);
+
+/* What clients felt: a part of it (report_waits.c). */
+void report_print_waits(const struct sim_result *result, FILE *out);
+
+#define REPORT_NUMBER_SIZE 32u
+
+/* 1234567 as "1,234,567", in `text` of REPORT_NUMBER_SIZE bytes. */
+const char *report_grouped(char *text, uint64_t number);
+
+/* How the two runs of a double check differ, for people. */
+void report_print_difference(const struct sim_difference *difference,
+                             FILE *out);
+
+/* The same in a few lines, without the heading; to be freed. */
+char *report_difference_text(const struct sim_difference *difference);
+
+#endif
