@@ -11,8 +11,8 @@ get_option('playground').require(can_compile_wasm,
 if can_compile_wasm
   playground_sources = files(
     'simulator.c',
-    '../../run/explain_json.c',
-    '../../run/result_json.c',
+    '../../report/explain_json.c',
+    '../../report/result_json.c',
   ) + sim_sources + builtin_sources + raft_sources
   simulator_module = custom_target('simulator_module',
     input: playground_sources,
