@@ -10,7 +10,7 @@
 struct why_account_line *why__add_line(struct why_account *account,
                                        uint32_t record, enum why_weight weight)
 {
-    const struct why_record *r = why__get(account->why, record);
+    const struct rec_record *r = rec__get(account->rec, record);
     account->lines = sim_grow(account->lines, &account->capacity,
                               account->n + 1, sizeof *account->lines);
     struct why_account_line *line = &account->lines[account->n];
@@ -22,46 +22,46 @@ struct why_account_line *why__add_line(struct why_account *account,
     };
     if (r->node != SIM_NONE) {
         line->line.role = sim_role_name(
-            why__leads(account->why, record) ? SIM_LEADER : r->view.role);
-        line->line.input = why__input_name(account->why, record);
-        line->line.from = why__letter(account->why, record) != NULL
-                              ? why__letter(account->why, record)->from
+            rec__leads(account->rec, record) ? SIM_LEADER : r->view.role);
+        line->line.input = rec__input_name(account->rec, record);
+        line->line.from = rec__input(account->rec, record) != NULL
+                              ? rec__input(account->rec, record)->from
                               : SIM_NONE;
     }
     account->n++;
     return line;
 }
 
-static struct why_text text_of(struct why_account_line *line)
+static struct sim_text text_of(struct why_account_line *line)
 {
-    return (struct why_text){line->line.text, sizeof line->line.text, 0};
+    return (struct sim_text){line->line.text, 0, sizeof line->line.text, true};
 }
 
 /* --- faults --------------------------------------------------------------- */
 
-static bool is_calm(const struct sim_why *why,
-                    const struct sim_why_conditions *conditions)
+static bool is_calm(const struct sim_recorder *rec,
+                    const struct rec_conditions *conditions)
 {
-    struct sim_set all = why__all_nodes(why);
+    struct sim_set all = why__all_nodes(rec);
     char room[SIM_WHY_LINE_SIZE];
-    struct why_text text = {room, sizeof room, 0};
+    struct sim_text text = sim_text_in(room, sizeof room);
     return !conditions->links && sim_set_is_empty(&conditions->clocks) &&
            sim_set_is_empty(&conditions->no_clients) &&
-           !why__add_conditions(&text, why, conditions, &all);
+           !why__add_conditions(&text, rec, conditions, &all);
 }
 
 /* When the faults began that were there at the start of that time. */
-static uint64_t find_beginning(const struct sim_why *why, uint64_t from_us)
+static uint64_t find_beginning(const struct sim_recorder *rec, uint64_t from_us)
 {
     uint64_t began_us = from_us;
-    for (size_t i = why->n_conditions; i > 0; i--) {
-        if (why->conditions[i - 1].time_us > from_us) {
+    for (size_t i = rec->n_conditions; i > 0; i--) {
+        if (rec->conditions[i - 1].time_us > from_us) {
             continue;
         }
-        if (is_calm(why, &why->conditions[i - 1])) {
+        if (is_calm(rec, &rec->conditions[i - 1])) {
             break;
         }
-        began_us = why->conditions[i - 1].time_us;
+        began_us = rec->conditions[i - 1].time_us;
     }
     return began_us;
 }
@@ -69,21 +69,21 @@ static uint64_t find_beginning(const struct sim_why *why, uint64_t from_us)
 /* How things are at the start of an account that tells of nothing before. */
 static void add_beginning(struct why_account *account)
 {
-    const struct sim_why *why = account->why;
-    uint32_t by = why__records_by(why, account->time.from_us);
-    struct sim_set all = why__all_nodes(why);
+    const struct sim_recorder *rec = account->rec;
+    uint32_t by = why__records_by(rec, account->time.from_us);
+    struct sim_set all = why__all_nodes(rec);
     char room[SIM_WHY_LINE_SIZE] = "";
-    struct why_text words = {room, sizeof room, 0};
+    struct sim_text words = sim_text_in(room, sizeof room);
     if (by > 0 && why__add_conditions(
-                      &words, why,
-                      why__conditions_at(why, account->time.from_us), &all)) {
+                      &words, rec,
+                      rec__conditions_at(rec, account->time.from_us), &all)) {
         struct why_account_line *line =
             why__add_line(account, by - 1, WHY_ESSENTIAL);
-        struct why_text text = text_of(line);
+        struct sim_text text = text_of(line);
         line->line.time_us = account->time.from_us;
         line->line.node = SIM_NONE;
         line->line.role = line->line.input = NULL;
-        why__add(&text, "at this time, %s", room);
+        sim_text_add(&text, "at this time, %s", room);
     }
 }
 
@@ -94,24 +94,24 @@ static bool begins_with(const char *words, const char *start)
 
 static void add_faults(struct why_account *account, uint64_t until_us)
 {
-    const struct sim_why *why = account->why;
+    const struct sim_recorder *rec = account->rec;
     bool answer_lost = false; /* the first is enough */
-    for (uint32_t at = 0; at < why->n_records; at++) {
-        const struct why_record *r = why__get(why, at);
-        if (r->kind != WHY_EVENT || r->time_us < account->began_us ||
+    for (uint32_t at = 0; at < rec->n_records; at++) {
+        const struct rec_record *r = rec__get(rec, at);
+        if (r->kind != REC_EVENT || r->time_us < account->began_us ||
             r->time_us > until_us) {
             continue;
         }
-        const char *words = why->texts + r->text;
+        const char *words = rec->texts + r->text;
         bool answer = begins_with(words, "an answer of ");
         if (begins_with(words, "a client") ||
             begins_with(words, "end of the run") || (answer && answer_lost)) {
             continue;
         }
         answer_lost = answer_lost || answer;
-        struct why_walk walk = {.why = why, .current = WHY_NONE};
-        struct why_fact fact = {.aspect = WHY_OF_EVENT, .record = at};
-        struct why_text text = text_of(why__add_line(
+        struct why_walk walk = {.rec = rec, .current = REC_NONE};
+        struct why_fact fact = {.aspect = REC_OF_EVENT, .record = at};
+        struct sim_text text = text_of(why__add_line(
             account, at,
             answer || begins_with(words, "end of") ? WHY_USEFUL
                                                    : WHY_ESSENTIAL));
@@ -122,47 +122,47 @@ static void add_faults(struct why_account *account, uint64_t until_us)
 /* --- leaders -------------------------------------------------------------- */
 
 /* A leader leads on until the change that removes it is committed. */
-static bool is_removed(const struct sim_why *why, uint32_t record)
+static bool is_removed(const struct sim_recorder *rec, uint32_t record)
 {
-    const struct why_record *r = why__get(why, record);
-    const struct sim_configuration *members = why__members_of(why, record);
-    sim_tip change = sim_log_tree_configuration(why->tree, r->tip);
+    const struct rec_record *r = rec__get(rec, record);
+    const struct sim_configuration *members = rec__members_of(rec, record);
+    sim_tip change = sim_log_tree_configuration(rec->tree, r->tip);
     return members != NULL && !sim_configuration_is_voter(members, r->node) &&
-           sim_log_tree_position(why->tree, change).index <=
+           sim_log_tree_position(rec->tree, change).index <=
                r->view.commit_index;
 }
 
 /* The node that the leader told to campaign in the step; SIM_NONE. */
-static uint32_t find_successor(const struct sim_why *why, uint32_t record)
+static uint32_t find_successor(const struct sim_recorder *rec, uint32_t record)
 {
-    for (uint32_t i = why__letters_from(why, record);
-         i < why->n_letters && why->letters[i].made == record; i++) {
-        if (why->letters[i].message.kind == SIM_MESSAGE_TIMEOUT_NOW) {
-            return why->letters[i].to;
+    for (uint32_t i = rec__sent_from(rec, record);
+         i < rec->n_messages && rec->messages[i].made == record; i++) {
+        if (rec->messages[i].message.kind == SIM_MESSAGE_TIMEOUT_NOW) {
+            return rec->messages[i].to;
         }
     }
     return SIM_NONE;
 }
 
-static void add_handover(struct why_text *text, const struct sim_why *why,
+static void add_handover(struct sim_text *text, const struct sim_recorder *rec,
                          uint32_t record, uint32_t successor)
 {
-    const struct why_record *disk =
-        why__disk(why, why__get(why, record)->node, record);
-    why__add(text, " and tells %" PRIu32 " to campaign", successor);
-    if (disk->tip != why__tip_before(why, record)) {
-        why__add(text, ": its disk has finished no write since ");
-        why__add_seconds(text, disk->time_us);
+    const struct rec_record *disk =
+        rec__disk(rec, rec__get(rec, record)->node, record);
+    sim_text_add(text, " and tells %" PRIu32 " to campaign", successor);
+    if (disk->tip != rec__tip_before(rec, record)) {
+        sim_text_add(text, ": its disk has finished no write since ");
+        sim_text_put(text, sim_seconds(disk->time_us).text);
     }
 }
 
 /* Whether the node told the other one to campaign since it leads. */
-static bool has_told(const struct sim_why *why, uint32_t record, uint32_t other)
+static bool has_told(const struct sim_recorder *rec, uint32_t record, uint32_t other)
 {
-    for (uint32_t at = why__get(why, record)->before;
-         at != WHY_NONE && why__get(why, at)->view.role == SIM_LEADER;
-         at = why__get(why, at)->before) {
-        if (find_successor(why, at) == other) {
+    for (uint32_t at = rec__get(rec, record)->before;
+         at != REC_NONE && rec__get(rec, at)->view.role == SIM_LEADER;
+         at = rec__get(rec, at)->before) {
+        if (find_successor(rec, at) == other) {
             return true;
         }
     }
@@ -171,45 +171,45 @@ static bool has_told(const struct sim_why *why, uint32_t record, uint32_t other)
 
 static void add_end_of_reign(struct why_account *account, uint32_t record)
 {
-    const struct sim_why *why = account->why;
-    const struct why_record *r = why__get(why, record);
-    const struct why_letter *letter = why__letter(why, record);
-    if (r->kind != WHY_STEP || r->view.role == SIM_LEADER) {
+    const struct sim_recorder *rec = account->rec;
+    const struct rec_record *r = rec__get(rec, record);
+    const struct rec_message *letter = rec__input(rec, record);
+    if (r->kind != REC_STEP || r->view.role == SIM_LEADER) {
         return; /* the fault that ended it is told */
     }
-    uint32_t successor = find_successor(why, record);
-    struct why_text text =
+    uint32_t successor = find_successor(rec, record);
+    struct sim_text text =
         text_of(why__add_line(account, record, WHY_ESSENTIAL));
-    why__add(&text, "steps down as leader of term %" PRIu64,
-             why__view_before(why, record).hard_state.term);
+    sim_text_add(&text, "steps down as leader of term %" PRIu64,
+             rec__view_before(rec, record).hard_state.term);
     if (letter != NULL &&
-        letter->message.term > why__view_before(why, record).hard_state.term) {
-        why__add(&text, ": %" PRIu32 " is in term %" PRIu64, letter->from,
+        letter->message.term > rec__view_before(rec, record).hard_state.term) {
+        sim_text_add(&text, ": %" PRIu32 " is in term %" PRIu64, letter->from,
                  letter->message.term);
-        if (has_told(why, record, letter->from)) {
-            why__add(&text, "; it had told that one to campaign");
+        if (has_told(rec, record, letter->from)) {
+            sim_text_add(&text, "; it had told that one to campaign");
         }
-    } else if (is_removed(why, record)) {
-        why__add(&text, ": it is no longer a voter (dissertation, 4.2.2)");
+    } else if (is_removed(rec, record)) {
+        sim_text_add(&text, ": it is no longer a voter (dissertation, 4.2.2)");
     } else if (successor != SIM_NONE) {
-        add_handover(&text, why, record, successor);
+        add_handover(&text, rec, record, successor);
     } else if (r->input == SIM_INPUT_TIMER) {
-        why__add(&text, ": it has not heard from a majority of the voters");
+        sim_text_add(&text, ": it has not heard from a majority of the voters");
     }
 }
 
 /* Leaders that stepped down when a newer one led already. */
 static void add_old_leaders(struct why_account *account, uint64_t until_us)
 {
-    const struct sim_why *why = account->why;
-    for (uint32_t at = 0; at < why->n_records; at++) {
-        const struct why_record *r = why__get(why, at);
+    const struct sim_recorder *rec = account->rec;
+    for (uint32_t at = 0; at < rec->n_records; at++) {
+        const struct rec_record *r = rec__get(rec, at);
         if (r->time_us > until_us) {
             break;
         }
-        if (r->time_us >= account->began_us && r->kind == WHY_STEP &&
+        if (r->time_us >= account->began_us && r->kind == REC_STEP &&
             r->view.role != SIM_LEADER &&
-            why__view_before(why, at).role == SIM_LEADER &&
+            rec__view_before(rec, at).role == SIM_LEADER &&
             why__reign_at(&account->reigns, r->time_us)->leader != SIM_NONE) {
             add_end_of_reign(account, at);
         }
@@ -234,17 +234,17 @@ static void add_leaders(struct why_account *account, uint64_t until_us)
         }
         came_later = reign->from_us > until_us;
         uint32_t led =
-            why__led(account->why, reign->leader,
-                     why__get(account->why, why__at(account->why, reign->leader,
+            rec__led(account->rec, reign->leader,
+                     rec__get(account->rec, rec__at(account->rec, reign->leader,
                                                     reign->record))
                          ->view.hard_state.term,
                      reign->record);
-        if (led == WHY_NONE) {
+        if (led == REC_NONE) {
             continue;
         }
-        struct why_walk walk = {.why = account->why, .current = WHY_NONE};
-        struct why_fact fact = {.aspect = WHY_OF_ROLE, .record = led};
-        struct why_text text =
+        struct why_walk walk = {.rec = account->rec, .current = REC_NONE};
+        struct why_fact fact = {.aspect = REC_OF_ROLE, .record = led};
+        struct sim_text text =
             text_of(why__add_line(account, led, WHY_ESSENTIAL));
         why__words(&walk, &fact, &text);
     }
@@ -256,24 +256,24 @@ static void add_leaders(struct why_account *account, uint64_t until_us)
  * are those that it made. */
 static void add_changes(struct why_account *account, enum why_weight weight)
 {
-    const struct sim_why *why = account->why;
+    const struct sim_recorder *rec = account->rec;
     uint64_t from_us = account->began_us;
     uint64_t until_us = account->time.until_us;
     sim_tip entry;
-    uint32_t at = why__change_by(why, from_us, until_us, &entry);
-    if (at == WHY_NONE) {
-        at = why__change_by(why, 0, from_us, &entry);
+    uint32_t at = why__change_by(rec, from_us, until_us, &entry);
+    if (at == REC_NONE) {
+        at = why__change_by(rec, 0, from_us, &entry);
     }
-    for (; at != WHY_NONE;
+    for (; at != REC_NONE;
          at = until_us == 0 || until_us < from_us
-                  ? WHY_NONE
-                  : why__change_by(why, from_us, until_us, &entry)) {
-        struct why_walk walk = {.why = why, .current = WHY_NONE};
+                  ? REC_NONE
+                  : why__change_by(rec, from_us, until_us, &entry)) {
+        struct why_walk walk = {.rec = rec, .current = REC_NONE};
         struct why_fact fact = {
-            .aspect = WHY_OF_LOG, .record = at, .entry = entry};
-        struct why_text text = text_of(why__add_line(account, at, weight));
+            .aspect = REC_OF_LOG, .record = at, .entry = entry};
+        struct sim_text text = text_of(why__add_line(account, at, weight));
         why__words(&walk, &fact, &text);
-        uint64_t time_us = why__get(why, at)->time_us;
+        uint64_t time_us = rec__get(rec, at)->time_us;
         until_us = time_us > 0 ? time_us - 1 : 0;
     }
 }
@@ -323,15 +323,15 @@ static size_t find_kind(const struct kind_of_round *kinds, size_t n,
 
 static void add_elections(struct why_account *account)
 {
-    const struct sim_why *why = account->why;
+    const struct sim_recorder *rec = account->rec;
     struct kind_of_round *kinds = NULL;
     size_t n = 0;
     size_t capacity = 0;
     struct why_round round;
     uint32_t letter =
-        why__letters_from(why, why__records_by(why, account->began_us));
-    while (why__next_round(why, &letter, &round) &&
-           why__get(why, round.record)->time_us < account->time.until_us) {
+        rec__sent_from(rec, why__records_by(rec, account->began_us));
+    while (why__next_round(rec, &letter, &round) &&
+           rec__get(rec, round.record)->time_us < account->time.until_us) {
         size_t i = find_kind(kinds, n, &round);
         if (round.won) {
             continue; /* the leader is told, or the campaign that follows */
@@ -340,25 +340,25 @@ static void add_elections(struct why_account *account)
             kinds[i].mixed =
                 kinds[i].mixed || !is_alike(&kinds[i].first, &round);
             kinds[i].more++;
-            kinds[i].last_us = why__get(why, round.record)->time_us;
+            kinds[i].last_us = rec__get(rec, round.record)->time_us;
             continue;
         }
         kinds = sim_grow(kinds, &capacity, n + 1, sizeof *kinds);
         kinds[n++] = (struct kind_of_round){.first = round, .line = account->n};
-        struct why_text text =
+        struct sim_text text =
             text_of(why__add_line(account, round.record,
                                   n <= MAX_KINDS ? WHY_ESSENTIAL : WHY_USEFUL));
-        why__words_of_round(why, &round, &text);
+        why__words_of_round(rec, &round, &text);
     }
     for (size_t i = 0; i < n; i++) {
         struct why_account_line *line = &account->lines[kinds[i].line];
-        struct why_text text = text_of(line);
-        text.used = strlen(line->line.text);
+        struct sim_text text = text_of(line);
+        text.size = strlen(line->line.text);
         if (kinds[i].more > 0) {
-            why__add(&text, "; %s %" PRIu32 " more time%s until ",
+            sim_text_add(&text, "; %s %" PRIu32 " more time%s until ",
                      kinds[i].mixed ? "it loses" : "the same", kinds[i].more,
                      kinds[i].more == 1 ? "" : "s");
-            why__add_seconds(&text, kinds[i].last_us);
+            sim_text_put(&text, sim_seconds(kinds[i].last_us).text);
         }
     }
     free(kinds);
@@ -369,33 +369,33 @@ static void add_elections(struct why_account *account)
 static void add_standstill(struct why_account *account,
                            const struct sim_why_question *question)
 {
-    const struct sim_why *why = account->why;
+    const struct sim_recorder *rec = account->rec;
     enum why_goods goods = question->topic == SIM_WHY_NO_READS ? WHY_READS
                            : question->topic == SIM_WHY_NO_ANSWERS
                                ? WHY_ANSWERS
                                : WHY_COMMITS;
     struct why_time time = {question->from_us, question->until_us};
-    struct why_time gap = why__longest_without(why, goods, time);
+    struct why_time gap = why__longest_without(rec, goods, time);
     uint64_t led_us;
     uint32_t leader = why__leader_in(&account->reigns, gap, &led_us);
     struct why_time led = why__reign_in(&account->reigns, leader, gap);
-    struct why_time waited = why__waited_in(why, leader, goods, led);
+    struct why_time waited = why__waited_in(rec, leader, goods, led);
     led = waited.until_us > waited.from_us ? waited : led;
-    uint32_t by = why__records_by(why, led.from_us);
+    uint32_t by = why__records_by(rec, led.from_us);
     uint32_t at =
-        leader == SIM_NONE || by == 0 ? WHY_NONE : why__at(why, leader, by - 1);
-    if (at == WHY_NONE || led.from_us < account->time.from_us ||
+        leader == SIM_NONE || by == 0 ? REC_NONE : rec__at(rec, leader, by - 1);
+    if (at == REC_NONE || led.from_us < account->time.from_us ||
         led_us < (gap.until_us - gap.from_us) / 8 ||
-        !why__explains(why, goods, time, gap.until_us - gap.from_us,
+        !why__explains(rec, goods, time, gap.until_us - gap.from_us,
                        question->count)) {
         return;
     }
     struct why_account_line *line = why__add_line(account, at, WHY_ESSENTIAL);
-    struct why_text text = text_of(line);
+    struct sim_text text = text_of(line);
     line->line.time_us = led.from_us;
-    line->line.step = why__get(why, by - 1)->step;
-    line->record = WHY_NONE; /* after what happened then */
-    why__words_of_standstill(why, leader, goods, led, &text);
+    line->line.step = rec__get(rec, by - 1)->step;
+    line->record = REC_NONE; /* after what happened then */
+    why__words_of_standstill(rec, leader, goods, led, &text);
 }
 
 /* --- the whole ------------------------------------------------------------ */
@@ -417,7 +417,7 @@ void why__take_account(struct why_account *account,
     account->n = 0;
     account->began_us =
         account->brief ? account->time.from_us
-                       : find_beginning(account->why, account->time.from_us);
+                       : find_beginning(account->rec, account->time.from_us);
     if (account->brief) {
         add_beginning(account);
     }

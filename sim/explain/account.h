@@ -12,12 +12,12 @@ enum why_weight { WHY_ESSENTIAL, WHY_USEFUL };
 struct why_account_line {
     struct sim_why_line line;
     enum why_weight weight;
-    uint32_t record; /* its place; WHY_NONE: behind all of its time, */
+    uint32_t record; /* its place; REC_NONE: behind all of its time, */
     uint32_t number; /* and among others of the same record */
 };
 
 struct why_account {
-    const struct sim_why *why;
+    const struct sim_recorder *rec;
     struct why_reigns reigns;
     struct why_time time;
     bool brief;        /* nothing is told from before that time */

@@ -21,16 +21,16 @@ static void put_words(struct sim_json_writer *json, const char *name,
 static void put_names(struct sim_json_writer *json)
 {
     static const char *const records[] = {
-        [WHY_LIFE] = "life",       [WHY_CRASH] = "crash", [WHY_STEP] = "step",
-        [WHY_DURABLE] = "durable", [WHY_EVENT] = "event",
+        [REC_START] = "life",       [REC_CRASH] = "crash", [REC_STEP] = "step",
+        [REC_DURABLE] = "durable", [REC_EVENT] = "event",
     };
     static const char *const fates[] = {
-        [SIM_WHY_ARRIVED] = "arrived",
-        [SIM_WHY_UNDER_WAY] = "under_way",
-        [SIM_WHY_NEVER_LEFT] = "never_left",
-        [SIM_WHY_LOST_BY_CHANCE] = "lost",
-        [SIM_WHY_LOST_BY_CUT] = "cut",
-        [SIM_WHY_FOUND_DOWN] = "found_down",
+        [REC_ARRIVED] = "arrived",
+        [REC_UNDER_WAY] = "under_way",
+        [REC_NEVER_LEFT] = "never_left",
+        [REC_LOST_BY_CHANCE] = "lost",
+        [REC_LOST_BY_CUT] = "cut",
+        [REC_FOUND_DOWN] = "found_down",
     };
     static const char *const entries[] = {
         [SIM_ENTRY_INTERNAL] = "internal",
@@ -67,7 +67,7 @@ static void put_names(struct sim_json_writer *json)
 /* What is told: records `first` to `end`, and those before that say how each
  * node was then, in memory and on disk. */
 struct part {
-    const struct sim_why *why;
+    const struct sim_recorder *rec;
     uint32_t first, end;
     uint32_t first_letter, end_letter; /* that these made */
     uint32_t held[2 * SIM_MAX_NODES];
@@ -76,33 +76,33 @@ struct part {
 
 static void hold(struct part *part, uint32_t record)
 {
-    if (record != WHY_NONE && record < part->first) {
+    if (record != REC_NONE && record < part->first) {
         part->held[part->n_held++] = record;
     }
 }
 
-static struct part part_of(const struct sim_why *why, uint64_t from_us,
+static struct part part_of(const struct sim_recorder *rec, uint64_t from_us,
                            uint64_t to_us)
 {
-    struct part part = {.why = why};
-    while (part.first < why->n_records &&
-           why->records[part.first].time_us < from_us) {
+    struct part part = {.rec = rec};
+    while (part.first < rec->n_records &&
+           rec->records[part.first].time_us < from_us) {
         part.first++;
     }
     part.end = part.first;
-    while (part.end < why->n_records &&
-           why->records[part.end].time_us <= to_us) {
+    while (part.end < rec->n_records &&
+           rec->records[part.end].time_us <= to_us) {
         part.end++;
     }
-    part.first_letter = why__letters_from(why, part.first);
-    part.end_letter = why__letters_from(why, part.end);
-    for (uint32_t node = 1; node <= why->n && part.first > 0; node++) {
-        uint32_t memory = why__at(why, node, part.first - 1);
+    part.first_letter = rec__sent_from(rec, part.first);
+    part.end_letter = rec__sent_from(rec, part.end);
+    for (uint32_t node = 1; node <= rec->n && part.first > 0; node++) {
+        uint32_t memory = rec__at(rec, node, part.first - 1);
         hold(&part, memory);
-        const struct why_record *disk = why__disk(why, node, part.first);
-        if (disk != NULL && memory != WHY_NONE &&
-            disk > why__get(why, memory)) {
-            hold(&part, (uint32_t)(disk - why->records));
+        const struct rec_record *disk = rec__disk(rec, node, part.first);
+        if (disk != NULL && memory != REC_NONE &&
+            disk > rec__get(rec, memory)) {
+            hold(&part, (uint32_t)(disk - rec->records));
         }
     }
     return part;
@@ -122,20 +122,20 @@ static bool is_told(const struct part *part, uint32_t record)
 
 /* The node after the record: what a DURABLE does not say of its memory was so
  * before, and the same with the disk and the others. */
-static void fill_record(const struct sim_why *why, const struct why_record *r,
+static void fill_record(const struct sim_recorder *rec, const struct rec_record *r,
                         int64_t *row)
 {
-    const struct why_record *memory = r;
-    const struct why_record *disk = r;
-    if (r->kind == WHY_DURABLE && r->before != WHY_NONE) {
-        memory = why__get(why, r->before);
+    const struct rec_record *memory = r;
+    const struct rec_record *disk = r;
+    if (r->kind == REC_DURABLE && r->before != REC_NONE) {
+        memory = rec__get(rec, r->before);
     }
-    if (r->kind != WHY_DURABLE && r->kind != WHY_LIFE &&
-        r->stored != WHY_NONE) {
-        disk = why__get(why, r->stored);
+    if (r->kind != REC_DURABLE && r->kind != REC_START &&
+        r->stored != REC_NONE) {
+        disk = rec__get(rec, r->stored);
     }
     size_t at = 4;
-    row[at++] = r->kind == WHY_STEP ? (int64_t)r->input : 0;
+    row[at++] = r->kind == REC_STEP ? (int64_t)r->input : 0;
     row[at++] = r->tag != 0 ? (int64_t)sim_clients_number(r->tag) + 1 : 0;
     row[at++] = (int64_t)memory->view.role;
     row[at++] = (int64_t)memory->view.hard_state.term;
@@ -152,7 +152,7 @@ static void fill_record(const struct sim_why *why, const struct why_record *r,
 
 static void put_records(const struct part *part, struct sim_json_writer *json)
 {
-    const struct sim_why *why = part->why;
+    const struct sim_recorder *rec = part->rec;
     static const char *const names[] = {
         "kind",     "node", "step", "time_us",   "input",     "client",
         "role",     "term", "vote", "leader",    "commit",    "applied",
@@ -160,7 +160,7 @@ static void put_records(const struct part *part, struct sim_json_writer *json)
     struct sim_columns columns = {.names = names};
     int64_t row[SIM_MAX_COLUMNS] = {0};
     for (uint32_t i = 0; i < part->end; i++) {
-        const struct why_record *r = &why->records[i];
+        const struct rec_record *r = &rec->records[i];
         if (!is_told(part, i)) {
             continue;
         }
@@ -168,16 +168,16 @@ static void put_records(const struct part *part, struct sim_json_writer *json)
         row[1] = r->node;
         row[2] = (int64_t)r->step;
         row[3] = (int64_t)r->time_us;
-        if (r->kind != WHY_EVENT) {
-            fill_record(why, r, row);
+        if (r->kind != REC_EVENT) {
+            fill_record(rec, r, row);
         }
         sim_columns_add(&columns, row);
     }
     sim_columns_put(&columns, json, "records");
     sim_json_open_list(json, "events");
     for (uint32_t i = part->first; i < part->end; i++) {
-        if (why->records[i].kind == WHY_EVENT) {
-            sim_json_put_text(json, NULL, why->texts + why->records[i].text);
+        if (rec->records[i].kind == REC_EVENT) {
+            sim_json_put_text(json, NULL, rec->texts + rec->records[i].text);
         }
     }
     sim_json_close_list(json);
@@ -187,18 +187,18 @@ static void put_records(const struct part *part, struct sim_json_writer *json)
 
 static void put_messages(const struct part *part, struct sim_json_writer *json)
 {
-    const struct sim_why *why = part->why;
+    const struct sim_recorder *rec = part->rec;
     static const char *const names[] = {
         "from",   "to",         "made",        "left_us", "arrived", "end_us",
         "fate",   "kind",       "term",        "granted", "match",   "entries",
         "commit", "place_term", "place_index", NULL};
     struct sim_columns columns = {.names = names};
     for (uint32_t i = part->first_letter; i < part->end_letter; i++) {
-        const struct why_letter *letter = &why->letters[i];
+        const struct rec_message *letter = &rec->messages[i];
         const struct sim_message *message = &letter->message;
-        const struct why_record *made = why__get(why, letter->made);
-        const struct why_record *arrived =
-            letter->arrived != WHY_NONE ? why__get(why, letter->arrived) : NULL;
+        const struct rec_record *made = rec__get(rec, letter->made);
+        const struct rec_record *arrived =
+            letter->arrived != REC_NONE ? rec__get(rec, letter->arrived) : NULL;
         uint64_t left_us =
             letter->left_us != SIM_NEVER ? letter->left_us : made->time_us;
         uint64_t end_us = arrived != NULL                ? arrived->time_us
@@ -211,7 +211,7 @@ static void put_messages(const struct part *part, struct sim_json_writer *json)
             (int64_t)left_us,
             arrived != NULL ? (int64_t)arrived->step : 0,
             (int64_t)end_us,
-            (int64_t)letter->loss,
+            (int64_t)letter->fate,
             (int64_t)message->kind,
             (int64_t)message->term,
             message->granted,
@@ -228,15 +228,15 @@ static void put_messages(const struct part *part, struct sim_json_writer *json)
 
 static void put_repeats(const struct part *part, struct sim_json_writer *json)
 {
-    const struct sim_why *why = part->why;
+    const struct sim_recorder *rec = part->rec;
     static const char *const names[] = {"step", "message", NULL};
     struct sim_columns columns = {.names = names};
     for (uint32_t i = part->first; i < part->end; i++) {
-        const struct why_record *r = &why->records[i];
-        if (r->letter != SIM_WHY_NO_LETTER && r->letter >= part->first_letter &&
-            why->letters[r->letter].arrived != i) {
+        const struct rec_record *r = &rec->records[i];
+        if (r->received != REC_NONE && r->received >= part->first_letter &&
+            rec->messages[r->received].arrived != i) {
             const int64_t row[] = {(int64_t)r->step,
-                                   r->letter - part->first_letter};
+                                   r->received - part->first_letter};
             sim_columns_add(&columns, row);
         }
     }
@@ -245,12 +245,12 @@ static void put_repeats(const struct part *part, struct sim_json_writer *json)
 
 /* --- logs ----------------------------------------------------------------- */
 
-static void put_commands(const struct sim_why *why,
+static void put_commands(const struct sim_recorder *rec,
                          struct sim_json_writer *json)
 {
     sim_json_open_list(json, "commands");
-    for (sim_tip tip = 1; tip < sim_log_tree_count(why->tree); tip++) {
-        struct sim_entry entry = sim_log_tree_entry(why->tree, tip);
+    for (sim_tip tip = 1; tip < sim_log_tree_count(rec->tree); tip++) {
+        struct sim_entry entry = sim_log_tree_entry(rec->tree, tip);
         char text[SIM_COMMAND_TEXT_SIZE] = "not stored by a witness";
         if (entry.kind != SIM_ENTRY_COMMAND) {
             continue;
@@ -274,10 +274,10 @@ static void put_set(struct sim_json_writer *json, const char *name,
     sim_json_close_list(json);
 }
 
-static void put_members_of(const struct sim_why *why, sim_tip tip,
+static void put_members_of(const struct sim_recorder *rec, sim_tip tip,
                            struct sim_json_writer *json)
 {
-    const struct sim_configuration *members = why__members(why, tip);
+    const struct sim_configuration *members = rec__members(rec, tip);
     if (members != NULL) {
         sim_json_open_object(json, NULL);
         sim_json_put_number(json, "entry", tip);
@@ -289,29 +289,29 @@ static void put_members_of(const struct sim_why *why, sim_tip tip,
     }
 }
 
-static void put_entries(const struct sim_why *why, struct sim_json_writer *json)
+static void put_entries(const struct sim_recorder *rec, struct sim_json_writer *json)
 {
     static const char *const names[] = {"parent", "index", "term", "kind",
                                         NULL};
     struct sim_columns columns = {.names = names};
     const int64_t none[SIM_MAX_COLUMNS] = {0};
     sim_columns_add(&columns, none);
-    for (sim_tip tip = 1; tip < sim_log_tree_count(why->tree); tip++) {
-        struct sim_position place = sim_log_tree_position(why->tree, tip);
+    for (sim_tip tip = 1; tip < sim_log_tree_count(rec->tree); tip++) {
+        struct sim_position place = sim_log_tree_position(rec->tree, tip);
         const int64_t row[] = {
-            sim_log_tree_parent(why->tree, tip), (int64_t)place.index,
+            sim_log_tree_parent(rec->tree, tip), (int64_t)place.index,
             (int64_t)place.term,
-            (int64_t)sim_log_tree_entry(why->tree, tip).kind};
+            (int64_t)sim_log_tree_entry(rec->tree, tip).kind};
         sim_columns_add(&columns, row);
     }
     sim_columns_put(&columns, json, "entries");
-    put_commands(why, json);
+    put_commands(rec, json);
     sim_json_open_list(json, "members");
-    put_members_of(why, SIM_ROOT, json);
-    for (sim_tip tip = 1; tip < sim_log_tree_count(why->tree); tip++) {
-        if (sim_log_tree_entry(why->tree, tip).kind ==
+    put_members_of(rec, SIM_ROOT, json);
+    for (sim_tip tip = 1; tip < sim_log_tree_count(rec->tree); tip++) {
+        if (sim_log_tree_entry(rec->tree, tip).kind ==
             SIM_ENTRY_CONFIGURATION) {
-            put_members_of(why, tip, json);
+            put_members_of(rec, tip, json);
         }
     }
     sim_json_close_list(json);
@@ -320,7 +320,7 @@ static void put_entries(const struct sim_why *why, struct sim_json_writer *json)
 /* --- clients -------------------------------------------------------------- */
 
 /* Those that were open at some time from `from_us` to `to_us`. */
-static void put_operations(const struct sim_why *why,
+static void put_operations(const struct sim_recorder *rec,
                            const struct sim_clients *clients, uint64_t from_us,
                            uint64_t to_us, struct sim_json_writer *json)
 {
@@ -329,8 +329,8 @@ static void put_operations(const struct sim_why *why,
     const struct sim_history *history = sim_clients_history(clients);
     struct sim_columns columns = {.names = names};
     struct sim_json_writer words = {0};
-    for (uint32_t i = 0; i < why->n_operations; i++) {
-        const struct why_operation *operation = &why->operations[i];
+    for (uint32_t i = 0; i < rec->n_operations; i++) {
+        const struct rec_operation *operation = &rec->operations[i];
         const int64_t row[] = {operation->client, (int64_t)operation->called_us,
                                (int64_t)operation->answered_us,
                                operation->node};
@@ -341,7 +341,7 @@ static void put_operations(const struct sim_why *why,
         }
         sim_columns_add(&columns, row);
         if (operation->text != SIZE_MAX) {
-            sim_json_put_text(&words, NULL, why->texts + operation->text);
+            sim_json_put_text(&words, NULL, rec->texts + operation->text);
         } else if (sim_history_next(history, i) == i) {
             sim_json_put_text(&words, NULL,
                               sim_clients_describe(clients, i, text));
@@ -360,7 +360,7 @@ static void put_operations(const struct sim_why *why,
 
 /* --- the world ------------------------------------------------------------ */
 
-static void put_blocked(const struct sim_why_conditions *conditions,
+static void put_blocked(const struct rec_conditions *conditions,
                         struct sim_json_writer *json)
 {
     sim_json_open_list(json, "blocked");
@@ -377,12 +377,12 @@ static void put_blocked(const struct sim_why_conditions *conditions,
     sim_json_close_list(json);
 }
 
-static void put_conditions(const struct sim_why *why,
+static void put_conditions(const struct sim_recorder *rec,
                            struct sim_json_writer *json)
 {
     sim_json_open_list(json, "conditions");
-    for (size_t i = 0; i < why->n_conditions; i++) {
-        const struct sim_why_conditions *conditions = &why->conditions[i];
+    for (size_t i = 0; i < rec->n_conditions; i++) {
+        const struct rec_conditions *conditions = &rec->conditions[i];
         sim_json_open_object(json, NULL);
         sim_json_put_number(json, "time_us", conditions->time_us);
         put_set(json, "down", &conditions->down);
@@ -397,17 +397,17 @@ static void put_conditions(const struct sim_why *why,
     sim_json_close_list(json);
 }
 
-void sim_why_put_columns(const struct sim_why *why,
+void sim_why_put_columns(const struct sim_recorder *rec,
                          const struct sim_clients *clients, uint64_t from_us,
                          uint64_t to_us, struct sim_json_writer *json)
 {
-    struct part part = part_of(why, from_us, to_us);
+    struct part part = part_of(rec, from_us, to_us);
     put_names(json);
-    sim_json_put_number(json, "nodes", why->n);
+    sim_json_put_number(json, "nodes", rec->n);
     put_records(&part, json);
     put_messages(&part, json);
     put_repeats(&part, json);
-    put_entries(why, json);
-    put_operations(why, clients, from_us, to_us, json);
-    put_conditions(why, json);
+    put_entries(rec, json);
+    put_operations(rec, clients, from_us, to_us, json);
+    put_conditions(rec, json);
 }

@@ -36,11 +36,12 @@
 
 #include "sim/base/json_write.h"
 #include "sim/explain/why.h"
+#include "sim/record/recorder.h"
 
 /* Writes these members into the object that is open. `clients` are those that
  * the recorder was told of. Records and messages are only those between two
  * times, after some that say how each node was at the first. */
-void sim_why_put_columns(const struct sim_why *why,
+void sim_why_put_columns(const struct sim_recorder *rec,
                          const struct sim_clients *clients, uint64_t from_us,
                          uint64_t to_us, struct sim_json_writer *json);
 

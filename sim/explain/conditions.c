@@ -1,10 +1,6 @@
-#include "sim/explain/conditions.h"
-
 #include <inttypes.h>
 #include <string.h>
 
-#include "sim/base/memory.h"
-#include "sim/base/percent.h"
 #include "sim/explain/standstill.h"
 
 /* A clock whose rate is off by less is not worth a word. */
@@ -13,33 +9,10 @@
 /* So many directions in which no message passes are told. */
 #define TOLD_CUTS 3u
 
-void sim_why_note_conditions(struct sim_why *why,
-                             const struct sim_why_conditions *conditions)
-{
-    struct sim_why_conditions now = *conditions;
-    now.time_us = why->time_us;
-    why->conditions = sim_grow(why->conditions, &why->conditions_capacity,
-                               why->n_conditions + 1, sizeof *why->conditions);
-    why->conditions[why->n_conditions] = now;
-    why->n_conditions++;
-}
-
-static const struct sim_why_conditions usual;
-
-const struct sim_why_conditions *why__conditions_at(const struct sim_why *why,
-                                                    uint64_t time_us)
-{
-    size_t n = why->n_conditions;
-    while (n > 0 && why->conditions[n - 1].time_us > time_us) {
-        n--;
-    }
-    return n > 0 ? &why->conditions[n - 1] : &usual;
-}
-
-struct sim_set why__all_nodes(const struct sim_why *why)
+struct sim_set why__all_nodes(const struct sim_recorder *rec)
 {
     struct sim_set all = {{0}};
-    for (uint32_t node = 1; node <= why->n; node++) {
+    for (uint32_t node = 1; node <= rec->n; node++) {
         sim_set_add(&all, node);
     }
     return all;
@@ -47,23 +20,23 @@ struct sim_set why__all_nodes(const struct sim_why *why)
 
 /* --- words ---------------------------------------------------------------- */
 
-static void add_state(struct why_text *text, const char **separator,
+static void add_state(struct sim_text *text, const char **separator,
                       const struct sim_set *set, const struct sim_set *of,
                       const char *one, const char *many)
 {
     struct sim_set others = sim_set_without(of, set);
     struct sim_set these = sim_set_without(of, &others);
     if (!sim_set_is_empty(&these)) {
-        why__add(text, "%s", *separator);
-        why__add_set(text, &these);
-        why__add(text, " %s", sim_set_count(&these) == 1 ? one : many);
+        sim_text_add(text, "%s", *separator);
+        rec__add_set(text, &these);
+        sim_text_add(text, " %s", sim_set_count(&these) == 1 ? one : many);
         *separator = "; ";
     }
 }
 
 /* Whether the links that are open join groups, in each of which all reach each
  * other, and none reaches another group. */
-static bool are_groups(const struct sim_why_conditions *conditions,
+static bool are_groups(const struct rec_conditions *conditions,
                        const struct sim_set *of)
 {
     for (uint32_t a = sim_set_next(of, SIM_NONE); a != SIM_NONE;
@@ -82,7 +55,7 @@ static bool are_groups(const struct sim_why_conditions *conditions,
 
 /* The group that clients are in, if it is a single one: all of its nodes hear
  * them, and no other node does. Empty: there is none, or nothing is cut. */
-static struct sim_set group_of_clients(const struct sim_why_conditions *now,
+static struct sim_set group_of_clients(const struct rec_conditions *now,
                                        const struct sim_set *of)
 {
     struct sim_set reached = sim_set_without(of, &now->no_clients);
@@ -95,8 +68,8 @@ static struct sim_set group_of_clients(const struct sim_why_conditions *now,
     return sim_set_equal(&group, &reached) ? group : none;
 }
 
-static void add_groups(struct why_text *text,
-                       const struct sim_why_conditions *conditions,
+static void add_groups(struct sim_text *text,
+                       const struct rec_conditions *conditions,
                        const struct sim_set *of)
 {
     struct sim_set left = *of;
@@ -105,9 +78,9 @@ static void add_groups(struct why_text *text,
     for (uint32_t a = sim_set_next(&left, SIM_NONE); a != SIM_NONE;
          a = sim_set_next(&left, SIM_NONE)) {
         struct sim_set group = sim_set_without(of, &conditions->blocked[a]);
-        why__add(text, "%s", separator);
-        why__add_set(text, &group);
-        why__add(text, "%s",
+        sim_text_add(text, "%s", separator);
+        rec__add_set(text, &group);
+        sim_text_add(text, "%s",
                  sim_set_equal(&group, &clients) ? ", clients" : "");
         left = sim_set_without(&left, &group);
         separator = " | ";
@@ -115,8 +88,8 @@ static void add_groups(struct why_text *text,
 }
 
 /* "no message passes from 2, 3 to 1" */
-static void add_cuts(struct why_text *text,
-                     const struct sim_why_conditions *conditions,
+static void add_cuts(struct sim_text *text,
+                     const struct rec_conditions *conditions,
                      const struct sim_set *of)
 {
     struct sim_set left = *of;
@@ -139,19 +112,19 @@ static void add_cuts(struct why_text *text,
         }
         left = sim_set_without(&left, &senders);
         if (!sim_set_is_empty(&to)) {
-            why__add(text, "%s", separator);
-            why__add_set(text, &senders);
-            why__add(text, " to ");
-            why__add_set(text, &to);
+            sim_text_add(text, "%s", separator);
+            rec__add_set(text, &senders);
+            sim_text_add(text, " to ");
+            rec__add_set(text, &to);
             separator = ", from ";
             told++;
         }
     }
 }
 
-bool why__add_links(struct why_text *text, const struct sim_why *why,
+bool why__add_links(struct sim_text *text, const struct sim_recorder *rec,
                     const char *before,
-                    const struct sim_why_conditions *conditions,
+                    const struct rec_conditions *conditions,
                     const struct sim_set *of)
 {
     struct sim_set stopped =
@@ -165,9 +138,9 @@ bool why__add_links(struct why_text *text, const struct sim_why *why,
         cut = cut || !sim_set_equal(&open, &running);
     }
     if (cut) {
-        struct sim_set all = why__all_nodes(why);
+        struct sim_set all = why__all_nodes(rec);
         all = sim_set_without(&all, &stopped); /* a side has others as well */
-        why__add(text, "%s", before);
+        sim_text_add(text, "%s", before);
         if (are_groups(conditions, &all)) {
             add_groups(text, conditions, &all);
         } else {
@@ -177,27 +150,8 @@ bool why__add_links(struct why_text *text, const struct sim_why *why,
     return cut;
 }
 
-void why__add_clock(struct why_text *text, const struct sim_why *why,
-                    uint32_t node, uint64_t time_us)
-{
-    char percent[SIM_PERCENT_SIZE];
-    int32_t rate_ppm = why__conditions_at(why, time_us)->rate_ppm[node];
-    uint32_t off_ppm = (uint32_t)(rate_ppm < 0 ? -rate_ppm : rate_ppm);
-    const struct sim_node_options *options = why->machines[node].options;
-    if (off_ppm == 0) {
-        return;
-    }
-    why__add(text, "runs ");
-    why__add(text, "%s too %s", sim_percent(off_ppm, percent),
-             rate_ppm < 0 ? "slow" : "fast");
-    if (why->leases && options != NULL && off_ppm > options->clock_drift_ppm) {
-        why__add(text, ", but leases allow for %s",
-                 sim_percent(options->clock_drift_ppm, percent));
-    }
-}
-
-bool why__add_conditions(struct why_text *text, const struct sim_why *why,
-                         const struct sim_why_conditions *conditions,
+bool why__add_conditions(struct sim_text *text, const struct sim_recorder *rec,
+                         const struct rec_conditions *conditions,
                          const struct sim_set *of)
 {
     const char *separator = "";
@@ -223,11 +177,11 @@ bool why__add_conditions(struct why_text *text, const struct sim_why *why,
          node = sim_set_next(&running, node)) {
         int32_t rate_ppm = conditions->rate_ppm[node];
         if (rate_ppm <= -WRONG_PPM || rate_ppm >= WRONG_PPM) {
-            why__add(text, "%sthe clock of %" PRIu32 " ", separator, node);
-            why__add_clock(text, why, node, conditions->time_us);
+            sim_text_add(text, "%sthe clock of %" PRIu32 " ", separator, node);
+            rec__add_clock(text, rec, node, conditions->time_us);
             separator = "; ";
         }
     }
-    return why__add_links(text, why, separator, conditions, of) ||
+    return why__add_links(text, rec, separator, conditions, of) ||
            separator[0] != '\0';
 }

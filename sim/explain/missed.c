@@ -87,11 +87,11 @@ static struct why_time find_focus(const struct why_account *account,
     struct why_time time = {question->from_us, question->until_us};
     switch (question->topic) {
     case SIM_WHY_NO_COMMITS:
-        return why__longest_without(account->why, WHY_COMMITS, time);
+        return why__longest_without(account->rec, WHY_COMMITS, time);
     case SIM_WHY_NO_READS:
-        return why__longest_without(account->why, WHY_READS, time);
+        return why__longest_without(account->rec, WHY_READS, time);
     case SIM_WHY_NO_ANSWERS:
-        return why__longest_without(account->why, WHY_ANSWERS, time);
+        return why__longest_without(account->rec, WHY_ANSWERS, time);
     case SIM_WHY_SLOW_ANSWER:
         return (struct why_time){question->waited_from_us,
                                  question->waited_until_us};
@@ -133,17 +133,17 @@ static void free_account(struct why_account *account)
     free(account->lines);
 }
 
-void sim_why_tell_missed(const struct sim_why *why,
+void sim_why_tell_missed(const struct sim_recorder *rec,
                          const struct sim_why_question *questions, size_t count,
                          size_t max_lines, struct sim_why_story *story)
 {
     struct why_account account = {
-        .why = why, .reigns = why__reigns(why), .time = {UINT64_MAX, 0}};
+        .rec = rec, .reigns = why__reigns(rec), .time = {UINT64_MAX, 0}};
     char room[SIM_WHY_LINE_SIZE];
     *story = (struct sim_why_story){0};
     for (size_t i = 0; i < count; i++) {
         const struct sim_why_question *question = &questions[i];
-        const char *rule = sim_why_obstacle(why, question, room);
+        const char *rule = sim_why_obstacle(rec, question, room);
         story->rule = story->rule == NULL ? rule : story->rule;
         account.time.from_us = question->from_us < account.time.from_us
                                    ? question->from_us
@@ -157,16 +157,16 @@ void sim_why_tell_missed(const struct sim_why *why,
     free_account(&account);
 }
 
-void sim_why_add_missed(const struct sim_why *why,
+void sim_why_add_missed(const struct sim_recorder *rec,
                         const struct sim_why_question *question,
                         size_t max_lines, struct sim_why_story *story)
 {
     struct why_account account = {
-        .why = why,
-        .reigns = why__reigns(why),
+        .rec = rec,
+        .reigns = why__reigns(rec),
         .time = {question->from_us, question->until_us}};
     char room[SIM_WHY_LINE_SIZE];
-    const char *rule = sim_why_obstacle(why, question, room);
+    const char *rule = sim_why_obstacle(rec, question, room);
     size_t left_out = story->n_left_out;
     why__take_account(&account, question, 1);
     for (size_t i = 0; i < story->n_lines; i++) {
@@ -177,7 +177,7 @@ void sim_why_add_missed(const struct sim_why *why,
         struct why_account_line *line =
             why__add_line(&account, 0, WHY_ESSENTIAL);
         line->line = story->lines[i];
-        line->record = WHY_NONE;
+        line->record = REC_NONE;
     }
     free(story->lines);
     give_lines(&account, max_lines, story);

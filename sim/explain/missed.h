@@ -10,6 +10,7 @@
 #define SIM_WHY_MISSED_H
 
 #include "sim/explain/why.h"
+#include "sim/record/recorder.h"
 
 enum sim_why_topic {
     SIM_WHY_NO_LEADER,    /* no leader was elected, or too few were */
@@ -45,35 +46,35 @@ struct sim_why_question {
 
 /* What was in the way, without a full stop; empty if that cannot be told.
  * Returns the rule that it comes from, or NULL. */
-const char *sim_why_obstacle(const struct sim_why *why,
+const char *sim_why_obstacle(const struct sim_recorder *rec,
                              const struct sim_why_question *question,
                              char text[SIM_WHY_LINE_SIZE]);
 
 /* "node 3 has been getting a snapshot since 5.0 s": if a leader sent one to a
  * node that never had it whole; false: none did, and the text is as it was. */
-bool sim_why_tell_transfer(const struct sim_why *why,
+bool sim_why_tell_transfer(const struct sim_recorder *rec,
                            char text[SIM_WHY_LINE_SIZE]);
 
 /* "12 timeout_now were sent to node 2 since 2.000000 s, and none arrived";
  * empty if some did. `from`, `to`: SIM_NONE: any. */
-void sim_why_tell_messages(const struct sim_why *why,
+void sim_why_tell_messages(const struct sim_recorder *rec,
                            enum sim_message_kind kind, uint32_t from,
                            uint32_t to, uint64_t since_us,
                            char text[SIM_WHY_LINE_SIZE]);
 
 /* "; it took 0.042 s on average to commit an entry"; empty if none was. */
-const char *sim_why_tell_commit(const struct sim_why *why,
+const char *sim_why_tell_commit(const struct sim_recorder *rec,
                                 char text[SIM_WHY_LINE_SIZE]);
 
 /* The story of all these questions together, in at most `max_lines` lines (0:
  * as many as there are). To be freed with sim_why_story_free(). */
-void sim_why_tell_missed(const struct sim_why *why,
+void sim_why_tell_missed(const struct sim_recorder *rec,
                          const struct sim_why_question *questions, size_t count,
                          size_t max_lines, struct sim_why_story *story);
 
 /* Adds the story of one question to that of a violation, which has what its own
  * walk back found: lines that both have are told once. */
-void sim_why_add_missed(const struct sim_why *why,
+void sim_why_add_missed(const struct sim_recorder *rec,
                         const struct sim_why_question *question,
                         size_t max_lines, struct sim_why_story *story);
 

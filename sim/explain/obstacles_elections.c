@@ -4,41 +4,41 @@
 #include "sim/explain/obstacles.h"
 #include "sim/explain/rounds.h"
 
-void why__add_time(struct why_text *text, struct why_time time)
+void why__add_time(struct sim_text *text, struct why_time time)
 {
-    why__add(text, "from ");
-    why__add_seconds(text, time.from_us);
-    why__add(text, " to ");
-    why__add_seconds(text, time.until_us);
+    sim_text_add(text, "from ");
+    sim_text_put(text, sim_seconds(time.from_us).text);
+    sim_text_add(text, " to ");
+    sim_text_put(text, sim_seconds(time.until_us).text);
 }
 
 /* --- no majority ---------------------------------------------------------- */
 
-const char *why__add_no_majority(const struct sim_why *why,
-                                 struct why_time time, struct why_text *text)
+const char *why__add_no_majority(const struct sim_recorder *rec,
+                                 struct why_time time, struct sim_text *text)
 {
     struct why_time found;
-    if (!why__without_majority(why, time, &found) ||
+    if (!why__without_majority(rec, time, &found) ||
         found.until_us - found.from_us < (time.until_us - time.from_us) / 4) {
         return NULL;
     }
-    struct sim_set witnesses = why__witnesses_of_majority(why, found.from_us);
+    struct sim_set witnesses = why__witnesses_of_majority(rec, found.from_us);
     if (!sim_set_is_empty(&witnesses)) {
-        why__add(text, "no server that can lead was connected to a majority ");
+        sim_text_add(text, "no server that can lead was connected to a majority ");
         why__add_time(text, found);
-        why__add(text, ": ");
-        why__add_lack_of_majority(text, why, found.from_us);
-        why__add(text, "; ");
-        why__add_set(text, &witnesses);
-        why__add(text, sim_set_count(&witnesses) == 1
+        sim_text_add(text, ": ");
+        why__add_lack_of_majority(text, rec, found.from_us);
+        sim_text_add(text, "; ");
+        rec__add_set(text, &witnesses);
+        sim_text_add(text, sim_set_count(&witnesses) == 1
                            ? " is a witness, which never leads"
                            : " are witnesses, which never lead");
         return "A witness votes, but stores no commands, so it never leads.";
     }
-    why__add(text, "no majority of the voters was working and connected ");
+    sim_text_add(text, "no majority of the voters was working and connected ");
     why__add_time(text, found);
-    why__add(text, ": ");
-    why__add_lack_of_majority(text, why, found.from_us);
+    sim_text_add(text, ": ");
+    why__add_lack_of_majority(text, rec, found.from_us);
     return "A leader is elected, and an entry is committed, only by a majority "
            "of the voters (paper, 5.2 and 5.3).";
 }
@@ -54,15 +54,15 @@ struct count {
 };
 
 /* `of`: of that node; SIM_NONE: of all. */
-static struct count count_rounds(const struct sim_why *why, uint32_t of,
+static struct count count_rounds(const struct sim_recorder *rec, uint32_t of,
                                  struct why_time time)
 {
     struct count count = {.time = time};
     struct why_round round;
     uint32_t letter =
-        why__letters_from(why, why__records_by(why, time.from_us));
-    while (why__next_round(why, &letter, &round) &&
-           why__get(why, round.record)->time_us < time.until_us) {
+        rec__sent_from(rec, why__records_by(rec, time.from_us));
+    while (why__next_round(rec, &letter, &round) &&
+           rec__get(rec, round.record)->time_us < time.until_us) {
         if (of != SIM_NONE && round.node != of) {
             continue;
         }
@@ -127,12 +127,12 @@ static uint32_t count_lost(const struct count *count)
 }
 
 /* "2 of 3 campaigns and 7 of 9 rounds of pre-votes" */
-static void add_counts(struct why_text *text, const struct count *count)
+static void add_counts(struct sim_text *text, const struct count *count)
 {
     static const char *const names[] = {"campaigns", "rounds of pre-votes"};
     for (int pre = 0; pre < 2; pre++) {
         if (count->lost[pre] > 0) {
-            why__add(text, "%s%" PRIu32 " of %" PRIu32 " %s",
+            sim_text_add(text, "%s%" PRIu32 " of %" PRIu32 " %s",
                      pre > 0 && count->lost[0] > 0 ? " and " : "",
                      count->lost[pre], count->rounds[pre], names[pre]);
         }
@@ -140,25 +140,25 @@ static void add_counts(struct why_text *text, const struct count *count)
 }
 
 /* What was compared. */
-static void add_timing(const struct sim_why *why, uint32_t node,
-                       struct why_time time, struct why_text *text)
+static void add_timing(const struct sim_recorder *rec, uint32_t node,
+                       struct why_time time, struct sim_text *text)
 {
-    const struct sim_node_options *options = why->machines[node].options;
-    uint64_t message_us = why__mean_message(why, SIM_NONE, time);
+    const struct sim_node_options *options = rec->machines[node].options;
+    uint64_t message_us = why__mean_message(rec, SIM_NONE, time);
     if (options != NULL && message_us > 0) {
-        why__add(text, " (a message took ");
-        why__add_seconds(text, message_us);
-        why__add(text, " on average, and an election timeout ");
-        why__add_seconds(text, options->election_timeout_min_us);
-        why__add(text, " to ");
-        why__add_seconds(text, options->election_timeout_max_us);
-        why__add(text, ")");
+        sim_text_add(text, " (a message took ");
+        sim_text_put(text, sim_seconds(message_us).text);
+        sim_text_add(text, " on average, and an election timeout ");
+        sim_text_put(text, sim_seconds(options->election_timeout_min_us).text);
+        sim_text_add(text, " to ");
+        sim_text_put(text, sim_seconds(options->election_timeout_max_us).text);
+        sim_text_add(text, ")");
     }
 }
 
-static const char *add_lost_rounds(const struct sim_why *why,
+static const char *add_lost_rounds(const struct sim_recorder *rec,
                                    const struct count *count,
-                                   struct why_text *text)
+                                   struct sim_text *text)
 {
     enum why_ballot most = WHY_BALLOT_DOWN;
     for (int i = WHY_BALLOT_DOWN; i < WHY_BALLOT_COUNT; i++) {
@@ -173,50 +173,50 @@ static const char *add_lost_rounds(const struct sim_why *why,
         for (int i = WHY_BALLOT_DOWN; i < WHY_BALLOT_COUNT; i++) {
             if (count->ballots[i] > 0 &&
                 count->ballots[i] * 10 >= count->ballots[most] * 9) {
-                why__add(text, "%s%s", separator, failures[i].words);
+                sim_text_add(text, "%s%s", separator, failures[i].words);
                 if (i == WHY_BALLOT_LATE) {
-                    add_timing(why, last->node, count->time, text);
+                    add_timing(rec, last->node, count->time, text);
                 }
                 separator = " and ";
                 rule = rule != NULL ? rule : failures[i].rule;
             }
         }
-        why__add(text, "; the last: ");
+        sim_text_add(text, "; the last: ");
     }
-    why__add(text, "at ");
-    why__add_seconds(text, why__get(why, last->record)->time_us);
-    why__add(text, ", node %" PRIu32 " ", last->node);
-    why__words_of_round(why, last, text);
+    sim_text_add(text, "at ");
+    sim_text_put(text, sim_seconds(rec__get(rec, last->record)->time_us).text);
+    sim_text_add(text, ", node %" PRIu32 " ", last->node);
+    why__words_of_round(rec, last, text);
     return rule;
 }
 
-bool why__add_lost_rounds_of(const struct sim_why *why, uint32_t node,
-                             struct why_time time, struct why_text *text)
+bool why__add_lost_rounds_of(const struct sim_recorder *rec, uint32_t node,
+                             struct why_time time, struct sim_text *text)
 {
-    struct count count = count_rounds(why, node, time);
+    struct count count = count_rounds(rec, node, time);
     if (count_lost(&count) == 0) {
         return false;
     }
-    add_lost_rounds(why, &count, text);
+    add_lost_rounds(rec, &count, text);
     return true;
 }
 
 /* The nodes that got a message of the leader in that time, and ran in the
  * middle of it. */
-static struct sim_set find_hearers(const struct sim_why *why, uint32_t leader,
+static struct sim_set find_hearers(const struct sim_recorder *rec, uint32_t leader,
                                    struct why_time time)
 {
-    const struct sim_why_conditions *conditions = why__conditions_at(
-        why, time.from_us + (time.until_us - time.from_us) / 2);
+    const struct rec_conditions *conditions = rec__conditions_at(
+        rec, time.from_us + (time.until_us - time.from_us) / 2);
     struct sim_set hearers = {{0}};
-    for (uint32_t at = why__records_by(why, time.from_us); at < why->n_records;
+    for (uint32_t at = why__records_by(rec, time.from_us); at < rec->n_records;
          at++) {
-        const struct why_letter *letter = why__letter(why, at);
-        if (why__get(why, at)->time_us >= time.until_us) {
+        const struct rec_message *letter = rec__input(rec, at);
+        if (rec__get(rec, at)->time_us >= time.until_us) {
             break;
         }
         if (letter != NULL && letter->from == leader) {
-            sim_set_add(&hearers, why__get(why, at)->node);
+            sim_set_add(&hearers, rec__get(rec, at)->node);
         }
     }
     hearers = sim_set_without(&hearers, &conditions->down);
@@ -224,31 +224,31 @@ static struct sim_set find_hearers(const struct sim_why *why, uint32_t leader,
 }
 
 /* The rest of that time after the last node campaigned in it. */
-static struct why_time after_rounds(const struct sim_why *why,
+static struct why_time after_rounds(const struct sim_recorder *rec,
                                     struct why_time time)
 {
     struct why_round round;
     uint32_t letter =
-        why__letters_from(why, why__records_by(why, time.from_us));
-    while (why__next_round(why, &letter, &round) &&
-           why__get(why, round.record)->time_us < time.until_us) {
-        time.from_us = why__get(why, round.record)->time_us;
+        rec__sent_from(rec, why__records_by(rec, time.from_us));
+    while (why__next_round(rec, &letter, &round) &&
+           rec__get(rec, round.record)->time_us < time.until_us) {
+        time.from_us = rec__get(rec, round.record)->time_us;
     }
     return time;
 }
 
 /* Why a leader that a majority cannot reach does not step down. */
-static void add_no_check(const struct sim_why *why,
+static void add_no_check(const struct sim_recorder *rec,
                          const struct why_reigns *reigns, uint32_t leader,
-                         uint64_t time_us, struct why_text *text)
+                         uint64_t time_us, struct sim_text *text)
 {
-    const struct sim_node_options *options = why->machines[leader].options;
+    const struct sim_node_options *options = rec->machines[leader].options;
     const struct sim_configuration *members =
-        why__members_at(why, reigns, time_us);
-    const struct sim_why_conditions *conditions =
-        why__conditions_at(why, time_us);
+        why__members_at(rec, reigns, time_us);
+    const struct rec_conditions *conditions =
+        rec__conditions_at(rec, time_us);
     struct sim_set heard = {{0}};
-    for (uint32_t node = 1; node <= why->n; node++) {
+    for (uint32_t node = 1; node <= rec->n; node++) {
         if (!sim_set_has(&conditions->blocked[node], leader) &&
             !sim_set_has(&conditions->down, node)) {
             sim_set_add(&heard, node);
@@ -256,7 +256,7 @@ static void add_no_check(const struct sim_why *why,
     }
     if (options != NULL && !options->check_quorum && members != NULL &&
         !sim_configuration_is_quorum(members, &heard)) {
-        why__add(text,
+        sim_text_add(text,
                  "; without \"check_quorum\", node %" PRIu32
                  " leads on though it hears from no majority",
                  leader);
@@ -264,11 +264,11 @@ static void add_no_check(const struct sim_why *why,
 }
 
 /* Whether any of the nodes was down for a part of that time. */
-static bool were_down(const struct sim_why *why, const struct sim_set *nodes,
+static bool were_down(const struct sim_recorder *rec, const struct sim_set *nodes,
                       struct why_time time)
 {
-    for (size_t i = 0; i < why->n_conditions; i++) {
-        const struct sim_why_conditions *then = &why->conditions[i];
+    for (size_t i = 0; i < rec->n_conditions; i++) {
+        const struct rec_conditions *then = &rec->conditions[i];
         struct sim_set up = sim_set_without(nodes, &then->down);
         if (then->time_us >= time.from_us && then->time_us < time.until_us &&
             !sim_set_equal(&up, nodes)) {
@@ -279,34 +279,34 @@ static bool were_down(const struct sim_why *why, const struct sim_set *nodes,
 }
 
 /* The others heard from the leader for all of that time. */
-static void add_calm(const struct sim_why *why, const struct why_reigns *reigns,
+static void add_calm(const struct sim_recorder *rec, const struct why_reigns *reigns,
                      uint32_t leader, const struct sim_set *hearers,
-                     struct why_time time, struct why_text *text)
+                     struct why_time time, struct sim_text *text)
 {
     uint64_t middle_us = time.from_us + (time.until_us - time.from_us) / 2;
-    struct sim_set all = why__all_nodes(why);
+    struct sim_set all = why__all_nodes(rec);
     char room[SIM_WHY_LINE_SIZE] = "";
-    struct why_text words = {room, sizeof room, 0};
-    why__add(text, "no node campaigned, because ");
-    why__add_set(text, hearers);
-    why__add(text, " heard from node %" PRIu32 ", which led%s", leader,
-             were_down(why, hearers, time) ? ", whenever they ran" : "");
-    if (why__add_conditions(&words, why, why__conditions_at(why, middle_us),
+    struct sim_text words = sim_text_in(room, sizeof room);
+    sim_text_add(text, "no node campaigned, because ");
+    rec__add_set(text, hearers);
+    sim_text_add(text, " heard from node %" PRIu32 ", which led%s", leader,
+             were_down(rec, hearers, time) ? ", whenever they ran" : "");
+    if (why__add_conditions(&words, rec, rec__conditions_at(rec, middle_us),
                             &all)) {
-        why__add(text, "; meanwhile, %s", room);
+        sim_text_add(text, "; meanwhile, %s", room);
     }
-    add_no_check(why, reigns, leader, middle_us, text);
+    add_no_check(rec, reigns, leader, middle_us, text);
 }
 
 /* How often a timer of a node that did not lead fired in that time. */
-static uint32_t count_timeouts(const struct sim_why *why, struct why_time time)
+static uint32_t count_timeouts(const struct sim_recorder *rec, struct why_time time)
 {
     uint32_t n = 0;
-    for (uint32_t at = why__records_by(why, time.from_us);
-         at < why->n_records && why__get(why, at)->time_us < time.until_us;
+    for (uint32_t at = why__records_by(rec, time.from_us);
+         at < rec->n_records && rec__get(rec, at)->time_us < time.until_us;
          at++) {
-        const struct why_record *r = why__get(why, at);
-        n += r->kind == WHY_STEP && r->input == SIM_INPUT_TIMER &&
+        const struct rec_record *r = rec__get(rec, at);
+        n += r->kind == REC_STEP && r->input == SIM_INPUT_TIMER &&
              r->view.role != SIM_LEADER;
     }
     return n;
@@ -314,26 +314,26 @@ static uint32_t count_timeouts(const struct sim_why *why, struct why_time time)
 
 /* Whether the log in memory after the record is empty, and was not before: then
  * the node lost the members with it. */
-static bool has_forgotten(const struct sim_why *why, uint32_t record)
+static bool has_forgotten(const struct sim_recorder *rec, uint32_t record)
 {
-    bool empty = why__get(why, record)->tip == SIM_ROOT;
-    for (uint32_t at = record; at != WHY_NONE && empty;
-         at = why__get(why, at)->before) {
-        if (why__get(why, at)->tip != SIM_ROOT) {
+    bool empty = rec__get(rec, record)->tip == SIM_ROOT;
+    for (uint32_t at = record; at != REC_NONE && empty;
+         at = rec__get(rec, at)->before) {
+        if (rec__get(rec, at)->tip != SIM_ROOT) {
             return true;
         }
     }
     return false;
 }
 
-static struct sim_set find_forgetful(const struct sim_why *why,
+static struct sim_set find_forgetful(const struct sim_recorder *rec,
                                      uint64_t time_us)
 {
     struct sim_set lost = {{0}};
-    uint32_t end = why__records_by(why, time_us);
-    for (uint32_t node = 1; node <= why->n && end > 0; node++) {
-        uint32_t at = why__at(why, node, end - 1);
-        if (at != WHY_NONE && has_forgotten(why, at)) {
+    uint32_t end = why__records_by(rec, time_us);
+    for (uint32_t node = 1; node <= rec->n && end > 0; node++) {
+        uint32_t at = rec__at(rec, node, end - 1);
+        if (at != REC_NONE && has_forgotten(rec, at)) {
             sim_set_add(&lost, node);
         }
     }
@@ -341,92 +341,92 @@ static struct sim_set find_forgetful(const struct sim_why *why,
 }
 
 /* No node asked for votes in vain. */
-static void add_no_rounds(const struct sim_why *why,
+static void add_no_rounds(const struct sim_recorder *rec,
                           const struct why_reigns *reigns, struct why_time time,
-                          struct why_text *text)
+                          struct sim_text *text)
 {
-    struct why_time rest = after_rounds(why, time);
+    struct why_time rest = after_rounds(rec, time);
     uint64_t led_us;
     uint32_t leader = why__leader_in(reigns, rest, &led_us);
-    struct sim_set hearers = find_hearers(why, leader, rest);
+    struct sim_set hearers = find_hearers(rec, leader, rest);
     struct why_time alone = why__reign_in(reigns, SIM_NONE, time);
     struct why_round round;
     uint32_t letter =
-        why__letters_from(why, why__records_by(why, alone.from_us));
-    bool asked = why__next_round(why, &letter, &round);
-    uint64_t asked_us = asked ? why__get(why, round.record)->time_us : 0;
+        rec__sent_from(rec, why__records_by(rec, alone.from_us));
+    bool asked = why__next_round(rec, &letter, &round);
+    uint64_t asked_us = asked ? rec__get(rec, round.record)->time_us : 0;
     if (leader != SIM_NONE && led_us > (time.until_us - time.from_us) / 2 &&
         !sim_set_is_empty(&hearers)) {
         if (rest.from_us > time.from_us) {
-            why__add(text, "after ");
-            why__add_seconds(text, rest.from_us);
-            why__add(text, ", ");
+            sim_text_add(text, "after ");
+            sim_text_put(text, sim_seconds(rest.from_us).text);
+            sim_text_add(text, ", ");
         }
-        add_calm(why, reigns, leader, &hearers, rest, text);
+        add_calm(rec, reigns, leader, &hearers, rest, text);
     } else if (asked && asked_us < time.until_us) {
-        why__add(text, "no election timeout expired before ");
-        why__add_seconds(text, asked_us);
-        why__add(text, ", when node %" PRIu32 " campaigned", round.node);
-    } else if (count_timeouts(why, alone) > 0) {
-        struct sim_set lost = find_forgetful(why, alone.until_us);
-        why__add(text, "election timeouts expired, but no node campaigned");
+        sim_text_add(text, "no election timeout expired before ");
+        sim_text_put(text, sim_seconds(asked_us).text);
+        sim_text_add(text, ", when node %" PRIu32 " campaigned", round.node);
+    } else if (count_timeouts(rec, alone) > 0) {
+        struct sim_set lost = find_forgetful(rec, alone.until_us);
+        sim_text_add(text, "election timeouts expired, but no node campaigned");
         if (!sim_set_is_empty(&lost)) {
-            why__add(text, ", because ");
-            why__add_set(text, &lost);
-            why__add(text, " no longer know%s who the members are",
+            sim_text_add(text, ", because ");
+            rec__add_set(text, &lost);
+            sim_text_add(text, " no longer know%s who the members are",
                      sim_set_count(&lost) == 1 ? "s" : "");
         }
     } else {
-        const struct sim_node_options *options = why->machines[1].options;
-        why__add(text, "no election timeout had expired");
+        const struct sim_node_options *options = rec->machines[1].options;
+        sim_text_add(text, "no election timeout had expired");
         if (options != NULL) {
-            why__add(text, " (\"election_timeout\": ");
-            why__add_seconds(text, options->election_timeout_min_us);
-            why__add(text, " to ");
-            why__add_seconds(text, options->election_timeout_max_us);
-            why__add(text, ")");
+            sim_text_add(text, " (\"election_timeout\": ");
+            sim_text_put(text, sim_seconds(options->election_timeout_min_us).text);
+            sim_text_add(text, " to ");
+            sim_text_put(text, sim_seconds(options->election_timeout_max_us).text);
+            sim_text_add(text, ")");
         }
         if (asked) {
-            why__add(text, "; the first node to campaign was %" PRIu32 " at ",
+            sim_text_add(text, "; the first node to campaign was %" PRIu32 " at ",
                      round.node);
-            why__add_seconds(text, asked_us);
+            sim_text_put(text, sim_seconds(asked_us).text);
         }
     }
 }
 
-const char *why__add_no_leader(const struct sim_why *why,
+const char *why__add_no_leader(const struct sim_recorder *rec,
                                const struct why_reigns *reigns,
-                               struct why_time time, struct why_text *text)
+                               struct why_time time, struct sim_text *text)
 {
-    const char *rule = why__add_no_majority(why, time, text);
+    const char *rule = why__add_no_majority(rec, time, text);
     if (rule != NULL) {
         return rule;
     }
-    struct count count = count_rounds(why, SIM_NONE, time);
+    struct count count = count_rounds(rec, SIM_NONE, time);
     if (count_lost(&count) > 0) {
-        return add_lost_rounds(why, &count, text);
+        return add_lost_rounds(rec, &count, text);
     }
-    add_no_rounds(why, reigns, time, text);
+    add_no_rounds(rec, reigns, time, text);
     return NULL;
 }
 
-const char *why__add_wait(const struct sim_why *why,
+const char *why__add_wait(const struct sim_recorder *rec,
                           const struct why_reigns *reigns, struct why_time time,
-                          struct why_text *text)
+                          struct sim_text *text)
 {
-    const char *rule = why__add_no_majority(why, time, text);
+    const char *rule = why__add_no_majority(rec, time, text);
     if (rule != NULL) {
         return rule;
     }
-    struct count count = count_rounds(why, SIM_NONE, time);
+    struct count count = count_rounds(rec, SIM_NONE, time);
     if (count_lost(&count) > 0 && why__led_us(reigns, SIM_NONE, time) >=
                                       (time.until_us - time.from_us) / 2) {
-        return add_lost_rounds(why, &count, text);
+        return add_lost_rounds(rec, &count, text);
     }
-    size_t used = text->used;
-    if (!why__add_lost_kind(why, SIM_NONE, time, text)) {
-        text->used = used;
-        text->text[used] = '\0';
+    size_t used = text->size;
+    if (!why__add_lost_kind(rec, SIM_NONE, time, text)) {
+        text->size = used;
+        text->bytes[used] = '\0';
     }
     return NULL;
 }

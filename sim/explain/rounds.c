@@ -4,18 +4,18 @@
 
 #include "sim/explain/standstill.h"
 
-static bool asks_for_votes(const struct why_letter *letter)
+static bool asks_for_votes(const struct rec_message *letter)
 {
     return letter->message.kind == SIM_MESSAGE_VOTE_REQUEST ||
            letter->message.kind == SIM_MESSAGE_PRE_VOTE_REQUEST;
 }
 
 /* Whether the step sends requests for votes. */
-static bool begins_round(const struct sim_why *why, uint32_t record)
+static bool begins_round(const struct sim_recorder *rec, uint32_t record)
 {
-    for (uint32_t i = why__letters_from(why, record);
-         i < why->n_letters && why->letters[i].made == record; i++) {
-        if (asks_for_votes(&why->letters[i])) {
+    for (uint32_t i = rec__sent_from(rec, record);
+         i < rec->n_messages && rec->messages[i].made == record; i++) {
+        if (asks_for_votes(&rec->messages[i])) {
             return true;
         }
     }
@@ -24,22 +24,22 @@ static bool begins_round(const struct sim_why *why, uint32_t record)
 
 /* --- its end -------------------------------------------------------------- */
 
-static void find_end(const struct sim_why *why, struct why_round *round)
+static void find_end(const struct sim_recorder *rec, struct why_round *round)
 {
-    const struct sim_view *began = &why__get(why, round->record)->view;
-    round->end = (uint32_t)why->n_records;
-    round->end_us = why->time_us;
-    for (uint32_t at = round->record + 1; at < why->n_records; at++) {
-        const struct why_record *r = why__get(why, at);
-        if (r->node != round->node || r->kind == WHY_DURABLE) {
+    const struct sim_view *began = &rec__get(rec, round->record)->view;
+    round->end = (uint32_t)rec->n_records;
+    round->end_us = rec->time_us;
+    for (uint32_t at = round->record + 1; at < rec->n_records; at++) {
+        const struct rec_record *r = rec__get(rec, at);
+        if (r->node != round->node || r->kind == REC_DURABLE) {
             continue;
         }
-        bool goes_on = r->kind == WHY_STEP && r->view.role == began->role &&
+        bool goes_on = r->kind == REC_STEP && r->view.role == began->role &&
                        r->view.hard_state.term == began->hard_state.term;
-        if (!goes_on || begins_round(why, at)) {
+        if (!goes_on || begins_round(rec, at)) {
             round->end = at;
             round->end_us = r->time_us;
-            round->won = r->kind == WHY_STEP &&
+            round->won = r->kind == REC_STEP &&
                          (r->view.role == SIM_LEADER ||
                           (round->pre && r->view.role == SIM_CANDIDATE));
             return;
@@ -49,29 +49,29 @@ static void find_end(const struct sim_why *why, struct why_round *round)
 
 /* --- the votes ------------------------------------------------------------ */
 
-static enum why_ballot of_loss(const struct why_letter *letter)
+static enum why_ballot of_loss(const struct rec_message *letter)
 {
-    switch (letter->loss) {
-    case SIM_WHY_LOST_BY_CUT:
+    switch (letter->fate) {
+    case REC_LOST_BY_CUT:
         return WHY_BALLOT_CUT;
-    case SIM_WHY_LOST_BY_CHANCE:
+    case REC_LOST_BY_CHANCE:
         return WHY_BALLOT_LOST;
-    case SIM_WHY_FOUND_DOWN:
+    case REC_FOUND_DOWN:
         return WHY_BALLOT_DOWN;
-    case SIM_WHY_NEVER_LEFT:
+    case REC_NEVER_LEFT:
         return WHY_BALLOT_DISK;
-    case SIM_WHY_ARRIVED:
-    case SIM_WHY_UNDER_WAY:
+    case REC_ARRIVED:
+    case REC_UNDER_WAY:
         break;
     }
     return WHY_BALLOT_LATE;
 }
 
 /* Whether the node asks for votes again, once the round is over. */
-static bool asks_again(const struct sim_why *why, const struct why_round *round)
+static bool asks_again(const struct sim_recorder *rec, const struct why_round *round)
 {
-    for (uint32_t at = round->end; at < why->n_records; at++) {
-        if (why__get(why, at)->node == round->node && begins_round(why, at)) {
+    for (uint32_t at = round->end; at < rec->n_records; at++) {
+        if (rec__get(rec, at)->node == round->node && begins_round(rec, at)) {
             return true;
         }
     }
@@ -80,21 +80,21 @@ static bool asks_again(const struct sim_why *why, const struct why_round *round)
 
 /* Of a message that comes too late: whether it waited longer for a disk than on
  * its way, or the run ended too soon. */
-static enum why_ballot of_delay(const struct sim_why *why,
+static enum why_ballot of_delay(const struct sim_recorder *rec,
                                 const struct why_round *round,
-                                const struct why_letter *letter)
+                                const struct rec_message *letter)
 {
-    uint64_t made_us = why__get(why, letter->made)->time_us;
+    uint64_t made_us = rec__get(rec, letter->made)->time_us;
     if (letter->left_us == SIM_NEVER) {
         return WHY_BALLOT_DISK;
     }
-    uint64_t arrived_us = letter->arrived == WHY_NONE
-                              ? why->time_us
-                              : why__get(why, letter->arrived)->time_us;
+    uint64_t arrived_us = letter->arrived == REC_NONE
+                              ? rec->time_us
+                              : rec__get(rec, letter->arrived)->time_us;
     if (letter->left_us - made_us > arrived_us - letter->left_us) {
         return WHY_BALLOT_DISK;
     }
-    return letter->arrived == WHY_NONE && !asks_again(why, round)
+    return letter->arrived == REC_NONE && !asks_again(rec, round)
                ? WHY_BALLOT_OPEN
                : WHY_BALLOT_LATE;
 }
@@ -104,13 +104,13 @@ static bool is_newer(struct sim_position a, struct sim_position b)
     return a.term > b.term || (a.term == b.term && a.index > b.index);
 }
 
-static enum why_ballot of_refusal(const struct sim_why *why,
+static enum why_ballot of_refusal(const struct sim_recorder *rec,
                                   const struct why_round *round,
-                                  const struct why_letter *request)
+                                  const struct rec_message *request)
 {
-    struct sim_view before = why__view_before(why, request->arrived);
+    struct sim_view before = rec__view_before(rec, request->arrived);
     struct sim_hard_state after =
-        why__get(why, request->arrived)->view.hard_state;
+        rec__get(rec, request->arrived)->view.hard_state;
     if (after.term > request->message.term ||
         (round->pre && after.term == request->message.term)) {
         return WHY_BALLOT_TERM;
@@ -119,9 +119,9 @@ static enum why_ballot of_refusal(const struct sim_why *why,
         return WHY_BALLOT_LOG;
     }
     if (!round->pre && after.vote != SIM_NONE && after.vote != round->node) {
-        uint32_t voted = why__voted(why, request->to, after.term, after.vote,
+        uint32_t voted = rec__voted(rec, request->to, after.term, after.vote,
                                     request->arrived);
-        return voted != WHY_NONE && why__keeps_old_vote(why, voted)
+        return voted != REC_NONE && rec__keeps_old_vote(rec, voted)
                    ? WHY_BALLOT_KEPT
                    : WHY_BALLOT_SPLIT;
     }
@@ -129,17 +129,17 @@ static enum why_ballot of_refusal(const struct sim_why *why,
 }
 
 /* The voter's answer to a request that arrived; NULL: there is none. */
-static const struct why_letter *answer_to(const struct sim_why *why,
+static const struct rec_message *answer_to(const struct sim_recorder *rec,
                                           const struct why_round *round,
-                                          const struct why_letter *request)
+                                          const struct rec_message *request)
 {
     enum sim_message_kind kind =
         round->pre ? SIM_MESSAGE_PRE_VOTE_RESPONSE : SIM_MESSAGE_VOTE_RESPONSE;
-    for (uint32_t i = why__letters_from(why, request->arrived);
-         i < why->n_letters && (why->letters[i].made <= request->arrived ||
-                                why->letters[i].made < round->end);
+    for (uint32_t i = rec__sent_from(rec, request->arrived);
+         i < rec->n_messages && (rec->messages[i].made <= request->arrived ||
+                                rec->messages[i].made < round->end);
          i++) {
-        const struct why_letter *letter = &why->letters[i];
+        const struct rec_message *letter = &rec->messages[i];
         if (letter->from == request->to && letter->to == round->node &&
             letter->message.kind == kind) {
             return letter;
@@ -149,80 +149,80 @@ static const struct why_letter *answer_to(const struct sim_why *why,
 }
 
 /* An answer that never came. */
-static enum why_ballot of_lost_answer(const struct why_letter *answer)
+static enum why_ballot of_lost_answer(const struct rec_message *answer)
 {
-    switch (answer->loss) {
-    case SIM_WHY_LOST_BY_CUT:
+    switch (answer->fate) {
+    case REC_LOST_BY_CUT:
         return WHY_BALLOT_ANSWER_CUT;
-    case SIM_WHY_LOST_BY_CHANCE:
+    case REC_LOST_BY_CHANCE:
         return WHY_BALLOT_ANSWER_LOST;
-    case SIM_WHY_NEVER_LEFT: /* its sender went down before */
+    case REC_NEVER_LEFT: /* its sender went down before */
         return WHY_BALLOT_DOWN;
-    case SIM_WHY_FOUND_DOWN:
-    case SIM_WHY_ARRIVED:
-    case SIM_WHY_UNDER_WAY:
+    case REC_FOUND_DOWN:
+    case REC_ARRIVED:
+    case REC_UNDER_WAY:
         break;
     }
     return WHY_BALLOT_LATE;
 }
 
 /* Whether a message ended the round: what comes after that is not late. */
-static bool is_ended_by_message(const struct sim_why *why,
+static bool is_ended_by_message(const struct sim_recorder *rec,
                                 const struct why_round *round)
 {
-    return round->end < why->n_records &&
-           why__get(why, round->end)->kind == WHY_STEP &&
-           why__get(why, round->end)->input == SIM_INPUT_MESSAGE;
+    return round->end < rec->n_records &&
+           rec__get(rec, round->end)->kind == REC_STEP &&
+           rec__get(rec, round->end)->input == SIM_INPUT_MESSAGE;
 }
 
-static enum why_ballot ballot_of(const struct sim_why *why,
+static enum why_ballot ballot_of(const struct sim_recorder *rec,
                                  const struct why_round *round,
-                                 const struct why_letter *request)
+                                 const struct rec_message *request)
 {
-    if (request->arrived == WHY_NONE) {
-        return request->loss == SIM_WHY_UNDER_WAY
-                   ? of_delay(why, round, request)
+    if (request->arrived == REC_NONE) {
+        return request->fate == REC_UNDER_WAY
+                   ? of_delay(rec, round, request)
                    : of_loss(request);
     }
     if (request->arrived > round->end &&
-        sim_set_has(&why__conditions_at(why, round->end_us)->paused,
+        sim_set_has(&rec__conditions_at(rec, round->end_us)->paused,
                     request->to)) {
         return WHY_BALLOT_PAUSED;
     }
-    if (request->arrived > round->end && !is_ended_by_message(why, round)) {
-        return of_delay(why, round, request);
+    if (request->arrived > round->end && !is_ended_by_message(rec, round)) {
+        return of_delay(rec, round, request);
     }
-    const struct why_letter *answer = answer_to(why, round, request);
+    const struct rec_message *answer = answer_to(rec, round, request);
     if (answer == NULL) {
-        return why__view_before(why, request->arrived).leader != SIM_NONE
+        return rec__view_before(rec, request->arrived).leader != SIM_NONE
                    ? WHY_BALLOT_LEADER
                    : WHY_BALLOT_SILENT;
     }
     if (!answer->message.granted) {
-        return of_refusal(why, round, request);
+        return of_refusal(rec, round, request);
     }
-    if (answer->arrived != WHY_NONE) {
+    if (answer->arrived != REC_NONE) {
         return answer->arrived <= round->end     ? WHY_BALLOT_GIVEN
-               : is_ended_by_message(why, round) ? WHY_BALLOT_OVER
-                                                 : of_delay(why, round, answer);
+               : is_ended_by_message(rec, round) ? WHY_BALLOT_OVER
+                                                 : of_delay(rec, round, answer);
     }
-    return answer->loss == SIM_WHY_UNDER_WAY ? of_delay(why, round, answer)
+    return answer->fate == REC_UNDER_WAY ? of_delay(rec, round, answer)
                                              : of_lost_answer(answer);
 }
 
-static void count_votes(const struct sim_why *why, struct why_round *round)
+static void count_votes(const struct sim_recorder *rec, struct why_round *round)
 {
     const struct sim_configuration *members =
-        why__members_of(why, round->record);
+        rec__members_of(rec, round->record);
     if (members != NULL) {
         round->voters = sim_set_union(&members->voters, &members->old_voters);
     }
-    for (uint32_t i = why__letters_from(why, round->record);
-         i < why->n_letters && why->letters[i].made == round->record; i++) {
-        const struct why_letter *letter = &why->letters[i];
+    for (uint32_t i = rec__sent_from(rec, round->record);
+         i < rec->n_messages && rec->messages[i].made == round->record; i++) {
+        const struct rec_message *letter = &rec->messages[i];
         if (asks_for_votes(letter)) {
             sim_set_add(&round->voters, letter->to);
-            round->ballots[letter->to] = ballot_of(why, round, letter);
+            round->ballots[letter->to] = ballot_of(rec, round, letter);
             if (round->ballots[letter->to] == WHY_BALLOT_GIVEN) {
                 sim_set_add(&round->given, letter->to);
             }
@@ -231,9 +231,9 @@ static void count_votes(const struct sim_why *why, struct why_round *round)
     if (sim_set_has(&round->voters, round->node)) {
         sim_set_add(&round->given, round->node);
     }
-    const struct sim_why_conditions *conditions =
-        why__conditions_at(why, round->end_us);
-    for (uint32_t node = 1; node <= why->n; node++) {
+    const struct rec_conditions *conditions =
+        rec__conditions_at(rec, round->end_us);
+    for (uint32_t node = 1; node <= rec->n; node++) {
         if ((round->ballots[node] == WHY_BALLOT_LATE ||
              round->ballots[node] == WHY_BALLOT_OPEN) &&
             sim_set_has(&conditions->paused, node)) {
@@ -242,29 +242,29 @@ static void count_votes(const struct sim_why *why, struct why_round *round)
     }
 }
 
-bool why__next_round(const struct sim_why *why, uint32_t *letter,
+bool why__next_round(const struct sim_recorder *rec, uint32_t *letter,
                      struct why_round *round)
 {
     uint32_t i = *letter;
-    while (i < why->n_letters && !asks_for_votes(&why->letters[i])) {
+    while (i < rec->n_messages && !asks_for_votes(&rec->messages[i])) {
         i++;
     }
-    if (i >= why->n_letters) {
+    if (i >= rec->n_messages) {
         return false;
     }
-    const struct why_letter *first = &why->letters[i];
+    const struct rec_message *first = &rec->messages[i];
     *round = (struct why_round){
         .record = first->made,
         .node = first->from,
         .pre = first->message.kind == SIM_MESSAGE_PRE_VOTE_REQUEST,
         .term = first->message.term,
     };
-    while (i < why->n_letters && why->letters[i].made == round->record) {
+    while (i < rec->n_messages && rec->messages[i].made == round->record) {
         i++;
     }
     *letter = i;
-    find_end(why, round);
-    count_votes(why, round);
+    find_end(rec, round);
+    count_votes(rec, round);
     return true;
 }
 
@@ -302,37 +302,37 @@ static bool are_witnesses(const struct sim_configuration *members,
 }
 
 /* Where members change at the commit, its log can know more than itself. */
-static void add_unknown_change(const struct sim_why *why,
-                               const struct why_record *r,
-                               struct why_text *text)
+static void add_unknown_change(const struct sim_recorder *rec,
+                               const struct rec_record *r,
+                               struct sim_text *text)
 {
     uint64_t latest =
-        sim_log_tree_position(why->tree,
-                              sim_log_tree_configuration(why->tree, r->tip))
+        sim_log_tree_position(rec->tree,
+                              sim_log_tree_configuration(rec->tree, r->tip))
             .index;
-    if (why__assumes(why, r->node, SIM_ASSUMES_MEMBERS_AT_COMMIT) &&
+    if (rec__assumes(rec, r->node, SIM_ASSUMES_MEMBERS_AT_COMMIT) &&
         r->view.configuration.index < latest) {
-        why__add(text,
+        sim_text_add(text,
                  "; these are the members before entry %" PRIu64
                  ", which is not committed for all it knows",
                  latest);
     }
 }
 
-void why__words_of_round(const struct sim_why *why,
-                         const struct why_round *round, struct why_text *text)
+void why__words_of_round(const struct sim_recorder *rec,
+                         const struct why_round *round, struct sim_text *text)
 {
     const struct sim_configuration *members =
-        why__members_of(why, round->record);
+        rec__members_of(rec, round->record);
     const char *separator = "; none from ";
-    why__add(text, "%s term %" PRIu64 " and %s: votes from ",
+    sim_text_add(text, "%s term %" PRIu64 " and %s: votes from ",
              round->pre ? "asks for pre-votes for" : "campaigns in",
              round->term, round->won ? "wins" : "loses");
-    why__add_set(text, &round->given);
-    why__add(text, " (");
-    why__add_share(text, &round->given, members);
-    add_unknown_change(why, why__get(why, round->record), text);
-    why__add(text, ")");
+    rec__add_set(text, &round->given);
+    sim_text_add(text, " (");
+    rec__add_share(text, &round->given, members);
+    add_unknown_change(rec, rec__get(rec, round->record), text);
+    sim_text_add(text, ")");
     for (int ballot = WHY_BALLOT_GIVEN + 1; ballot < WHY_BALLOT_COUNT;
          ballot++) {
         struct sim_set set = {{0}};
@@ -343,9 +343,9 @@ void why__words_of_round(const struct sim_why *why,
             }
         }
         if (!sim_set_is_empty(&set)) {
-            why__add(text, "%s", separator);
-            why__add_set(text, &set);
-            why__add(text, " (%s%s)", reasons[ballot],
+            sim_text_add(text, "%s", separator);
+            rec__add_set(text, &set);
+            sim_text_add(text, " (%s%s)", reasons[ballot],
                      ballot == WHY_BALLOT_LOG && are_witnesses(members, &set)
                          ? "; a witness never leads itself"
                          : "");
@@ -354,17 +354,17 @@ void why__words_of_round(const struct sim_why *why,
     }
     if (members != NULL && sim_configuration_is_joint(members) &&
         !sim_set_has(&members->voters, round->node)) {
-        why__add(text, "; by its own log, its removal is not complete");
+        sim_text_add(text, "; by its own log, its removal is not complete");
     }
 }
 
 /* The last that the node heard of a leader before the record. */
-static const struct why_letter *last_heard(const struct sim_why *why,
+static const struct rec_message *last_heard(const struct sim_recorder *rec,
                                            uint32_t record)
 {
-    for (uint32_t at = why__get(why, record)->before; at != WHY_NONE;
-         at = why__get(why, at)->before) {
-        const struct why_letter *letter = why__letter(why, at);
+    for (uint32_t at = rec__get(rec, record)->before; at != REC_NONE;
+         at = rec__get(rec, at)->before) {
+        const struct rec_message *letter = rec__input(rec, at);
         if (letter != NULL &&
             (letter->message.kind == SIM_MESSAGE_APPEND_REQUEST ||
              letter->message.kind == SIM_MESSAGE_INSTALL_REQUEST)) {
@@ -374,74 +374,74 @@ static const struct why_letter *last_heard(const struct sim_why *why,
     return NULL;
 }
 
-uint32_t why__gave_up(const struct sim_why *why, uint32_t record)
+uint32_t why__gave_up(const struct sim_recorder *rec, uint32_t record)
 {
     uint32_t later = record;
-    for (uint32_t at = why__get(why, record)->before;
-         at != WHY_NONE && why__get(why, at)->kind == WHY_STEP;
-         at = why__get(why, at)->before) {
-        if (why__get(why, at)->view.role == SIM_LEADER) {
+    for (uint32_t at = rec__get(rec, record)->before;
+         at != REC_NONE && rec__get(rec, at)->kind == REC_STEP;
+         at = rec__get(rec, at)->before) {
+        if (rec__get(rec, at)->view.role == SIM_LEADER) {
             return later;
         }
         later = at;
     }
-    return WHY_NONE;
+    return REC_NONE;
 }
 
-void why__add_no_pre_vote(const struct sim_why *why, uint32_t node,
-                          struct why_text *text)
+void why__add_no_pre_vote(const struct sim_recorder *rec, uint32_t node,
+                          struct sim_text *text)
 {
-    const struct sim_node_options *options = why->machines[node].options;
+    const struct sim_node_options *options = rec->machines[node].options;
     if (options != NULL && !options->pre_vote) {
-        why__add(text, "; without \"pre_vote\", each campaign begins a new "
+        sim_text_add(text, "; without \"pre_vote\", each campaign begins a new "
                        "term, which ends the reign of the leader that hears "
                        "of it");
     }
 }
 
-uint32_t why__words_of_trigger(const struct sim_why *why,
+uint32_t why__words_of_trigger(const struct sim_recorder *rec,
                                const struct why_round *round,
-                               struct why_text *text)
+                               struct sim_text *text)
 {
     uint32_t began =
-        why__campaigned(why, round->node, round->term, round->record);
-    const struct why_letter *letter =
-        began != WHY_NONE ? why__letter(why, began) : NULL;
+        rec__campaigned(rec, round->node, round->term, round->record);
+    const struct rec_message *letter =
+        began != REC_NONE ? rec__input(rec, began) : NULL;
     if (letter != NULL && letter->message.kind == SIM_MESSAGE_TIMEOUT_NOW) {
-        why__add(text, ", because leader %" PRIu32 " told it to at ",
+        sim_text_add(text, ", because leader %" PRIu32 " told it to at ",
                  letter->from);
-        why__add_seconds(text, letter->left_us);
+        sim_text_put(text, sim_seconds(letter->left_us).text);
         return letter->from;
     }
-    letter = last_heard(why, round->record);
-    uint32_t led = why__gave_up(why, round->record);
-    if (led != WHY_NONE && (letter == NULL || letter->arrived < led)) {
-        why__add(text, "; it had led itself until ");
-        why__add_seconds(text, why__get(why, led)->time_us);
-        letter = why__letter(why, led);
+    letter = last_heard(rec, round->record);
+    uint32_t led = why__gave_up(rec, round->record);
+    if (led != REC_NONE && (letter == NULL || letter->arrived < led)) {
+        sim_text_add(text, "; it had led itself until ");
+        sim_text_put(text, sim_seconds(rec__get(rec, led)->time_us).text);
+        letter = rec__input(rec, led);
         if (letter != NULL &&
-            letter->message.term > why__view_before(why, led).hard_state.term) {
-            why__add(text, ", when %" PRIu32 " was in term %" PRIu64,
+            letter->message.term > rec__view_before(rec, led).hard_state.term) {
+            sim_text_add(text, ", when %" PRIu32 " was in term %" PRIu64,
                      letter->from, letter->message.term);
         }
         return SIM_NONE;
     }
     if (letter == NULL) {
-        why__add(text, ", and had never heard from a leader");
+        sim_text_add(text, ", and had never heard from a leader");
         return SIM_NONE;
     }
-    why__add(text, "; it had last heard from leader %" PRIu32 " at ",
+    sim_text_add(text, "; it had last heard from leader %" PRIu32 " at ",
              letter->from);
-    why__add_seconds(text, why__get(why, letter->arrived)->time_us);
-    const struct sim_node_options *leader = why->machines[letter->from].options;
-    const struct sim_node_options *own = why->machines[round->node].options;
+    sim_text_put(text, sim_seconds(rec__get(rec, letter->arrived)->time_us).text);
+    const struct sim_node_options *leader = rec->machines[letter->from].options;
+    const struct sim_node_options *own = rec->machines[round->node].options;
     if (leader != NULL && own != NULL &&
         leader->heartbeat_interval_us * 2 > own->election_timeout_min_us) {
-        why__add(text, ", which sends heartbeats every ");
-        why__add_seconds(text, leader->heartbeat_interval_us);
-        why__add(text, ", while node %" PRIu32 " waits for ", round->node);
-        why__add_seconds(text, own->election_timeout_min_us);
-        why__add(text, " or little more");
+        sim_text_add(text, ", which sends heartbeats every ");
+        sim_text_put(text, sim_seconds(leader->heartbeat_interval_us).text);
+        sim_text_add(text, ", while node %" PRIu32 " waits for ", round->node);
+        sim_text_put(text, sim_seconds(own->election_timeout_min_us).text);
+        sim_text_add(text, " or little more");
     }
     return letter->from;
 }

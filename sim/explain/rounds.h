@@ -46,28 +46,28 @@ struct why_round {
 
 /* The first round that is asked for by the message number `*letter` or a later
  * one; false if there is none. Moves `*letter` behind it. */
-bool why__next_round(const struct sim_why *why, uint32_t *letter,
+bool why__next_round(const struct sim_recorder *rec, uint32_t *letter,
                      struct why_round *round);
 
 /* "campaigns in term 5 and loses: votes from 1, 2 (2 of 5 voters), none from 3
  * (voted for 3), from 4, 5 (down)" */
-void why__words_of_round(const struct sim_why *why,
-                         const struct why_round *round, struct why_text *text);
+void why__words_of_round(const struct sim_recorder *rec,
+                         const struct why_round *round, struct sim_text *text);
 
 /* Why the node campaigned: ", because leader 1 told it to at 2.1 s", or "; it
  * had last heard from leader 1 at 2 s". Returns that leader; SIM_NONE: it had
  * never heard from one. */
-uint32_t why__words_of_trigger(const struct sim_why *why,
+uint32_t why__words_of_trigger(const struct sim_recorder *rec,
                                const struct why_round *round,
-                               struct why_text *text);
+                               struct sim_text *text);
 
 /* What follows from a campaign of the node, where it campaigns without asking
  * for pre-votes first; nothing if it asks. */
-void why__add_no_pre_vote(const struct sim_why *why, uint32_t node,
-                          struct why_text *text);
+void why__add_no_pre_vote(const struct sim_recorder *rec, uint32_t node,
+                          struct sim_text *text);
 
 /* The step in which the node last gave up its leadership before the record, in
- * the same life; WHY_NONE. */
-uint32_t why__gave_up(const struct sim_why *why, uint32_t record);
+ * the same life; REC_NONE. */
+uint32_t why__gave_up(const struct sim_recorder *rec, uint32_t record);
 
 #endif

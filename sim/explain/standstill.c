@@ -5,13 +5,13 @@
 
 #include "sim/base/memory.h"
 
-uint32_t why__records_by(const struct sim_why *why, uint64_t time_us)
+uint32_t why__records_by(const struct sim_recorder *rec, uint64_t time_us)
 {
     uint32_t low = 0;
-    uint32_t high = (uint32_t)why->n_records;
+    uint32_t high = (uint32_t)rec->n_records;
     while (low < high) {
         uint32_t middle = low + (high - low) / 2;
-        if (why__get(why, middle)->time_us <= time_us) {
+        if (rec__get(rec, middle)->time_us <= time_us) {
             low = middle + 1;
         } else {
             high = middle;
@@ -36,18 +36,18 @@ static void add_reign(struct why_reigns *reigns, uint32_t record,
         (struct why_reign){record, from_us, leader, before};
 }
 
-struct why_reigns why__reigns(const struct sim_why *why)
+struct why_reigns why__reigns(const struct sim_recorder *rec)
 {
     struct why_reigns reigns = {0};
     uint64_t terms[SIM_MAX_NODES + 1] = {0}; /* that each node leads */
     uint32_t leader = SIM_NONE;
     add_reign(&reigns, 0, 0, SIM_NONE);
-    for (uint32_t at = 0; at < why->n_records; at++) {
-        const struct why_record *r = why__get(why, at);
-        if (r->kind == WHY_DURABLE || r->kind == WHY_EVENT) {
+    for (uint32_t at = 0; at < rec->n_records; at++) {
+        const struct rec_record *r = rec__get(rec, at);
+        if (r->kind == REC_DURABLE || r->kind == REC_EVENT) {
             continue;
         }
-        uint64_t term = r->kind == WHY_STEP && r->view.role == SIM_LEADER
+        uint64_t term = r->kind == REC_STEP && r->view.role == SIM_LEADER
                             ? r->view.hard_state.term
                             : 0;
         if (terms[r->node] == term) {
@@ -55,7 +55,7 @@ struct why_reigns why__reigns(const struct sim_why *why)
         }
         terms[r->node] = term;
         uint32_t now = SIM_NONE;
-        for (uint32_t node = 1; node <= why->n; node++) {
+        for (uint32_t node = 1; node <= rec->n; node++) {
             if (terms[node] > terms[now]) {
                 now = node;
             }
@@ -141,38 +141,38 @@ uint32_t why__leader_in(const struct why_reigns *reigns, struct why_time time,
     return longest;
 }
 
-const struct sim_configuration *why__members_at(const struct sim_why *why,
+const struct sim_configuration *why__members_at(const struct sim_recorder *rec,
                                                 const struct why_reigns *reigns,
                                                 uint64_t time_us)
 {
     const struct why_reign *reign = why__reign_at(reigns, time_us);
     uint32_t leader = reign->leader != SIM_NONE ? reign->leader : reign->before;
     uint32_t node = leader != SIM_NONE ? leader : 1;
-    uint32_t record = why__records_by(why, time_us);
-    uint32_t at = record > 0 ? why__at(why, node, record - 1) : WHY_NONE;
-    return at != WHY_NONE ? why__members_of(why, at)
-                          : why__members(why, SIM_ROOT);
+    uint32_t record = why__records_by(rec, time_us);
+    uint32_t at = record > 0 ? rec__at(rec, node, record - 1) : REC_NONE;
+    return at != REC_NONE ? rec__members_of(rec, at)
+                          : rec__members(rec, SIM_ROOT);
 }
 
-uint32_t why__change_by(const struct sim_why *why, uint64_t from_us,
+uint32_t why__change_by(const struct sim_recorder *rec, uint64_t from_us,
                         uint64_t until_us, sim_tip *entry)
 {
-    for (uint32_t at = why__records_by(why, until_us); at > 0; at--) {
-        const struct why_record *r = why__get(why, at - 1);
+    for (uint32_t at = why__records_by(rec, until_us); at > 0; at--) {
+        const struct rec_record *r = rec__get(rec, at - 1);
         if (r->time_us < from_us) {
             break;
         }
-        if (r->kind != WHY_STEP || r->view.role != SIM_LEADER ||
-            r->tip == why__tip_before(why, at - 1)) {
+        if (r->kind != REC_STEP || r->view.role != SIM_LEADER ||
+            r->tip == rec__tip_before(rec, at - 1)) {
             continue;
         }
-        *entry = sim_log_tree_configuration(why->tree, r->tip);
+        *entry = sim_log_tree_configuration(rec->tree, r->tip);
         if (*entry != sim_log_tree_configuration(
-                          why->tree, why__tip_before(why, at - 1))) {
+                          rec->tree, rec__tip_before(rec, at - 1))) {
             return at - 1;
         }
     }
-    return WHY_NONE;
+    return REC_NONE;
 }
 
 /* --- commits and reads ---------------------------------------------------- */
@@ -185,15 +185,15 @@ static int compare_times(const void *left, const void *right)
 }
 
 /* The longest part of that time in which no client got an answer. */
-static struct why_time longest_unanswered(const struct sim_why *why,
+static struct why_time longest_unanswered(const struct sim_recorder *rec,
                                           struct why_time time)
 {
-    uint64_t *answers = sim_calloc(why->n_operations + 1, sizeof *answers);
+    uint64_t *answers = sim_calloc(rec->n_operations + 1, sizeof *answers);
     struct why_time longest = {time.from_us, time.from_us};
     uint64_t last_us = time.from_us;
     size_t n = 0;
-    for (size_t i = 0; i < why->n_operations; i++) {
-        const struct why_operation *operation = &why->operations[i];
+    for (size_t i = 0; i < rec->n_operations; i++) {
+        const struct rec_operation *operation = &rec->operations[i];
         if (operation->text != SIZE_MAX && operation->node != SIM_NONE &&
             operation->answered_us >= time.from_us &&
             operation->answered_us < time.until_us) {
@@ -212,21 +212,21 @@ static struct why_time longest_unanswered(const struct sim_why *why,
     return longest;
 }
 
-struct why_time why__longest_without(const struct sim_why *why,
+struct why_time why__longest_without(const struct sim_recorder *rec,
                                      enum why_goods goods, struct why_time time)
 {
     if (goods == WHY_ANSWERS) {
-        return longest_unanswered(why, time);
+        return longest_unanswered(rec, time);
     }
     struct why_time longest = {time.from_us, time.from_us};
     uint64_t last_us = time.from_us;
     uint64_t committed = 0;
-    for (uint32_t at = 0; at <= why->n_records; at++) {
-        const struct why_record *r =
-            at < why->n_records ? why__get(why, at) : NULL;
+    for (uint32_t at = 0; at <= rec->n_records; at++) {
+        const struct rec_record *r =
+            at < rec->n_records ? rec__get(rec, at) : NULL;
         bool over = r == NULL || r->time_us >= time.until_us;
         bool came = over;
-        if (!over && r->kind == WHY_STEP) {
+        if (!over && r->kind == REC_STEP) {
             came = goods == WHY_READS ? r->n_ready > 0
                                       : r->view.commit_index > committed;
             committed = r->view.commit_index > committed ? r->view.commit_index
@@ -247,17 +247,17 @@ struct why_time why__longest_without(const struct sim_why *why,
     return longest;
 }
 
-uint32_t why__commit_number(const struct sim_why *why, struct why_time time,
+uint32_t why__commit_number(const struct sim_recorder *rec, struct why_time time,
                             uint64_t number)
 {
     uint64_t committed = 0;
     uint64_t before = 0;
-    for (uint32_t at = 0; at < why->n_records; at++) {
-        const struct why_record *r = why__get(why, at);
+    for (uint32_t at = 0; at < rec->n_records; at++) {
+        const struct rec_record *r = rec__get(rec, at);
         if (r->time_us >= time.until_us) {
             break;
         }
-        if (r->kind != WHY_STEP || r->view.commit_index <= committed) {
+        if (r->kind != REC_STEP || r->view.commit_index <= committed) {
             continue;
         }
         committed = r->view.commit_index;
@@ -267,20 +267,20 @@ uint32_t why__commit_number(const struct sim_why *why, struct why_time time,
             return at;
         }
     }
-    return WHY_NONE;
+    return REC_NONE;
 }
 
-struct why_demand why__demand(const struct sim_why *why, enum why_goods goods,
+struct why_demand why__demand(const struct sim_recorder *rec, enum why_goods goods,
                               struct why_time time)
 {
     struct why_demand demand = {0, 0};
     uint64_t committed = 0;
-    for (uint32_t at = 0; at < why->n_records; at++) {
-        const struct why_record *r = why__get(why, at);
+    for (uint32_t at = 0; at < rec->n_records; at++) {
+        const struct rec_record *r = rec__get(rec, at);
         if (r->time_us >= time.until_us) {
             break;
         }
-        if (r->kind != WHY_STEP) {
+        if (r->kind != REC_STEP) {
             continue;
         }
         bool within = r->time_us >= time.from_us;
@@ -307,15 +307,15 @@ struct commits {
 };
 
 /* When so much was committed; `until_us` if not by then. */
-static uint64_t committed_us(const struct sim_why *why, struct commits *commits,
+static uint64_t committed_us(const struct sim_recorder *rec, struct commits *commits,
                              uint64_t index, uint64_t until_us)
 {
-    for (; commits->record < why->n_records; commits->record++) {
-        const struct why_record *r = why__get(why, commits->record);
+    for (; commits->record < rec->n_records; commits->record++) {
+        const struct rec_record *r = rec__get(rec, commits->record);
         if (r->time_us >= until_us) {
             break;
         }
-        if (r->kind == WHY_STEP && r->view.commit_index > commits->index) {
+        if (r->kind == REC_STEP && r->view.commit_index > commits->index) {
             commits->index = r->view.commit_index;
         }
         if (commits->index >= index) {
@@ -325,19 +325,19 @@ static uint64_t committed_us(const struct sim_why *why, struct commits *commits,
     return until_us;
 }
 
-uint64_t why__mean_wait(const struct sim_why *why, struct why_time time)
+uint64_t why__mean_wait(const struct sim_recorder *rec, struct why_time time)
 {
     uint64_t sum_us = 0;
     uint64_t n = 0;
     uint64_t last_index = 0;
     struct commits commits = {0, 0};
-    for (uint32_t at = why__records_by(why, time.from_us); at < why->n_records;
+    for (uint32_t at = why__records_by(rec, time.from_us); at < rec->n_records;
          at++) {
-        const struct why_record *r = why__get(why, at);
+        const struct rec_record *r = rec__get(rec, at);
         if (r->time_us >= time.until_us) {
             break;
         }
-        if (r->kind != WHY_STEP || !r->accepted || r->place.index == 0) {
+        if (r->kind != REC_STEP || !r->accepted || r->place.index == 0) {
             continue;
         }
         if (r->place.index <= last_index) {
@@ -346,20 +346,20 @@ uint64_t why__mean_wait(const struct sim_why *why, struct why_time time)
         last_index = r->place.index;
         commits.record = commits.record < at ? at : commits.record;
         sum_us +=
-            committed_us(why, &commits, last_index, time.until_us) - r->time_us;
+            committed_us(rec, &commits, last_index, time.until_us) - r->time_us;
         n++;
     }
     return n > 0 ? sum_us / n : 0;
 }
 
-bool why__explains(const struct sim_why *why, enum why_goods goods,
+bool why__explains(const struct sim_recorder *rec, enum why_goods goods,
                    struct why_time time, uint64_t part_us, uint64_t wanted)
 {
     uint64_t all_us = time.until_us - time.from_us;
     if (part_us >= all_us / 2) {
         return all_us > 0;
     }
-    uint64_t came = why__demand(why, goods, time).came;
+    uint64_t came = why__demand(rec, goods, time).came;
     uint64_t each_us = came > 0 ? (all_us - part_us) / came : all_us;
     return part_us >= all_us / 8 &&
            (each_us == 0 || all_us / each_us >= wanted);

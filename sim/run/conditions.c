@@ -1,6 +1,6 @@
 #include "sim/run/conditions.h"
 
-#include "sim/explain/conditions.h"
+#include "sim/record/recorder.h"
 
 /* What the clock gains in a second. */
 static int32_t rate_of(struct sim_clock clock, uint64_t now_us)
@@ -14,7 +14,7 @@ static int32_t rate_of(struct sim_clock clock, uint64_t now_us)
 static void note(const struct sim_cluster *cluster,
                  const struct sim_damages *damages)
 {
-    struct sim_why_conditions now = {
+    struct rec_conditions now = {
         .disks = sim_damages_nodes(damages, SIM_ACTION_DISK),
         .clocks = sim_damages_nodes(damages, SIM_ACTION_CLOCK),
         .links = sim_damages_has_links(damages)};
@@ -43,7 +43,7 @@ static void note(const struct sim_cluster *cluster,
             }
         }
     }
-    sim_why_note_conditions(cluster->why, &now);
+    sim_recorder_note_conditions(cluster->recorder, &now);
 }
 
 void sim_conditions_look(struct sim_conditions *seen,

@@ -9,6 +9,7 @@
 
 #include "sim/check/checks.h"
 #include "sim/explain/missed.h"
+#include "sim/explain/story.h"
 #include "sim/run/expect_internal.h"
 #include "sim/run/internal.h"
 
@@ -342,10 +343,10 @@ bool sim_simulation_tell_obstacle(const struct sim_simulation *simulation,
                                   uint32_t number, char text[SIM_OBSTACLE_SIZE])
 {
     const struct sim_result *result = &simulation->result;
-    const struct sim_why *why = simulation->cluster->why;
+    const struct sim_recorder *rec = simulation->cluster->recorder;
     struct sim_why_question question;
     text[0] = '\0';
-    if (why == NULL) {
+    if (rec == NULL) {
         return false;
     }
     if (number < result->n_unmet) {
@@ -366,7 +367,7 @@ bool sim_simulation_tell_obstacle(const struct sim_simulation *simulation,
     }
     set_bandwidth(simulation->cluster, &question);
     if (text[0] == '\0') {
-        sim_why_obstacle(why, &question, text);
+        sim_why_obstacle(rec, &question, text);
     }
     add_rule(simulation, text);
     add_silence(simulation, &question, text);
@@ -382,15 +383,15 @@ bool sim_simulation_tell_missed(const struct sim_simulation *simulation,
 {
     struct sim_why_question questions[SIM_MAX_UNMET];
     const struct sim_result *result = &simulation->result;
-    if (simulation->cluster->why == NULL || result->n_unmet == 0) {
+    if (simulation->cluster->recorder == NULL || result->n_unmet == 0) {
         return false;
     }
     for (uint32_t i = 0; i < result->n_unmet; i++) {
         questions[i] = question_of(simulation, i);
     }
-    sim_why_tell_missed(simulation->cluster->why, questions, result->n_unmet,
+    sim_why_tell_missed(simulation->cluster->recorder, questions, result->n_unmet,
                         max_lines, story);
-    sim_why_add_breach(simulation->cluster->why,
+    why__add_breach(simulation->cluster->recorder,
                        simulation->scenario->expect.keeps_rules, story);
     return true;
 }
@@ -400,7 +401,7 @@ void simulation__tell_standstill(const struct sim_simulation *simulation,
 {
     if (lacks_progress(simulation)) {
         struct sim_why_question question = question_of_progress(simulation);
-        sim_why_add_missed(simulation->cluster->why, &question, max_lines,
+        sim_why_add_missed(simulation->cluster->recorder, &question, max_lines,
                            story);
     }
 }

@@ -156,7 +156,7 @@ static bool tell_unanswered(const struct sim_simulation *simulation,
                  asked.given_up, begun,
                  expect__duration(simulation->scenario->workload.give_up_us,
                                   patience),
-                 sim_why_tell_commit(simulation->cluster->why, commit));
+                 sim_why_tell_commit(simulation->cluster->recorder, commit));
         return true;
     }
     snprintf(text, SIM_OBSTACLE_SIZE,
@@ -199,7 +199,7 @@ static void tell_no_installs(const struct sim_simulation *simulation,
 {
     uint64_t keep = simulation->scenario->snapshots.keep;
     if (simulation->result.installs == 0 &&
-        sim_why_tell_transfer(simulation->cluster->why, text)) {
+        sim_why_tell_transfer(simulation->cluster->recorder, text)) {
         return;
     }
     int used =
@@ -239,7 +239,7 @@ static void tell_event(const struct sim_simulation *simulation,
         (sends && step->trigger.message == SIM_MESSAGE_INSTALL_REQUEST)) {
         tell_no_installs(simulation, text);
     } else if (sends) {
-        sim_why_tell_messages(simulation->cluster->why, step->trigger.message,
+        sim_why_tell_messages(simulation->cluster->recorder, step->trigger.message,
                               step->trigger.from, step->trigger.to, since_us,
                               text);
     } else if (step->trigger.event == SIM_EVENT_CONFIGURED &&

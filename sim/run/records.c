@@ -11,12 +11,12 @@ void sim_simulation_put_part(const struct sim_simulation *simulation,
                              struct sim_json_writer *json, const char *name)
 {
     const struct sim_cluster *cluster = simulation->cluster;
-    assert(cluster->why != NULL);
+    assert(cluster->recorder != NULL);
     sim_json_open_object(json, name);
     sim_json_put_number(json, "from_us", from_us);
     sim_json_put_number(json, "end_us", to_us);
     sim_json_put_number(json, "whole_us", cluster->now_us);
-    sim_why_put_columns(cluster->why, simulation->clients, from_us, to_us,
+    sim_why_put_columns(cluster->recorder, simulation->clients, from_us, to_us,
                         json);
     sim_json_close_object(json);
 }

@@ -116,8 +116,8 @@ void sim_cluster_carry_out(struct sim_cluster *cluster,
                            const struct sim_client_action *action)
 {
     sim_history_tell(cluster->trace, cluster__moment(cluster), action);
-    if (cluster->why != NULL) {
-        sim_why_ask(cluster->why, action);
+    if (cluster->recorder != NULL) {
+        sim_recorder_ask(cluster->recorder, action);
     }
     if (action->send && cluster__is_reached(cluster, action->node)) {
         uint32_t slot = sim_mail_put(cluster->mail, SIM_NONE, action->node,

@@ -91,7 +91,7 @@ static struct sim_letter *put(struct sim_mail *mail, uint32_t from, uint32_t to,
 }
 
 /* What a letter between nodes has covers what the other kinds have. */
-static_assert(offsetof(struct sim_letter, why_letter) >=
+static_assert(offsetof(struct sim_letter, recorded) >=
                   offsetof(struct sim_letter, reply) + sizeof(struct sim_reply),
               "sim_mail_put() leaves something of the letter before");
 
@@ -103,7 +103,7 @@ uint32_t sim_mail_put(struct sim_mail *mail, uint32_t from, uint32_t to,
     letter->copies = copies;
     letter->message = (struct sim_message){.kind = SIM_MESSAGE_OTHER};
     letter->posted_us = 0;
-    letter->why_letter = 0;
+    letter->recorded = 0;
     return letter->slot;
 }
 

@@ -1,5 +1,5 @@
 /* What a correct node does, and who did not. */
-#include "sim/explain/rules.h"
+#include "sim/rules/rules.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -42,12 +42,13 @@ static const struct {
      ", though the log says otherwise of a command"},
 };
 
-static enum why_rule of_check(const struct sim_why *why, struct why_text *text)
+static enum why_rule of_check(const struct sim_recorder *rec,
+                              struct sim_text *text)
 {
-    for (size_t i = 0; why->check != NULL && i < sizeof checks / sizeof *checks;
+    for (size_t i = 0; rec->check != NULL && i < sizeof checks / sizeof *checks;
          i++) {
-        if (strcmp(sim_check_name(checks[i].check), why->check) == 0) {
-            why__add(text, "%s", checks[i].how);
+        if (strcmp(sim_check_name(checks[i].check), rec->check) == 0) {
+            sim_text_add(text, "%s", checks[i].how);
             return checks[i].rule;
         }
     }
@@ -55,36 +56,36 @@ static enum why_rule of_check(const struct sim_why *why, struct why_text *text)
 }
 
 /* Entries that the disk has twice are easily counted twice. */
-static void add_overlap(struct why_text *text, const struct sim_why *why,
+static void add_overlap(struct sim_text *text, const struct sim_recorder *rec,
                         uint32_t record)
 {
-    const struct why_record *r = why__get(why, record);
-    uint64_t last = sim_log_tree_position(why->tree, r->tip).index;
+    const struct rec_record *r = rec__get(rec, record);
+    uint64_t last = sim_log_tree_position(rec->tree, r->tip).index;
     last = r->view.snapshot.index < last ? r->view.snapshot.index : last;
     if (r->first_index > 0 && r->first_index <= last) {
-        why__add(text, "; its snapshot and its log both cover ");
-        why__add_indexes(text, r->first_index, last);
+        sim_text_add(text, "; its snapshot and its log both cover ");
+        rec__add_indexes(text, r->first_index, last);
     }
 }
 
 /* A life that begins with something else than what is on the disk. */
-static enum why_rule of_life(const struct sim_why *why, uint32_t record,
-                             struct why_text *text)
+static enum why_rule of_life(const struct sim_recorder *rec, uint32_t record,
+                             struct sim_text *text)
 {
-    const struct why_record *r = why__get(why, record);
+    const struct rec_record *r = rec__get(rec, record);
     if (r->view.hard_state.term < r->disk.term) {
-        why__add(text, ", but starts with term %" PRIu64,
-                 r->view.hard_state.term);
+        sim_text_add(text, ", but starts with term %" PRIu64,
+                     r->view.hard_state.term);
         return WHY_TERM_NEVER_FALLS;
     }
     if (r->view.hard_state.term == r->disk.term &&
         r->view.hard_state.vote != r->disk.vote) {
-        why__add(text, ", but starts without that vote");
+        sim_text_add(text, ", but starts without that vote");
         return WHY_ONE_VOTE;
     }
-    enum why_rule rule = why__breach_of_end(why, record, text);
+    enum why_rule rule = why__breach_of_end(rec, record, text);
     if (rule != WHY_KEEPS_RULES) {
-        add_overlap(text, why, record);
+        add_overlap(text, rec, record);
     }
     return rule;
 }
@@ -118,21 +119,21 @@ static uint32_t hidden_by(enum why_rule rule)
 
 /* What was in force or in use is looked at in the order in which one thing
  * leads to another. */
-enum why_rule why__breach_of_step(const struct sim_why *why, uint32_t record,
-                                  struct why_text *text)
+enum why_rule why__breach_of_step(const struct sim_recorder *rec,
+                                  uint32_t record, struct sim_text *text)
 {
-    if (why__get(why, record)->kind == WHY_LIFE) {
-        return of_life(why, record, text);
+    if (rec__get(rec, record)->kind == REC_START) {
+        return of_life(rec, record, text);
     }
-    if (why__get(why, record)->kind != WHY_STEP) {
+    if (rec__get(rec, record)->kind != REC_STEP) {
         return WHY_KEEPS_RULES;
     }
-    if (why->refused && record == why->failed) {
-        return of_check(why, text); /* what it wrote is not in its log */
+    if (rec->refused && record == rec->failed) {
+        return of_check(rec, text); /* what it wrote is not in its log */
     }
-    typedef enum why_rule part(const struct sim_why *why, uint32_t record,
-                               struct why_text *text);
-    bool commits_first = why__commits_first(why, record);
+    typedef enum why_rule part(const struct sim_recorder *rec, uint32_t record,
+                               struct sim_text *text);
+    bool commits_first = rec__commits_first(rec, record);
     part *const parts[] = {
         why__breach_of_vote,
         commits_first ? why__breach_of_commit : why__breach_of_log,
@@ -143,36 +144,36 @@ enum why_rule why__breach_of_step(const struct sim_why *why, uint32_t record,
         why__breach_of_sending,
         why__breach_of_end,
     };
-    uint32_t node = why__get(why, record)->node;
+    uint32_t node = rec__get(rec, record)->node;
     enum why_rule rule = WHY_KEEPS_RULES;
-    size_t used = text->used;
+    size_t used = text->size;
     for (size_t i = 0;
          rule == WHY_KEEPS_RULES && i < sizeof parts / sizeof *parts; i++) {
-        rule = parts[i](why, record, text);
-        if (why__assumes(why, node, hidden_by(rule))) {
+        rule = parts[i](rec, record, text);
+        if (rec__assumes(rec, node, hidden_by(rule))) {
             rule = WHY_KEEPS_RULES;
-            text->used = used;
-            text->text[used] = '\0';
+            text->size = used;
+            text->bytes[used] = '\0';
         }
     }
-    return rule == WHY_KEEPS_RULES && record == why->failed
-               ? of_check(why, text)
+    return rule == WHY_KEEPS_RULES && record == rec->failed
+               ? of_check(rec, text)
                : rule;
 }
 
 /* --- where they show ------------------------------------------------------ */
 
-enum why_aspect why__aspect_of_rule(enum why_rule rule)
+enum rec_aspect why__aspect_of_rule(enum why_rule rule)
 {
     switch (rule) {
     case WHY_ONE_VOTE:
     case WHY_VOTE_FOR_NEWER_LOG:
-        return WHY_OF_VOTE;
+        return REC_OF_VOTE;
     case WHY_NO_VOTE_IN_NEW_TERM:
     case WHY_MAJORITY_ELECTS:
     case WHY_CAMPAIGNS_WHEN_TOLD:
     case WHY_TOLD_BY_LEADER:
-        return WHY_OF_ROLE;
+        return REC_OF_ROLE;
     case WHY_CONSISTENCY_CHECK:
     case WHY_APPENDS_WHAT_IS_SENT:
     case WHY_CONFLICT_IS_DELETED:
@@ -187,36 +188,36 @@ enum why_aspect why__aspect_of_rule(enum why_rule rule)
     case WHY_SNAPSHOT_REPLACES_LOG:
     case WHY_LOGS_WHAT_IS_ASKED:
     case WHY_CHANGE_AS_ASKED:
-        return WHY_OF_LOG;
+        return REC_OF_LOG;
     case WHY_MAJORITY_COMMITS:
     case WHY_OWN_TERM_COMMITS:
     case WHY_COMMIT_WITHIN_REQUEST:
     case WHY_COMMIT_NEVER_FALLS:
     case WHY_SNAPSHOT_BY_TERM:
-        return WHY_OF_COMMIT;
+        return REC_OF_COMMIT;
     case WHY_SNAPSHOT_OF_APPLIED:
     case WHY_BEGINS_WITH_SNAPSHOT:
     case WHY_SNAPSHOT_IS_REPLAY:
-        return WHY_OF_SNAPSHOT;
+        return REC_OF_SNAPSHOT;
     case WHY_APPLIES_COMMITTED:
     case WHY_APPLIES_DURABLE:
     case WHY_SESSIONS_ARE_REPLICATED:
-        return WHY_OF_APPLY;
+        return REC_OF_APPLY;
     case WHY_READ_AFTER_OWN_ENTRY:
     case WHY_READ_OF_APPLIED:
     case WHY_READ_CONFIRMED:
     case WHY_LEASE_EXCLUDES_LEADERS:
     case WHY_WITNESS_HAS_NO_STATE:
     case WHY_FOLLOWER_ASKS:
-        return WHY_OF_ANSWER;
+        return REC_OF_ANSWER;
     case WHY_ANSWERS_READS:
-        return WHY_OF_QUESTION;
+        return REC_OF_QUESTION;
     case WHY_ACKNOWLEDGES_MATCH:
     case WHY_DURABLE_FIRST:
     case WHY_TRANSFER_TO_COMPLETE_LOG:
     case WHY_WITNESS_FOLLOWS:
     case WHY_NAMES_PREVIOUS:
-        return WHY_OF_LETTER;
+        return REC_OF_MESSAGE;
     case WHY_KEEPS_RULES:
     case WHY_HIGHER_TERM_WINS:
     case WHY_TERM_NEVER_FALLS:
@@ -233,5 +234,5 @@ enum why_aspect why__aspect_of_rule(enum why_rule rule)
     case WHY_RULE_COUNT:
         break;
     }
-    return WHY_OF_BREACH;
+    return REC_OF_BREACH;
 }

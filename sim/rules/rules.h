@@ -9,7 +9,32 @@
 #ifndef SIM_WHY_RULES_H
 #define SIM_WHY_RULES_H
 
-#include "sim/explain/internal.h"
+#include "sim/record/queries.h"
+#include "sim/record/words.h"
+
+/* Room for the words of a breach. */
+#define RULES_TEXT_SIZE 1024u
+
+/* What a record is in a story: one side of a step, or what it stands for. */
+enum rec_aspect {
+    REC_OF_START,
+    REC_OF_CRASH,
+    REC_OF_ROLE, /* a candidate, a leader, none any more; a term */
+    REC_OF_VOTE, /* for another */
+    REC_OF_LOG,  /* entries appended, stored, cut off; `entry` is the one it is
+                    about */
+    REC_OF_COMMIT,
+    REC_OF_APPLY,
+    REC_OF_SNAPSHOT,  /* made, sent by another, or taken over */
+    REC_OF_QUESTION,  /* a read is asked for */
+    REC_OF_ANSWER,    /* reads may be answered */
+    REC_OF_BREACH,    /* nothing but that */
+    REC_OF_MESSAGE,   /* `number`: a message leaves */
+    REC_OF_OPERATION, /* `number`: of the history, answered */
+    REC_OF_EVENT,
+    REC_OF_STATE, /* `number`: what a node is at the end */
+    REC_ASPECT_COUNT
+};
 
 enum why_rule {
     WHY_KEEPS_RULES,
@@ -84,49 +109,39 @@ bool why__rule_guards_safety(enum why_rule rule);
 /* Whether the step, or the message as it left, is one that the paper forbids.
  * If so, the words for how are added to `text`, to go on a line about it:
  * "though it had voted for 2 in this term". */
-enum why_rule why__breach_of_step(const struct sim_why *why, uint32_t record,
-                                  struct why_text *text);
-enum why_rule why__breach_of_letter(const struct sim_why *why, uint32_t number,
-                                    struct why_text *text);
+enum why_rule why__breach_of_step(const struct sim_recorder *rec,
+                                  uint32_t record, struct sim_text *text);
+enum why_rule why__breach_of_message(const struct sim_recorder *rec,
+                                     uint32_t number, struct sim_text *text);
 
 /* Whether a follower stored what a request carries exactly where that says, and
  * the leader has the same entries elsewhere. */
-bool why__is_misplaced(const struct sim_why *why,
-                       const struct why_letter *letter);
+bool why__is_misplaced(const struct sim_recorder *rec,
+                       const struct rec_message *sent);
 
 /* Its parts, of a STEP, by file: rules_votes.c, rules_log.c, rules_commit.c,
  * rules_reads.c, rules_followers.c, rules_leaders.c, rules_sending.c. */
-enum why_rule why__breach_of_vote(const struct sim_why *why, uint32_t record,
-                                  struct why_text *text);
-enum why_rule why__breach_of_log(const struct sim_why *why, uint32_t record,
-                                 struct why_text *text);
-enum why_rule why__breach_of_commit(const struct sim_why *why, uint32_t record,
-                                    struct why_text *text);
-enum why_rule why__breach_of_read(const struct sim_why *why, uint32_t record,
-                                  struct why_text *text);
+enum why_rule why__breach_of_vote(const struct sim_recorder *rec,
+                                  uint32_t record, struct sim_text *text);
+enum why_rule why__breach_of_log(const struct sim_recorder *rec,
+                                 uint32_t record, struct sim_text *text);
+enum why_rule why__breach_of_commit(const struct sim_recorder *rec,
+                                    uint32_t record, struct sim_text *text);
+enum why_rule why__breach_of_read(const struct sim_recorder *rec,
+                                  uint32_t record, struct sim_text *text);
 
-enum why_rule why__breach_of_follower(const struct sim_why *why,
-                                      uint32_t record, struct why_text *text);
-enum why_rule why__breach_of_leader(const struct sim_why *why, uint32_t record,
-                                    struct why_text *text);
-enum why_rule why__breach_of_sending(const struct sim_why *why, uint32_t record,
-                                     struct why_text *text);
+enum why_rule why__breach_of_follower(const struct sim_recorder *rec,
+                                      uint32_t record, struct sim_text *text);
+enum why_rule why__breach_of_leader(const struct sim_recorder *rec,
+                                    uint32_t record, struct sim_text *text);
+enum why_rule why__breach_of_sending(const struct sim_recorder *rec,
+                                     uint32_t record, struct sim_text *text);
 
 /* Whether what the node shows as its log's end is not what it wrote. */
-enum why_rule why__breach_of_end(const struct sim_why *why, uint32_t record,
-                                 struct why_text *text);
+enum why_rule why__breach_of_end(const struct sim_recorder *rec,
+                                 uint32_t record, struct sim_text *text);
 
 /* Which side of a step a rule is about. */
-enum why_aspect why__aspect_of_rule(enum why_rule rule);
-
-/* Where the read that may be answered as number `nth` of the record was asked
- * for, at the same node; WHY_NONE. */
-uint32_t why__asked(const struct sim_why *why, uint32_t record, size_t nth);
-
-/* Whose answers the node got between two records to messages that it made from
- * the first on; itself included. Where an answer was not made by the step that
- * got the message, it is not known to which it is: `doubtful` has these. */
-struct sim_set why__heard_from(const struct sim_why *why, uint32_t from,
-                               uint32_t to, struct sim_set *doubtful);
+enum rec_aspect why__aspect_of_rule(enum why_rule rule);
 
 #endif

@@ -2,7 +2,7 @@
 #undef NDEBUG
 #include <assert.h>
 
-#include "sim/explain/rules.h"
+#include "sim/rules/rules.h"
 
 /* What is at risk if it is broken. */
 enum guards { SAFETY, AVAILABILITY };

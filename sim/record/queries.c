@@ -1,0 +1,441 @@
+#include "sim/record/queries.h"
+
+uint32_t rec__at(const struct sim_recorder *rec, uint32_t node, uint32_t record)
+{
+    uint32_t at =
+        record < rec->n_records ? record + 1 : (uint32_t)rec->n_records;
+    while (at > 0) {
+        at--;
+        const struct rec_record *r = rec__get(rec, at);
+        if (r->node == node && node != SIM_NONE && r->kind != REC_DURABLE) {
+            return at;
+        }
+    }
+    return REC_NONE;
+}
+
+struct sim_view rec__view_before(const struct sim_recorder *rec,
+                                 uint32_t record)
+{
+    uint32_t before = rec__get(rec, record)->before;
+    return before == REC_NONE ? (struct sim_view){0}
+                              : rec__get(rec, before)->view;
+}
+
+sim_tip rec__tip_before(const struct sim_recorder *rec, uint32_t record)
+{
+    uint32_t before = rec__get(rec, record)->before;
+    return before == REC_NONE ? SIM_ROOT : rec__get(rec, before)->tip;
+}
+
+const struct rec_record *rec__disk(const struct sim_recorder *rec,
+                                   uint32_t node, uint32_t record)
+{
+    for (uint32_t at = record; at > 0; at--) {
+        const struct rec_record *r = rec__get(rec, at - 1);
+        if (r->node != node) {
+            continue;
+        }
+        bool stores = r->kind == REC_DURABLE || r->kind == REC_START;
+        return stores                  ? r
+               : r->stored == REC_NONE ? NULL
+                                       : rec__get(rec, r->stored);
+    }
+    return NULL;
+}
+
+uint32_t rec__sent_from(const struct sim_recorder *rec, uint32_t record)
+{
+    uint32_t low = 0;
+    uint32_t high = (uint32_t)rec->n_messages;
+    while (low < high) {
+        uint32_t middle = low + (high - low) / 2;
+        if (rec->messages[middle].made < record) {
+            low = middle + 1;
+        } else {
+            high = middle;
+        }
+    }
+    return low;
+}
+
+const struct rec_message *rec__input(const struct sim_recorder *rec,
+                                     uint32_t record)
+{
+    uint32_t sent = rec__get(rec, record)->received;
+    return sent == REC_NONE ? NULL : &rec->messages[sent];
+}
+
+bool rec__assumes(const struct sim_recorder *rec, uint32_t node, uint32_t what)
+{
+    const struct sim_node_type *type = rec->machines[node].type;
+    return type != NULL && (type->assumes & what) != 0;
+}
+
+bool rec__is_apart(const struct sim_recorder *rec,
+                   const struct rec_message *sent)
+{
+    return rec__assumes(rec, sent->from, SIM_ASSUMES_HEARTBEATS_APART) &&
+           sent->message.kind == SIM_MESSAGE_APPEND_REQUEST &&
+           sent->message.n_entries == 0 && sent->message.place.index == 0;
+}
+
+/* --- roles ---------------------------------------------------------------- */
+
+static bool has_role(const struct sim_view *view, enum sim_role role,
+                     uint64_t term)
+{
+    return view->role == role && view->hard_state.term == term;
+}
+
+static uint32_t became(const struct sim_recorder *rec, uint32_t node,
+                       enum sim_role role, uint64_t term, uint32_t record)
+{
+    for (uint32_t at = rec__at(rec, node, record); at != REC_NONE;
+         at = rec__get(rec, at)->before) {
+        struct sim_view before = rec__view_before(rec, at);
+        const struct rec_record *r = rec__get(rec, at);
+        if (r->kind == REC_STEP && has_role(&r->view, role, term) &&
+            !has_role(&before, role, term)) {
+            return at;
+        }
+    }
+    return REC_NONE;
+}
+
+bool rec__leads(const struct sim_recorder *rec, uint32_t record)
+{
+    struct sim_view before = rec__view_before(rec, record);
+    const struct sim_view *after = &rec__get(rec, record)->view;
+    return after->role == SIM_LEADER ||
+           has_role(&before, SIM_LEADER, after->hard_state.term);
+}
+
+bool rec__commits_first(const struct sim_recorder *rec, uint32_t record)
+{
+    const struct rec_record *r = rec__get(rec, record);
+    struct sim_view before = rec__view_before(rec, record);
+    bool answers =
+        r->input == SIM_INPUT_MESSAGE || r->input == SIM_INPUT_WRITTEN;
+    return r->kind == REC_STEP && answers && rec__leads(rec, record) &&
+           r->view.commit_index > before.commit_index &&
+           r->view.commit_index <= before.last.index;
+}
+
+/* The part of its log by whose latest configuration the node goes. */
+static sim_tip in_force(const struct sim_recorder *rec, uint32_t node,
+                        sim_tip tip, const struct sim_view *view)
+{
+    if (!rec__assumes(rec, node, SIM_ASSUMES_MEMBERS_AT_COMMIT) ||
+        (rec->machines[node].type->shows & SIM_SHOWS_CONFIGURATION) == 0) {
+        return tip;
+    }
+    sim_tip shown =
+        sim_log_tree_ancestor(rec->tree, tip, view->configuration.index);
+    return shown == SIM_NO_TIP ? tip : shown;
+}
+
+const struct sim_configuration *rec__members_of(const struct sim_recorder *rec,
+                                                uint32_t record)
+{
+    const struct rec_record *r = rec__get(rec, record);
+    return rec__members(rec, in_force(rec, r->node, r->tip, &r->view));
+}
+
+const struct sim_configuration *
+rec__members_before(const struct sim_recorder *rec, uint32_t record)
+{
+    struct sim_view before = rec__view_before(rec, record);
+    return rec__members(rec, in_force(rec, rec__get(rec, record)->node,
+                                      rec__tip_before(rec, record), &before));
+}
+
+sim_tip rec__ruling_tip(const struct sim_recorder *rec, uint32_t record)
+{
+    const struct rec_record *r = rec__get(rec, record);
+    struct sim_view before = rec__view_before(rec, record);
+    return rec__commits_first(rec, record)
+               ? in_force(rec, r->node, rec__tip_before(rec, record), &before)
+               : in_force(rec, r->node, r->tip, &r->view);
+}
+
+uint32_t rec__led(const struct sim_recorder *rec, uint32_t node, uint64_t term,
+                  uint32_t record)
+{
+    return became(rec, node, SIM_LEADER, term, record);
+}
+
+uint32_t rec__campaigned(const struct sim_recorder *rec, uint32_t node,
+                         uint64_t term, uint32_t record)
+{
+    return became(rec, node, SIM_CANDIDATE, term, record);
+}
+
+uint32_t rec__voted(const struct sim_recorder *rec, uint32_t node,
+                    uint64_t term, uint32_t candidate, uint32_t record)
+{
+    for (uint32_t at = rec__at(rec, node, record); at != REC_NONE;
+         at = rec__get(rec, at)->before) {
+        struct sim_hard_state before = rec__view_before(rec, at).hard_state;
+        struct sim_hard_state after = rec__get(rec, at)->view.hard_state;
+        bool same = before.term == after.term && before.vote == after.vote;
+        if (rec__get(rec, at)->kind == REC_STEP && !same &&
+            after.term == term && after.vote != SIM_NONE &&
+            (candidate == SIM_NONE || after.vote == candidate)) {
+            return at;
+        }
+    }
+    return REC_NONE;
+}
+
+bool rec__keeps_old_vote(const struct sim_recorder *rec, uint32_t record)
+{
+    const struct rec_record *r = rec__get(rec, record);
+    const struct rec_message *sent = rec__input(rec, record);
+    struct sim_hard_state had = rec__view_before(rec, record).hard_state;
+    struct sim_hard_state has = r->view.hard_state;
+    return r->kind == REC_STEP && has.term > had.term && has.vote == had.vote &&
+           has.vote != SIM_NONE && has.vote != r->node &&
+           (sent == NULL || sent->from != has.vote);
+}
+
+uint32_t rec__crash_between(const struct sim_recorder *rec, uint32_t node,
+                            uint32_t from, uint32_t to)
+{
+    for (uint32_t at = rec__at(rec, node, to); at != REC_NONE && at > from;
+         at = rec__get(rec, at)->before) {
+        if (rec__get(rec, at)->kind == REC_CRASH) {
+            return at;
+        }
+    }
+    return REC_NONE;
+}
+
+/* --- logs ----------------------------------------------------------------- */
+
+/* A log that came back from the disk as it was in memory did not come then. */
+static uint32_t turned(const struct sim_recorder *rec, uint32_t node,
+                       sim_tip entry, uint32_t record, bool has)
+{
+    for (uint32_t at = rec__at(rec, node, record); at != REC_NONE;
+         at = rec__get(rec, at)->before) {
+        bool after =
+            sim_log_tree_contains(rec->tree, rec__get(rec, at)->tip, entry);
+        bool before =
+            rec__get(rec, at)->before != REC_NONE &&
+            sim_log_tree_contains(rec->tree, rec__tip_before(rec, at), entry);
+        if (after == has && before != has) {
+            return at;
+        }
+    }
+    return REC_NONE;
+}
+
+uint32_t rec__got(const struct sim_recorder *rec, uint32_t node, sim_tip entry,
+                  uint32_t record)
+{
+    return turned(rec, node, entry, record, true);
+}
+
+uint32_t rec__lost(const struct sim_recorder *rec, uint32_t node, sim_tip entry,
+                   uint32_t record)
+{
+    uint32_t at = turned(rec, node, entry, record, false);
+    return at != REC_NONE && rec__get(rec, at)->before == REC_NONE ? REC_NONE
+                                                                   : at;
+}
+
+uint32_t rec__first_with(const struct sim_recorder *rec, sim_tip entry)
+{
+    for (uint32_t at = 0; at < rec->n_records; at++) {
+        const struct rec_record *r = rec__get(rec, at);
+        if ((r->kind == REC_STEP || r->kind == REC_START) &&
+            sim_log_tree_contains(rec->tree, r->tip, entry)) {
+            return at;
+        }
+    }
+    return REC_NONE;
+}
+
+uint32_t rec__committed(const struct sim_recorder *rec, uint32_t node,
+                        uint64_t index, uint32_t record)
+{
+    uint32_t found = REC_NONE;
+    for (uint32_t at = rec__at(rec, node, record); at != REC_NONE;
+         at = rec__get(rec, at)->before) {
+        const struct rec_record *r = rec__get(rec, at);
+        if (r->kind == REC_CRASH && found != REC_NONE) {
+            return found;
+        }
+        if (r->view.commit_index >= index && r->kind != REC_CRASH) {
+            found = at;
+        } else if (found != REC_NONE) {
+            return found;
+        }
+    }
+    return found;
+}
+
+uint64_t rec__applied(const struct sim_recorder *rec, uint32_t node,
+                      uint32_t record)
+{
+    for (uint32_t at = rec__at(rec, node, record); at != REC_NONE;
+         at = rec__get(rec, at)->before) {
+        const struct rec_record *r = rec__get(rec, at);
+        if (r->kind == REC_START) {
+            return 0;
+        }
+        if (r->n_applied > 0) {
+            return r->applied_from + r->n_applied - 1;
+        }
+        if (r->restored.index > 0) {
+            return r->restored.index;
+        }
+    }
+    return 0;
+}
+
+sim_tip rec__commit_tip(const struct sim_recorder *rec, uint32_t record)
+{
+    const struct rec_record *r = rec__get(rec, record);
+    sim_tip tip =
+        sim_log_tree_ancestor(rec->tree, r->tip, r->view.commit_index);
+    return tip == SIM_NO_TIP ? r->tip : tip;
+}
+
+const struct sim_configuration *rec__members(const struct sim_recorder *rec,
+                                             sim_tip tip)
+{
+    return sim_memberships_of(rec->memberships, tip);
+}
+
+/* --- who counted ---------------------------------------------------------- */
+
+struct sim_set rec__votes(const struct sim_recorder *rec, uint32_t record,
+                          struct sim_set *stale)
+{
+    const struct rec_record *r = rec__get(rec, record);
+    uint64_t term = r->view.hard_state.term;
+    struct sim_set votes = {{0}};
+    *stale = votes;
+    if (r->view.hard_state.vote == r->node) {
+        sim_set_add(&votes, r->node);
+    }
+    for (uint32_t at = record; at != REC_NONE; at = rec__get(rec, at)->before) {
+        const struct rec_message *sent = rec__input(rec, at);
+        if (rec__view_before(rec, at).hard_state.term != term) {
+            break;
+        }
+        if (sent == NULL || sent->message.kind != SIM_MESSAGE_VOTE_RESPONSE ||
+            !sent->message.granted) {
+            continue;
+        }
+        sim_set_add(sent->message.term == term ? &votes : stale, sent->from);
+    }
+    *stale = sim_set_without(stale, &votes);
+    return votes;
+}
+
+/* Of an answer that does not say how far the log matches, the disk tells. */
+static bool acknowledges(const struct sim_recorder *rec,
+                         const struct rec_message *sent, uint64_t term,
+                         sim_tip entry)
+{
+    if (sent == NULL || !sent->message.granted || sent->message.term != term ||
+        (sent->message.kind != SIM_MESSAGE_APPEND_RESPONSE &&
+         sent->message.kind != SIM_MESSAGE_INSTALL_RESPONSE)) {
+        return false;
+    }
+    const struct rec_record *disk = rec__disk(rec, sent->from, sent->left);
+    return sent->message.match_index >=
+               sim_log_tree_position(rec->tree, entry).index ||
+           (sent->message.match_index == 0 && disk != NULL &&
+            sim_log_tree_contains(rec->tree, disk->tip, entry));
+}
+
+struct sim_set rec__acknowledged(const struct sim_recorder *rec,
+                                 uint32_t record, uint64_t index)
+{
+    const struct rec_record *r = rec__get(rec, record);
+    uint64_t term = r->view.hard_state.term;
+    struct sim_set set = {{0}};
+    const struct rec_record *disk = rec__disk(rec, r->node, record);
+    sim_tip entry = sim_log_tree_ancestor(rec->tree, r->tip, index);
+    if (disk != NULL && entry != SIM_NO_TIP &&
+        sim_log_tree_contains(rec->tree, disk->tip, entry)) {
+        sim_set_add(&set, r->node);
+    }
+    for (uint32_t at = record; at != REC_NONE; at = rec__get(rec, at)->before) {
+        const struct rec_record *step = rec__get(rec, at);
+        struct sim_view before = rec__view_before(rec, at);
+        bool leads = has_role(&step->view, SIM_LEADER, term) ||
+                     has_role(&before, SIM_LEADER, term);
+        if (!leads ||
+            sim_log_tree_position(rec->tree, step->tip).index < index) {
+            break; /* it did not lead, or did not have that entry */
+        }
+        const struct rec_message *sent = rec__input(rec, at);
+        if (entry != SIM_NO_TIP && acknowledges(rec, sent, term, entry)) {
+            sim_set_add(&set, sent->from);
+        }
+    }
+    return set;
+}
+
+/* --- reads ---------------------------------------------------------------- */
+
+uint32_t rec__asked(const struct sim_recorder *rec, uint32_t record, size_t nth)
+{
+    const struct rec_record *r = rec__get(rec, record);
+    uint64_t tag = rec->tags[r->ready + nth];
+    for (uint32_t at = record; at != REC_NONE; at = rec__get(rec, at)->before) {
+        const struct rec_record *step = rec__get(rec, at);
+        if (step->kind == REC_STEP && step->input == SIM_INPUT_READ &&
+            step->tag == tag) {
+            return at;
+        }
+    }
+    return REC_NONE;
+}
+
+struct sim_set rec__heard_from(const struct sim_recorder *rec, uint32_t from,
+                               uint32_t to, struct sim_set *doubtful)
+{
+    struct sim_set heard = {{0}};
+    *doubtful = heard;
+    sim_set_add(&heard, rec__get(rec, to)->node);
+    for (uint32_t at = to; at != REC_NONE && at > from;
+         at = rec__get(rec, at)->before) {
+        const struct rec_message *answer = rec__input(rec, at);
+        if (answer == NULL ||
+            answer->message.term != rec__get(rec, to)->view.hard_state.term) {
+            continue;
+        }
+        const struct rec_message *question = rec__input(rec, answer->made);
+        bool own =
+            question != NULL && question->from == rec__get(rec, to)->node;
+        if (own && question->made >= from) {
+            sim_set_add(&heard, answer->from);
+        } else if (!own ||
+                   (answer->message.kind == SIM_MESSAGE_READ_RESPONSE &&
+                    question->message.kind != SIM_MESSAGE_READ_REQUEST)) {
+            sim_set_add(doubtful, answer->from);
+        }
+    }
+    *doubtful = sim_set_without(doubtful, &heard);
+    return heard;
+}
+
+/* --- the world ------------------------------------------------------------ */
+
+static const struct rec_conditions usual;
+
+const struct rec_conditions *rec__conditions_at(const struct sim_recorder *rec,
+                                                uint64_t time_us)
+{
+    size_t n = rec->n_conditions;
+    while (n > 0 && rec->conditions[n - 1].time_us > time_us) {
+        n--;
+    }
+    return n > 0 ? &rec->conditions[n - 1] : &usual;
+}

@@ -1,0 +1,137 @@
+/* Questions about the records: which nodes voted, which stored an entry.
+ * Records and messages are named by their numbers. */
+#ifndef SIM_RECORD_QUERIES_H
+#define SIM_RECORD_QUERIES_H
+
+#include "sim/record/recorder.h"
+
+static inline const struct rec_record *rec__get(const struct sim_recorder *rec,
+                                                uint32_t record)
+{
+    return &rec->records[record];
+}
+
+/* The last START, CRASH or STEP of the node that is not after `record`, which
+ * may be any; REC_NONE. */
+uint32_t rec__at(const struct sim_recorder *rec, uint32_t node,
+                 uint32_t record);
+
+/* The node's view and log before `record`; all zero, and the root, before its
+ * first. */
+struct sim_view rec__view_before(const struct sim_recorder *rec,
+                                 uint32_t record);
+sim_tip rec__tip_before(const struct sim_recorder *rec, uint32_t record);
+
+/* What the disk of the node holds when `record` is the next to come. */
+const struct rec_record *rec__disk(const struct sim_recorder *rec,
+                                   uint32_t node, uint32_t record);
+
+/* Whether the node leads its term in the step: after it, or before it, as one
+ * that steps down when it has committed its own removal. */
+bool rec__leads(const struct sim_recorder *rec, uint32_t record);
+
+/* Whether the leader committed in the step what it had, and then appended
+ * something; not the other way round. */
+bool rec__commits_first(const struct sim_recorder *rec, uint32_t record);
+
+/* The members that the node goes by after the record, and before it: by the
+ * latest configuration in its log, or by the one that it shows if it changes
+ * them at the commit. NULL: nobody can read them. */
+const struct sim_configuration *rec__members_of(const struct sim_recorder *rec,
+                                                uint32_t record);
+const struct sim_configuration *
+rec__members_before(const struct sim_recorder *rec, uint32_t record);
+
+/* The log by whose members the leader counts what it commits in the record. */
+sim_tip rec__ruling_tip(const struct sim_recorder *rec, uint32_t record);
+
+/* Where the node, not after `record`, became leader of `term`, or a candidate
+ * of it; REC_NONE. */
+uint32_t rec__led(const struct sim_recorder *rec, uint32_t node, uint64_t term,
+                  uint32_t record);
+uint32_t rec__campaigned(const struct sim_recorder *rec, uint32_t node,
+                         uint64_t term, uint32_t record);
+
+/* Where the node, not after `record`, gave its vote of `term` to the candidate
+ * last, in its memory; REC_NONE. With SIM_NONE: to anybody. */
+uint32_t rec__voted(const struct sim_recorder *rec, uint32_t node,
+                    uint64_t term, uint32_t candidate, uint32_t record);
+
+/* Whether the node adopts a newer term in the step, and keeps the vote for
+ * another one of the term before, which did not request it again. */
+bool rec__keeps_old_vote(const struct sim_recorder *rec, uint32_t record);
+
+/* Where the log of the node, not after `record`, last came to have `entry`, and
+ * where it last lost it; REC_NONE: that never was. */
+uint32_t rec__got(const struct sim_recorder *rec, uint32_t node, sim_tip entry,
+                  uint32_t record);
+uint32_t rec__lost(const struct sim_recorder *rec, uint32_t node, sim_tip entry,
+                   uint32_t record);
+
+/* Where the log of any node came to have the entry first; REC_NONE. */
+uint32_t rec__first_with(const struct sim_recorder *rec, sim_tip entry);
+
+/* Where the commit index of the node, not after `record` and in the same life,
+ * reached `index`; REC_NONE. */
+uint32_t rec__committed(const struct sim_recorder *rec, uint32_t node,
+                        uint64_t index, uint32_t record);
+
+/* How far the state machine of the node has come by `record`, as it was given
+ * entries and snapshots in this life. */
+uint64_t rec__applied(const struct sim_recorder *rec, uint32_t node,
+                      uint32_t record);
+
+/* The last crash of the node after `from` and before `to`; REC_NONE. */
+uint32_t rec__crash_between(const struct sim_recorder *rec, uint32_t node,
+                            uint32_t from, uint32_t to);
+
+/* The message that is the input of the record; NULL: none. */
+const struct rec_message *rec__input(const struct sim_recorder *rec,
+                                     uint32_t record);
+
+/* Whether the node's type assumes any of these (SIM_ASSUMES_...). */
+bool rec__assumes(const struct sim_recorder *rec, uint32_t node, uint32_t what);
+
+/* Whether it is a heartbeat that names no place in the log. */
+bool rec__is_apart(const struct sim_recorder *rec,
+                   const struct rec_message *sent);
+
+/* The first message that was made by the record or after it: the number of them
+ * all if none was. Messages are in the order in which they were made. */
+uint32_t rec__sent_from(const struct sim_recorder *rec, uint32_t record);
+
+/* Who voted for the node that became leader in `record`, by answers that it got
+ * as candidate, itself included; `stale` are those whose answers were of an
+ * older term. */
+struct sim_set rec__votes(const struct sim_recorder *rec, uint32_t record,
+                          struct sim_set *stale);
+
+/* Who acknowledged `index` to the node that leads in `record`, in its term and
+ * by then; itself included if its disk holds it. */
+struct sim_set rec__acknowledged(const struct sim_recorder *rec,
+                                 uint32_t record, uint64_t index);
+
+/* The last entry of the log in memory after the record that is committed. */
+sim_tip rec__commit_tip(const struct sim_recorder *rec, uint32_t record);
+
+/* The members by the log `tip`; NULL: nobody can read them. */
+const struct sim_configuration *rec__members(const struct sim_recorder *rec,
+                                             sim_tip tip);
+
+/* Where the read that may be answered as number `nth` of the record was asked
+ * for, at the same node; REC_NONE. */
+uint32_t rec__asked(const struct sim_recorder *rec, uint32_t record,
+                    size_t nth);
+
+/* Whose answers the node got between two records to messages that it made from
+ * the first on; itself included. Where an answer was not made by the step that
+ * got the message, it is not known to which it is: `doubtful` has these. */
+struct sim_set rec__heard_from(const struct sim_recorder *rec, uint32_t from,
+                               uint32_t to, struct sim_set *doubtful);
+
+/* The conditions at that time. Never NULL; valid until the recorder gets
+ * others. */
+const struct rec_conditions *rec__conditions_at(const struct sim_recorder *rec,
+                                                uint64_t time_us);
+
+#endif

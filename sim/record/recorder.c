@@ -1,0 +1,356 @@
+#undef NDEBUG
+#include "sim/record/recorder.h"
+
+#include <assert.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/memory.h"
+
+/* --- records -------------------------------------------------------------- */
+
+/* One more, all zero but for time and place. Valid until the next. */
+static struct rec_record *add(struct sim_recorder *rec, enum rec_kind kind,
+                              uint32_t node)
+{
+    assert(node <= rec->n);
+    assert(rec->n_records < REC_NONE);
+    rec->records = sim_grow(rec->records, &rec->records_capacity,
+                            rec->n_records + 1, sizeof *rec->records);
+    struct rec_record *record = &rec->records[rec->n_records];
+    *record = (struct rec_record){
+        .kind = kind,
+        .node = node,
+        .before = rec->latest[node],
+        .stored = rec->stored[node],
+        .step = rec->step,
+        .time_us = rec->time_us,
+        .received = REC_NONE,
+    };
+    if (kind == REC_START || kind == REC_CRASH || kind == REC_STEP) {
+        rec->latest[node] = (uint32_t)rec->n_records;
+    }
+    if (kind == REC_START || kind == REC_DURABLE) {
+        rec->stored[node] = (uint32_t)rec->n_records;
+    }
+    rec->n_records++;
+    return record;
+}
+
+/* Returns the place of a copy. */
+static size_t keep_text(struct sim_recorder *rec, const char *words,
+                        size_t size)
+{
+    size_t place = rec->n_texts;
+    rec->texts =
+        sim_grow(rec->texts, &rec->texts_capacity, place + size + 1, 1);
+    memcpy(rec->texts + place, words, size);
+    rec->texts[place + size] = '\0';
+    rec->n_texts += size + 1;
+    return place;
+}
+
+static void hear(struct sim_trace_sink *base, const char *words, size_t size)
+{
+    struct sim_recorder *rec = (struct sim_recorder *)base;
+    struct rec_record *record = add(rec, REC_EVENT, SIM_NONE);
+    record->text = keep_text(rec, words, size);
+    record->text_size = size;
+}
+
+/* --- clients -------------------------------------------------------------- */
+
+static void note_end(struct sim_recorder *rec,
+                     const struct sim_clients *clients, uint32_t number)
+{
+    struct rec_operation *operation = &rec->operations[number];
+    const struct sim_history_operation *known =
+        sim_history_get(sim_clients_history(clients), number);
+    char text[SIM_OPERATION_TEXT_SIZE];
+    sim_clients_describe(clients, number, text);
+    operation->node = known->result.node;
+    operation->answered_us = known->returned_us;
+    operation->text = keep_text(rec, text, strlen(text));
+}
+
+void sim_recorder_ask(struct sim_recorder *rec,
+                      const struct sim_client_action *action)
+{
+    if (action->clients == NULL) {
+        return;
+    }
+    if (action->ended != SIM_NO_OPERATION) {
+        note_end(rec, action->clients, action->ended);
+    }
+    if (action->begun != SIM_NO_OPERATION) {
+        assert(action->begun == rec->n_operations);
+        rec->operations =
+            sim_grow(rec->operations, &rec->operations_capacity,
+                     rec->n_operations + 1, sizeof *rec->operations);
+        rec->operations[rec->n_operations++] =
+            (struct rec_operation){.client = action->client,
+                                   .called_us = rec->time_us,
+                                   .text = SIZE_MAX};
+    }
+}
+
+/* --- a life of the recorder ---------------------------------------------- */
+
+struct sim_recorder *sim_recorder_new(const struct sim_log_tree *tree,
+                                      struct sim_memberships *memberships,
+                                      uint32_t n_nodes, bool leases)
+{
+    assert(tree != NULL);
+    assert(memberships != NULL);
+    assert(n_nodes >= 1);
+    assert(n_nodes <= SIM_MAX_NODES);
+    struct sim_recorder *rec = sim_calloc(1, sizeof *rec);
+    rec->tree = tree;
+    rec->memberships = memberships;
+    rec->n = n_nodes;
+    rec->leases = leases;
+    rec->hearer.line = hear;
+    rec->failed = REC_NONE;
+    rec->latest = sim_calloc((size_t)n_nodes + 1, sizeof *rec->latest);
+    rec->stored = sim_calloc((size_t)n_nodes + 1, sizeof *rec->stored);
+    rec->machines = sim_calloc((size_t)n_nodes + 1, sizeof *rec->machines);
+    for (uint32_t i = 0; i <= n_nodes; i++) {
+        rec->latest[i] = REC_NONE;
+        rec->stored[i] = REC_NONE;
+    }
+    return rec;
+}
+
+void sim_recorder_free(struct sim_recorder *rec)
+{
+    if (rec == NULL) {
+        return;
+    }
+    free(rec->latest);
+    free(rec->stored);
+    free(rec->machines);
+    free(rec->records);
+    free(rec->messages);
+    free(rec->operations);
+    free(rec->tags);
+    free(rec->texts);
+    free(rec->conditions);
+    free(rec);
+}
+
+void sim_recorder_set_node(struct sim_recorder *rec, uint32_t node,
+                           const struct sim_node_type *type,
+                           const struct sim_node_options *options)
+{
+    assert(node >= 1);
+    assert(node <= rec->n);
+    rec->machines[node] = (struct rec_machine){type, options};
+}
+
+void sim_recorder_set_time(struct sim_recorder *rec, uint64_t step,
+                           uint64_t time_us)
+{
+    rec->step = step;
+    rec->time_us = time_us;
+}
+
+/* --- lives of nodes ------------------------------------------------------- */
+
+void sim_recorder_boot(struct sim_recorder *rec, uint32_t node, sim_tip durable,
+                       struct sim_hard_state hard_state,
+                       const struct sim_view *view, uint64_t first_index)
+{
+    struct rec_record *record = add(rec, REC_START, node);
+    record->view = *view;
+    record->first_index = first_index;
+    record->disk = hard_state;
+    record->tip = durable;
+}
+
+void sim_recorder_durable(struct sim_recorder *rec, uint32_t node,
+                          sim_tip durable, struct sim_hard_state hard_state)
+{
+    struct rec_record *record = add(rec, REC_DURABLE, node);
+    record->disk = hard_state;
+    record->tip = durable;
+}
+
+void sim_recorder_crash(struct sim_recorder *rec, uint32_t node, bool by_write)
+{
+    struct rec_record *record = add(rec, REC_CRASH, node);
+    assert(record->before != REC_NONE);
+    record->by_write = by_write;
+    record->view = rec->records[record->before].view;
+    record->tip = rec->records[record->before].tip;
+}
+
+/* --- a step --------------------------------------------------------------- */
+
+static void note_answer(struct sim_recorder *rec, uint64_t tag)
+{
+    uint32_t at = (uint32_t)rec->n_records - 1;
+    while (at != REC_NONE && (rec->records[at].input != SIM_INPUT_READ ||
+                              rec->records[at].tag != tag)) {
+        at = rec->records[at].before;
+    }
+    if (at != REC_NONE) {
+        rec->records[at].answered = true;
+    }
+}
+
+static void note_tag(struct sim_recorder *rec, struct rec_record *record,
+                     uint64_t tag)
+{
+    rec->tags = sim_grow(rec->tags, &rec->tags_capacity, rec->n_tags + 1,
+                         sizeof *rec->tags);
+    if (record->n_ready == 0) {
+        record->ready = rec->n_tags;
+    }
+    rec->tags[rec->n_tags] = tag;
+    rec->n_tags++;
+    record->n_ready++;
+}
+
+static void note_apply(struct rec_record *record,
+                       const struct sim_output *output)
+{
+    if (record->n_applied == 0) {
+        record->applied_from = output->apply.first_index;
+    }
+    record->n_applied += output->apply.n_entries;
+    for (uint32_t i = 0; i < output->apply.n_entries; i++) {
+        const struct sim_entry *entry = &output->apply.entries[i];
+        if (entry->kind == SIM_ENTRY_SESSION && entry->session != 0) {
+            record->closed = entry->session;
+        }
+        if (entry->verdict != SIM_COMMAND_FRESH && record->change_index == 0) {
+            record->change_index = output->apply.first_index + i;
+            record->verdict = entry->verdict;
+        }
+    }
+}
+
+static void note_output(struct sim_recorder *rec, struct rec_record *record,
+                        const struct sim_output *output)
+{
+    switch (output->kind) {
+    case SIM_OUTPUT_WRITE:
+        if (output->write.has_snapshot) {
+            record->snapshot = output->write.snapshot.position;
+        }
+        break;
+    case SIM_OUTPUT_ACCEPTED:
+        record->accepted = true;
+        record->place = output->accepted.position;
+        break;
+    case SIM_OUTPUT_RESTORE:
+        record->restored = output->restore.position;
+        break;
+    case SIM_OUTPUT_APPLY:
+        note_apply(record, output);
+        break;
+    case SIM_OUTPUT_READY:
+        note_tag(rec, record, output->ready.tag);
+        note_answer(rec, output->ready.tag);
+        break;
+    case SIM_OUTPUT_TIMER:
+        record->deadline_us = output->timer.deadline_us;
+        break;
+    case SIM_OUTPUT_REJECTED:
+        record->put_off = output->rejected.reason == SIM_LATER;
+        if (record->tag != output->rejected.tag ||
+            record->input == SIM_INPUT_READ) {
+            note_answer(rec, output->rejected.tag);
+        }
+        break;
+    case SIM_OUTPUT_SEND:
+        break;
+    }
+}
+
+void sim_recorder_step(struct sim_recorder *rec,
+                       const struct sim_observation *seen, uint32_t received)
+{
+    sim_recorder_set_time(rec, seen->step, seen->time_us);
+    struct rec_record *record = add(rec, REC_STEP, seen->node);
+    record->view = *seen->after;
+    record->tip = seen->tip_after;
+    record->input = seen->input->kind;
+    record->local_us = seen->input->now_us;
+    record->received = received;
+    record->deadline_us = record->before == REC_NONE
+                              ? SIM_NEVER
+                              : rec->records[record->before].deadline_us;
+    record->in_session = seen->input->kind == SIM_INPUT_PROPOSAL &&
+                         seen->input->proposal.session != 0;
+    record->transfer_to = seen->input->kind == SIM_INPUT_TRANSFER
+                              ? seen->input->transfer.to
+                              : SIM_NONE;
+    record->lease = seen->input->kind == SIM_INPUT_READ &&
+                    seen->input->read.lease && rec->leases;
+    if (!sim_input_asks(seen->input, &record->tag)) {
+        record->tag = 0;
+    }
+    if (received != REC_NONE) {
+        struct rec_message *sent = &rec->messages[received];
+        sent->fate = REC_ARRIVED;
+        if (sent->arrived == REC_NONE) {
+            sent->arrived = (uint32_t)rec->n_records - 1;
+        }
+    }
+    for (size_t i = 0; i < seen->outputs->count; i++) {
+        note_output(rec, record, &seen->outputs->items[i]);
+    }
+}
+
+/* --- messages ------------------------------------------------------------- */
+
+uint32_t sim_recorder_send(struct sim_recorder *rec, uint32_t node, uint32_t to,
+                           const struct sim_message *message)
+{
+    assert(rec->n_messages < REC_NONE);
+    rec->messages = sim_grow(rec->messages, &rec->messages_capacity,
+                             rec->n_messages + 1, sizeof *rec->messages);
+    rec->messages[rec->n_messages] = (struct rec_message){
+        .from = node,
+        .to = to,
+        .made = rec->latest[node],
+        .arrived = REC_NONE,
+        .left_us = SIM_NEVER,
+        .lost_us = SIM_NEVER,
+        .fate = REC_NEVER_LEFT,
+        .message = *message,
+    };
+    return (uint32_t)rec->n_messages++;
+}
+
+void sim_recorder_leaves(struct sim_recorder *rec, uint32_t number)
+{
+    struct rec_message *sent = &rec->messages[number];
+    sent->left_us = rec->time_us;
+    sent->left_step = rec->step;
+    sent->left = (uint32_t)rec->n_records;
+    sent->fate = REC_UNDER_WAY;
+}
+
+/* One of two copies may have come through. */
+void sim_recorder_lost(struct sim_recorder *rec, uint32_t number,
+                       enum rec_fate fate)
+{
+    struct rec_message *sent = &rec->messages[number];
+    if (sent->fate != REC_ARRIVED) {
+        sent->fate = fate;
+        sent->lost_us = rec->time_us;
+    }
+}
+
+void sim_recorder_note_conditions(struct sim_recorder *rec,
+                                  const struct rec_conditions *conditions)
+{
+    struct rec_conditions now = *conditions;
+    now.time_us = rec->time_us;
+    rec->conditions = sim_grow(rec->conditions, &rec->conditions_capacity,
+                               rec->n_conditions + 1, sizeof *rec->conditions);
+    rec->conditions[rec->n_conditions] = now;
+    rec->n_conditions++;
+}

@@ -1,0 +1,201 @@
+/* The recorder keeps the whole past of a run as plain records.
+ *
+ * It is told what the checker is told, and besides that which message is which:
+ * when it was made, left, was lost, arrived. It concludes nothing; rules,
+ * explanations and the viewer read the records afterwards.
+ *
+ * It only watches: it holds no node, draws no random number, and the run's hash
+ * is the same with it. Memory follows the length of the run, some 500 bytes a
+ * step, so a run has a recorder only if something will read it.
+ *
+ * The order of calls is that of sim/check/checker.h: boot, step, durable,
+ * crash; and besides, for the messages of a step, after it: send for each in
+ * their order, then leaves or lost for each as it comes about.
+ */
+#ifndef SIM_RECORDER_H
+#define SIM_RECORDER_H
+
+#include "sim/check/checker.h"
+#include "sim/clients/clients.h"
+#include "sim/trace/trace.h"
+
+/* No record, or no message. */
+#define REC_NONE UINT32_MAX
+
+enum rec_kind {
+    REC_START,   /* begins; `view` as created, `tip` from the disk */
+    REC_CRASH,   /* `view` and `tip` of the last moment in memory */
+    REC_STEP,    /* `view` and `tip` after it */
+    REC_DURABLE, /* `disk` and `tip` of the disk; the view is of no meaning */
+    REC_EVENT,   /* of the world */
+};
+
+struct rec_record {
+    enum rec_kind kind;
+    uint32_t node;   /* SIM_NONE: an EVENT */
+    uint32_t before; /* the last START, CRASH or STEP of the node before this
+                        record; REC_NONE */
+    uint32_t stored; /* the last START or DURABLE of the node before it */
+    uint64_t step;
+    uint64_t time_us;
+    struct sim_view view;
+    sim_tip tip;
+    struct sim_hard_state disk; /* DURABLE; START: what it begins with */
+    uint64_t first_index;       /* START: of the entries on its disk */
+    bool by_write;              /* CRASH */
+    size_t text, text_size;     /* EVENT: in struct sim_recorder's `texts` */
+    /* STEP: */
+    enum sim_input_kind input;
+    uint64_t local_us;         /* the node's clock */
+    uint32_t received;         /* the message that is the input, or REC_NONE */
+    uint64_t tag;              /* what is asked for; 0: nothing */
+    bool lease;                /* READ */
+    bool accepted;             /* what is asked for was */
+    bool put_off;              /* it was rejected with SIM_LATER */
+    bool answered;             /* READ: it was, or was rejected */
+    bool in_session;           /* PROPOSAL */
+    uint32_t transfer_to;      /* TRANSFER; SIM_NONE: the best suited */
+    uint64_t deadline_us;      /* its timer after it; SIM_NEVER */
+    struct sim_position place; /* there */
+    struct sim_position snapshot;        /* that it wrote; {0, 0}: none */
+    struct sim_position restored;        /* that it took; {0, 0}: none */
+    uint64_t applied_from, n_applied;    /* entries */
+    uint64_t change_index;               /* of `verdict`; 0: none */
+    enum sim_verdict_of_session verdict; /* of the first applied command that
+                                            was not fresh */
+    uint64_t closed;       /* session that was closed by an applied entry */
+    size_t ready, n_ready; /* tags of reads that may be answered, in
+                              struct sim_recorder's `tags` */
+};
+
+/* What is known of a node from the start. */
+struct rec_machine {
+    const struct sim_node_type *type;
+    const struct sim_node_options *options; /* NULL: nothing is known */
+};
+
+/* What became of a message. */
+enum rec_fate {
+    REC_ARRIVED,        /* it came to a step */
+    REC_UNDER_WAY,      /* it is in flight */
+    REC_NEVER_LEFT,     /* its sender crashed while it waited for a write */
+    REC_LOST_BY_CHANCE, /* by the conditions of the link */
+    REC_LOST_BY_CUT,    /* nothing passes there */
+    REC_FOUND_DOWN,     /* its receiver was down */
+};
+
+struct rec_message {
+    uint32_t from, to;
+    uint32_t made;      /* record of the step that made it */
+    uint32_t arrived;   /* record of the first step it came to, or REC_NONE */
+    uint64_t left_us;   /* SIM_NEVER: it did not */
+    uint64_t left_step; /* the last step by then */
+    uint32_t left;      /* records by then */
+    uint64_t lost_us;
+    enum rec_fate fate;
+    struct sim_message message;
+};
+
+/* An operation of the clients' history, which may have forgotten it. */
+struct rec_operation {
+    uint32_t client;
+    uint32_t node; /* that answered; SIM_NONE: none did so far */
+    uint64_t called_us, answered_us;
+    size_t text; /* of its end, in struct sim_recorder's `texts`; SIZE_MAX: it
+                    has not ended */
+};
+
+/* What the world around the nodes was like: which were up, which could reach
+ * each other, whose disk worked. */
+struct rec_conditions {
+    uint64_t time_us; /* they begin; set by the recorder */
+    struct sim_set down, paused;
+    struct sim_set refusing; /* of `down`: to start from a corrupted disk */
+    struct sim_set hung;     /* disks that finish no write */
+    struct sim_set disks;    /* all that a fault hangs, slows or makes fail */
+    struct sim_set clocks;   /* that a fault makes run at another rate */
+    bool links;              /* some are cut, held, slow or lossy by a fault */
+    struct sim_set no_clients; /* clients do not reach it, or do not hear it */
+    int32_t rate_ppm[SIM_MAX_NODES + 1]; /* by node: what its clock gains */
+    struct sim_set blocked[SIM_MAX_NODES + 1]; /* by sender: whom no message of
+                                                  it reaches; [0] is unused */
+};
+
+struct sim_recorder {
+    struct sim_trace_sink hearer; /* of events */
+    const struct sim_log_tree *tree;
+    struct sim_memberships *memberships;
+    uint32_t n;
+    bool leases; /* nodes may answer reads by lease */
+    uint64_t step, time_us;
+    uint32_t *latest; /* by node: its last START, CRASH or STEP; REC_NONE */
+    uint32_t *stored; /* by node: its last START or DURABLE; REC_NONE */
+    struct rec_machine *machines; /* by node */
+    struct rec_record *records;
+    size_t n_records, records_capacity;
+    struct rec_message *messages;
+    size_t n_messages, messages_capacity;
+    struct rec_operation *operations; /* by their numbers */
+    size_t n_operations, operations_capacity;
+    uint64_t *tags;
+    size_t n_tags, tags_capacity;
+    char *texts;
+    size_t n_texts, texts_capacity;
+    const char *check;                 /* that ended the run; NULL: none */
+    uint32_t failed;                   /* the step that failed it; REC_NONE */
+    struct rec_conditions *conditions; /* by time */
+    size_t n_conditions, conditions_capacity;
+    bool refused; /* the run ended as the simulator refused what the last step
+                     put out: its log may be another than it wrote */
+};
+
+/* `tree` holds the logs; it and the memberships outlive the recorder. `leases`:
+ * nodes may answer reads by lease if they are asked so. */
+struct sim_recorder *sim_recorder_new(const struct sim_log_tree *tree,
+                                      struct sim_memberships *memberships,
+                                      uint32_t n_nodes, bool leases);
+void sim_recorder_free(struct sim_recorder *rec);
+
+/* What the node can do, and its settings. Both outlive the recorder. */
+void sim_recorder_set_node(struct sim_recorder *rec, uint32_t node,
+                           const struct sim_node_type *type,
+                           const struct sim_node_options *options);
+
+/* Time and step of the calls that come with none. */
+void sim_recorder_set_time(struct sim_recorder *rec, uint64_t step,
+                           uint64_t time_us);
+
+/* As sim_checker_boot(). The disk has entries from `first_index` on. */
+void sim_recorder_boot(struct sim_recorder *rec, uint32_t node, sim_tip durable,
+                       struct sim_hard_state hard_state,
+                       const struct sim_view *view, uint64_t first_index);
+
+/* `received`: the number of the message that is the input, or REC_NONE. */
+void sim_recorder_step(struct sim_recorder *rec,
+                       const struct sim_observation *seen, uint32_t received);
+
+/* As sim_checker_durable(). After a crash it is what survived it. */
+void sim_recorder_durable(struct sim_recorder *rec, uint32_t node,
+                          sim_tip durable, struct sim_hard_state hard_state);
+
+/* `node` is about to crash. `by_write`: because a write failed. */
+void sim_recorder_crash(struct sim_recorder *rec, uint32_t node, bool by_write);
+
+/* A message of the last step of `node`, which may have to wait for a write.
+ * Returns its number, for when it leaves its machine or a copy of it is lost.
+ */
+uint32_t sim_recorder_send(struct sim_recorder *rec, uint32_t node, uint32_t to,
+                           const struct sim_message *message);
+void sim_recorder_leaves(struct sim_recorder *rec, uint32_t number);
+void sim_recorder_lost(struct sim_recorder *rec, uint32_t number,
+                       enum rec_fate fate);
+
+/* A client begins or ends an operation, if the action says so. */
+void sim_recorder_ask(struct sim_recorder *rec,
+                      const struct sim_client_action *action);
+
+/* The conditions are these from now on. */
+void sim_recorder_note_conditions(struct sim_recorder *rec,
+                                  const struct rec_conditions *conditions);
+
+#endif

@@ -1,0 +1,147 @@
+#include "sim/record/words.h"
+
+#include <inttypes.h>
+
+#include "sim/base/percent.h"
+#include "sim/record/queries.h"
+
+/* A message that was under way for longer is worth a word. */
+#define LONG_WAY_US UINT64_C(50000)
+
+void rec__add_set(struct sim_text *text, const struct sim_set *set)
+{
+    bool first = true;
+    for (uint32_t node = 1; node <= SIM_MAX_NODES; node++) {
+        if (sim_set_has(set, node)) {
+            sim_text_add(text, "%s%" PRIu32, first ? "" : ", ", node);
+            first = false;
+        }
+    }
+    sim_text_add(text, "%s", first ? "no node" : "");
+}
+
+void rec__add_place(struct sim_text *text, struct sim_position place)
+{
+    if (place.index == 0) {
+        sim_text_add(text, "no entry");
+    } else {
+        sim_text_add(text, "entry %" PRIu64 " of term %" PRIu64, place.index,
+                     place.term);
+    }
+}
+
+void rec__add_entry_at(struct sim_text *text, const struct sim_recorder *rec,
+                       sim_tip tip, uint64_t index)
+{
+    sim_tip entry = sim_log_tree_ancestor(rec->tree, tip, index);
+    if (entry == SIM_NO_TIP) {
+        sim_text_add(text, "no entry %" PRIu64 " (its log ends at %" PRIu64 ")",
+                     index, sim_log_tree_position(rec->tree, tip).index);
+    } else {
+        rec__add_place(text, sim_log_tree_position(rec->tree, entry));
+    }
+}
+
+const char *rec__input_name(const struct sim_recorder *rec, uint32_t record)
+{
+    const struct rec_record *r = rec__get(rec, record);
+    const struct rec_message *sent = rec__input(rec, record);
+    switch (r->kind) {
+    case REC_START:
+        return "start";
+    case REC_CRASH:
+        return "crash";
+    case REC_STEP:
+        return sent != NULL ? sim_message_kind_name(sent->message.kind)
+                            : sim_input_name(r->input);
+    case REC_DURABLE:
+    case REC_EVENT:
+        break;
+    }
+    return NULL;
+}
+
+static void add_share(struct sim_text *text, const struct sim_set *set,
+                      const struct sim_set *voters, const char *name,
+                      const char *names)
+{
+    struct sim_set without = sim_set_without(voters, set);
+    uint32_t n = sim_set_count(voters);
+    sim_text_add(text, "%" PRIu32 " of %" PRIu32 " %s",
+                 n - sim_set_count(&without), n, n == 1 ? name : names);
+}
+
+void rec__add_share(struct sim_text *text, const struct sim_set *set,
+                    const struct sim_configuration *members)
+{
+    if (members == NULL) {
+        return;
+    }
+    if (!sim_configuration_is_joint(members)) {
+        add_share(text, set, &members->voters, "voter", "voters");
+        return;
+    }
+    add_share(text, set, &members->voters, "new voter", "new voters");
+    sim_text_add(text, ", ");
+    add_share(text, set, &members->old_voters, "old voter", "old voters");
+}
+
+void rec__add_members(struct sim_text *text,
+                      const struct sim_configuration *members)
+{
+    char words[SIM_CONFIGURATION_TEXT_SIZE];
+    if (members != NULL) {
+        sim_configuration_describe(members, words);
+        sim_text_add(text, "%s", words);
+    }
+}
+
+void rec__add_voters(struct sim_text *text,
+                     const struct sim_configuration *members)
+{
+    if (members != NULL) {
+        struct sim_configuration voters = *members;
+        voters.learners = (struct sim_set){{0}};
+        rec__add_members(text, &voters);
+    }
+}
+
+void rec__add_way(struct sim_text *text, const struct sim_recorder *rec,
+                  uint32_t record, const char *words)
+{
+    const struct rec_message *sent = rec__input(rec, record);
+    if (sent == NULL || sent->left_us == SIM_NEVER ||
+        rec__get(rec, record)->time_us < sent->left_us + LONG_WAY_US) {
+        return;
+    }
+    sim_text_add(text, ", %s at ", words);
+    sim_text_put(text, sim_seconds(sent->left_us).text);
+}
+
+void rec__add_indexes(struct sim_text *text, uint64_t first, uint64_t last)
+{
+    if (first == last) {
+        sim_text_add(text, "entry %" PRIu64, first);
+    } else {
+        sim_text_add(text, "entries %" PRIu64 "..%" PRIu64, first, last);
+    }
+}
+
+void rec__add_clock(struct sim_text *text, const struct sim_recorder *rec,
+                    uint32_t node, uint64_t time_us)
+{
+    char percent[SIM_PERCENT_SIZE];
+    int32_t rate_ppm = rec__conditions_at(rec, time_us)->rate_ppm[node];
+    uint32_t off_ppm = (uint32_t)(rate_ppm < 0 ? -rate_ppm : rate_ppm);
+    const struct sim_node_options *options = rec->machines[node].options;
+    if (off_ppm == 0) {
+        return;
+    }
+    sim_text_add(text, "runs ");
+    sim_text_add(text, "%s too %s", sim_percent(off_ppm, percent),
+                 rate_ppm < 0 ? "slow" : "fast");
+    if (rec->leases && options != NULL && off_ppm > options->clock_drift_ppm) {
+        sim_text_add(text, ", but leases allow for %s",
+                     sim_percent(options->clock_drift_ppm, percent));
+    }
+}
