@@ -18,7 +18,7 @@ ORDER = (
     ("tools/commands/check", "tools/commands/compare", "tools/commands/explain",
      "tools/commands/history", "tools/commands/hunt", "tools/commands/replay",
      "tools/commands/run", "tools/commands/shrink", "tools/commands/sweep",
-     "tools/view", "tools/view/playground"),
+     "tools/commands/help", "tools/view", "tools/view/playground"),
     ("tools/jobs",),
     ("tools/report",),
     ("tools/failure",),

@@ -44,4 +44,5 @@ if zlib.found()
     ),
   ]
 endif
+view_sources = [view_sources, files('help.c')]
 subdir('playground')

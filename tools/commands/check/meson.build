@@ -1,4 +1,5 @@
 command_sources += files(
   'check_remarks.c',
   'cmd_check.c',
+  'help.c',
 )

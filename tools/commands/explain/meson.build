@@ -1,4 +1,5 @@
 command_sources += files(
   'cmd_explain.c',
   'explain_mermaid.c',
+  'help.c',
 )

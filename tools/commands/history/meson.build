@@ -20,4 +20,4 @@ history_sources = files(
   'verdict_json.c',
 )
 
-command_sources += history_sources + files('cmd_check_history.c')
+command_sources += history_sources + files('cmd_check_history.c', 'help.c')

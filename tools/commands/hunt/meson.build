@@ -5,6 +5,7 @@ command_sources += files(
   'corpus.c',
   'figures.c',
   'grounds.c',
+  'help.c',
   'hunt.c',
   'jobs.c',
   'scenarios.c',

@@ -1,3 +1,4 @@
 command_sources += files(
   'cmd_replay.c',
+  'help.c',
 )

@@ -1,5 +1,6 @@
 command_sources += files(
   'cmd_run.c',
+  'help.c',
   'run_apart.c',
   'run_batches.c',
   'run_options.c',

@@ -4,6 +4,7 @@ command_sources += files(
   'cmd_shrink.c',
   'control.c',
   'expectations.c',
+  'help.c',
   'nodes.c',
   'script.c',
   'shrink.c',

@@ -6,6 +6,8 @@ command_sources += files(
   'failure.c',
   'files.c',
   'github.c',
+  'help.c',
+  'help_merge.c',
   'idle.c',
   'jobs.c',
   'junit.c',
