@@ -3,56 +3,6 @@
 
 #include <stdio.h>
 
-const char *faults__why_idle(enum sim_action_kind kind)
-{
-    switch (kind) {
-    case SIM_ACTION_CRASH:
-    case SIM_ACTION_STOP:
-        return "no node that it selected was up";
-    case SIM_ACTION_RESTART:
-        return "no node that it selected could start";
-    case SIM_ACTION_PAUSE:
-        return "no node that it selected was running";
-    case SIM_ACTION_RESUME:
-        return "no node that it selected was paused";
-    case SIM_ACTION_PARTITION:
-    case SIM_ACTION_ISOLATE:
-    case SIM_ACTION_CUT:
-    case SIM_ACTION_BRIDGE:
-    case SIM_ACTION_MESH:
-        return "it separated no nodes";
-    case SIM_ACTION_CLOG:
-    case SIM_ACTION_LINK:
-        return "there was no link between the nodes that it selected";
-    case SIM_ACTION_CORRUPT:
-        return "no disk had such a record, or too few intact disks would have "
-               "been left";
-    case SIM_ACTION_EXPIRE:
-        return "no node that it selected was waiting for a timer";
-    case SIM_ACTION_COMPACT:
-        return "no node that it selected had anything to compact";
-    case SIM_ACTION_HEAL:
-        return "nothing was broken";
-    case SIM_ACTION_DISK:
-    case SIM_ACTION_CLOCK:
-    case SIM_ACTION_PROPOSE:
-    case SIM_ACTION_READ:
-        return "it selected no node";
-    case SIM_ACTION_TRANSFER:
-        return "that node already led";
-    case SIM_ACTION_ADD:
-    case SIM_ACTION_REMOVE:
-    case SIM_ACTION_PROMOTE:
-    case SIM_ACTION_DEMOTE:
-    case SIM_ACTION_REPLACE:
-    case SIM_ACTION_MEMBERS:
-        return "the members already were as requested";
-    case SIM_ACTION_KIND_COUNT:
-        break;
-    }
-    return "it changed nothing";
-}
-
 #define POINTER_SIZE 32u
 
 /* --- steps ---------------------------------------------------------------- */
@@ -75,7 +25,7 @@ static const char *why_step_was_idle(const struct sim_faults *faults,
     const struct faults_step *step = &faults->steps[i];
     const struct sim_action *action = &faults__step(faults, i)->action;
     if (step->wish > 0 && sim_operator_was_idle(faults->op, step->wish)) {
-        return faults__why_idle(action->kind);
+        return sim_action_type(action)->idle;
     }
     return step->idle != NULL ? step->idle
                               : sim_damages_why_idle(faults->damages, action);

@@ -1,6 +1,7 @@
 /* What the text of a scenario shows to test nothing, before any run. */
 #include <stdio.h>
 
+#include "sim/scenario/action_table.h"
 #include "sim/scenario/scenario.h"
 
 #define POINTER_SIZE 32u
@@ -59,8 +60,7 @@ static bool is_about_snapshots(const struct sim_trigger *trigger)
 static bool may_need_snapshots(const struct sim_action *action)
 {
     return action->kind == SIM_ACTION_COMPACT ||
-           (action->kind >= SIM_ACTION_ADD &&
-            action->kind <= SIM_ACTION_MEMBERS) ||
+           sim_action_effect(action) == SIM_EFFECT_MEMBERS ||
            (action->kind == SIM_ACTION_CRASH && action->lost_us > 0);
 }
 
@@ -99,8 +99,7 @@ static bool has_no_turn(const struct sim_scenario *scenario,
 /* Its "to" draws a node that "from" does not name. */
 static bool has_nobody_to_draw(const struct sim_action *action)
 {
-    return (action->kind == SIM_ACTION_CUT || action->kind == SIM_ACTION_CLOG ||
-            action->kind == SIM_ACTION_LINK) &&
+    return sim_action_type(action)->operands == SIM_OPERANDS_ENDS &&
            action->from.count == 1 &&
            action->from.items[0].kind == SIM_TARGET_ALL &&
            action->to.count == 1 &&

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "sim/scenario/action_table.h"
 #include "tools/cli/durations.h"
 #include "tools/commands/shrink/script.h"
 
@@ -13,10 +14,6 @@
 static const char *const whens[] = {"every", "when",    "after",   "odds",
                                     "for",   "from",    "until",   "chance",
                                     "at",    "comment", "optional"};
-
-/* What an operator does about members may be refused: no failure by itself. */
-static const char *const wishes[] = {"add",     "remove",  "promote", "demote",
-                                     "replace", "members", "transfer"};
 
 static cJSON *get(const cJSON *object, const char *key)
 {
@@ -41,6 +38,15 @@ static void put_time(cJSON *step, const char *key, uint64_t us)
 }
 
 /* --- what was done by the scenario ---------------------------------------- */
+
+const struct sim_action_type *script_action(const struct cJSON *step)
+{
+    const cJSON *key = step->child;
+    while (sim_action_named(key->string) == SIM_ACTION_KIND_COUNT) {
+        key = key->next;
+    }
+    return &sim_action_types[sim_action_named(key->string)];
+}
 
 /* A list of one node is its number. */
 static cJSON *one_or_all(cJSON *list)
@@ -93,7 +99,7 @@ static cJSON *side_of(const cJSON *act, int side)
     return nodes;
 }
 
-static void settle_partition(cJSON *step, const cJSON *act)
+static cJSON *groups_of(const cJSON *act)
 {
     cJSON *groups = cJSON_CreateArray();
     for (int side = 0; side <= 255; side++) {
@@ -104,7 +110,7 @@ static void settle_partition(cJSON *step, const cJSON *act)
             cJSON_Delete(nodes);
         }
     }
-    replace(step, "partition", groups);
+    return groups;
 }
 
 static void settle_bridge(cJSON *step, const cJSON *act)
@@ -119,38 +125,36 @@ static void settle_bridge(cJSON *step, const cJSON *act)
 /* Whom the action meant, in place of how it named them. */
 static void settle(cJSON *step, const cJSON *act)
 {
-    static const char *const simple[] = {
-        "crash",   "restart", "pause",        "resume",  "isolate",
-        "corrupt", "add",     "expire_timer", "remove",  "promote",
-        "demote",  "members", "compact",      "transfer", "stop"};
-    static const char *const inside[] = {"disk", "clock"};
-    static const char *const links[] = {"cut", "clog", "link"};
-    static const char *const asks[] = {"propose", "read"};
-    for (size_t i = 0; i < sizeof simple / sizeof *simple; i++) {
-        if (get(step, simple[i]) != NULL &&
-            cJSON_GetArraySize(get(act, "nodes")) > 0) {
-            replace(step, simple[i], nodes_of(act, "nodes"));
+    const struct sim_action_type *type = script_action(step);
+    cJSON *value = get(step, type->name);
+    switch (type->operands) {
+    case SIM_OPERANDS_NODES:
+        if (type == &sim_action_types[SIM_ACTION_BRIDGE]) {
+            settle_bridge(step, act);
+        } else if (cJSON_GetArraySize(get(act, "nodes")) > 0) {
+            replace(step, type->name, nodes_of(act, "nodes"));
         }
-    }
-    for (size_t i = 0; i < sizeof inside / sizeof *inside; i++) {
-        replace(get(step, inside[i]), "nodes", nodes_of(act, "nodes"));
-    }
-    for (size_t i = 0; i < sizeof links / sizeof *links; i++) {
-        replace(get(step, links[i]), "from", nodes_of(act, "nodes"));
-        replace(get(step, links[i]), "to", nodes_of(act, "to"));
-    }
-    for (size_t i = 0; i < sizeof asks / sizeof *asks; i++) {
-        replace(get(step, asks[i]), "to", nodes_of(act, "nodes"));
-    }
-    if (get(step, "replace") != NULL) {
-        replace(get(step, "replace"), "node", nodes_of(act, "nodes"));
-        replace(get(step, "replace"), "by", nodes_of(act, "by"));
-    }
-    if (get(step, "partition") != NULL) {
-        settle_partition(step, act);
-    }
-    if (get(step, "bridge") != NULL) {
-        settle_bridge(step, act);
+        break;
+    case SIM_OPERANDS_SETTINGS:
+        replace(value, "nodes", nodes_of(act, "nodes"));
+        break;
+    case SIM_OPERANDS_SERVER:
+        replace(value, "to", nodes_of(act, "nodes"));
+        break;
+    case SIM_OPERANDS_ENDS:
+        replace(value, "from", nodes_of(act, "nodes"));
+        replace(value, "to", nodes_of(act, "to"));
+        break;
+    case SIM_OPERANDS_REPLACEMENT:
+        replace(value, "node", nodes_of(act, "nodes"));
+        replace(value, "by", nodes_of(act, "by"));
+        break;
+    case SIM_OPERANDS_GROUPS:
+        replace(step, type->name, groups_of(act));
+        break;
+    case SIM_OPERANDS_PAIRS:
+    case SIM_OPERANDS_NONE:
+        break;
     }
     if (get(step, "ask") != NULL) {
         replace(step, "ask", cJSON_CreateNumber((double)number_of(act, "ask")));
@@ -183,10 +187,10 @@ static cJSON *step_of_act(const cJSON *from, const cJSON *act,
     if (get(act, "for_us") != NULL) {
         put_time(step, "for", number_of(act, "for_us"));
     }
-    for (size_t i = 0; i < sizeof wishes / sizeof *wishes; i++) {
-        if (get(step, wishes[i]) != NULL) {
-            cJSON_AddTrueToObject(step, "optional");
-        }
+    /* The operator's request may be rejected: no failure by itself. */
+    enum sim_effect effect = script_action(step)->effect;
+    if (effect == SIM_EFFECT_MEMBERS || effect == SIM_EFFECT_LEADER) {
+        cJSON_AddTrueToObject(step, "optional");
     }
     return step;
 }

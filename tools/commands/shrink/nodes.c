@@ -5,26 +5,22 @@
 #include <stddef.h>
 #include <string.h>
 
-/* The keys of steps whose values name nodes. */
+#include "sim/scenario/action_table.h"
+
+/* Beside those of the actions, the keys whose values name nodes. */
 static const char *const naming[] = {
-    "crash",     "restart",        "pause",    "resume",     "isolate",
-    "bridge",    "corrupt",        "nodes",    "to",         "expire_timer",
-    "add",       "remove",         "promote",  "demote",     "node",
-    "members",   "compact",        "transfer", "ask",        "by",
-    "from",      "partition",      "mesh",     "propose",    "cut",
-    "clog",      "link",           "disk",     "clock",      "replace",
-    "when",      "leader_elected", "writing",  "configured", "restored",
-    "restarted", "read",           "stop",
+    "nodes", "node",           "from",    "to",         "by",       "ask",
+    "when",  "leader_elected", "writing", "configured", "restored", "restarted",
 };
 
 static bool is_naming(const char *key)
 {
     for (size_t i = 0; i < sizeof naming / sizeof *naming; i++) {
-        if (key != NULL && strcmp(key, naming[i]) == 0) {
+        if (strcmp(key, naming[i]) == 0) {
             return true;
         }
     }
-    return false;
+    return sim_action_named(key) != SIM_ACTION_KIND_COUNT;
 }
 
 /* Takes numbers above `n` out of a value that names nodes; false if nothing is

@@ -6,6 +6,7 @@
 #include <stdint.h>
 
 struct cJSON;
+struct sim_action_type;
 struct sim_recording;
 
 /* How what a node's timers did is said. */
@@ -43,5 +44,8 @@ void script_sort(struct cJSON *scenario);
 
 /* How many steps and rules it has. */
 unsigned script_size(const struct cJSON *scenario);
+
+/* The row of the action of a valid step or nemesis. */
+const struct sim_action_type *script_action(const struct cJSON *step);
 
 #endif

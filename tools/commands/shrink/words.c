@@ -6,22 +6,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/base/memory.h"
+#include "sim/base/text.h"
+#include "sim/scenario/action_table.h"
 #include "tools/commands/shrink/script.h"
-
-struct words {
-    char *text;
-    size_t size, capacity;
-};
-
-static void add(struct words *words, const char *more)
-{
-    size_t size = strlen(more);
-    words->text =
-        sim_grow(words->text, &words->capacity, words->size + size + 1, 1);
-    memcpy(words->text + words->size, more, size + 1);
-    words->size += size;
-}
 
 static cJSON *get(const cJSON *object, const char *key)
 {
@@ -30,32 +17,31 @@ static cJSON *get(const cJSON *object, const char *key)
 
 /* --- steps ---------------------------------------------------------------- */
 
-static void add_number(struct words *words, const cJSON *number)
+static void add_number(struct sim_text *words, const cJSON *number)
 {
-    char digits[32];
-    snprintf(digits, sizeof digits, "%.0f", number->valuedouble);
-    add(words, digits);
+    sim_text_add(words, "%.0f", number->valuedouble);
 }
 
 /* "node 2", "nodes 1 and 3", or as it is written: "all". */
-static void add_nodes(struct words *words, const cJSON *nodes)
+static void add_nodes(struct sim_text *words, const cJSON *nodes)
 {
     if (cJSON_IsString(nodes)) {
-        add(words, nodes->valuestring);
+        sim_text_put(words, nodes->valuestring);
     } else if (cJSON_IsNumber(nodes)) {
-        add(words, "node ");
+        sim_text_put(words, "node ");
         add_number(words, nodes);
     } else if (cJSON_IsArray(nodes)) {
-        add(words, cJSON_GetArraySize(nodes) == 1 ? "node " : "nodes ");
+        sim_text_put(words,
+                     cJSON_GetArraySize(nodes) == 1 ? "node " : "nodes ");
         for (const cJSON *each = nodes->child; each != NULL;
              each = each->next) {
-            add(words, each == nodes->child ? ""
-                       : each->next == NULL ? " and "
-                                            : ", ");
+            sim_text_put(words, each == nodes->child ? ""
+                                : each->next == NULL ? " and "
+                                                     : ", ");
             if (cJSON_IsNumber(each)) {
                 add_number(words, each);
             } else if (cJSON_IsString(each)) {
-                add(words, each->valuestring);
+                sim_text_put(words, each->valuestring);
             } else if (cJSON_IsArray(each)) {
                 add_nodes(words, each);
             }
@@ -63,144 +49,116 @@ static void add_nodes(struct words *words, const cJSON *nodes)
     }
 }
 
-/* An action on nodes, with words before and after them. */
-static const struct plain {
-    const char *key;
-    const char *before, *after;
-} plain[] = {
-    {"crash", "", " crashes"},
-    {"restart", "", " restarts"},
-    {"stop", "", " stops cleanly"},
-    {"pause", "", " pauses"},
-    {"resume", "", " resumes"},
-    {"isolate", "", " is isolated"},
-    {"expire_timer", "the timer of ", " expires"},
-    {"compact", "", " makes a snapshot"},
-    {"corrupt", "a record of ", " is corrupted"},
-    {"add", "the operator adds ", ""},
-    {"remove", "the operator removes ", ""},
-    {"promote", "the operator promotes ", ""},
-    {"demote", "the operator demotes ", ""},
-    {"members", "the operator sets the members to ", ""},
-    {"transfer", "the operator transfers leadership to ", ""},
-};
-
-static void add_from_to(struct words *words, const cJSON *what,
-                        const char *verb)
-{
-    add(words, "messages from ");
-    add_nodes(words, get(what, "from"));
-    add(words, " to ");
-    add_nodes(words, get(what, "to"));
-    if (cJSON_IsTrue(get(what, "both_ways"))) {
-        add(words, " and back");
-    }
-    add(words, verb);
-}
-
-static void add_request(struct words *words, const cJSON *what,
+static void add_request(struct sim_text *words, const cJSON *what,
                         const char *verb)
 {
     if (get(what, "client") != NULL) {
-        add(words, "client ");
+        sim_text_put(words, "client ");
         add_number(words, get(what, "client"));
     } else {
-        add(words, "a client");
+        sim_text_put(words, "a client");
     }
-    add(words, verb);
-    add(words, cJSON_GetStringValue(get(what, "key")));
+    sim_text_put(words, verb);
+    sim_text_put(words, cJSON_GetStringValue(get(what, "key")));
     if (get(what, "value") != NULL) {
-        add(words, " = ");
-        add(words, cJSON_GetStringValue(get(what, "value")));
+        sim_text_put(words, " = ");
+        sim_text_put(words, cJSON_GetStringValue(get(what, "value")));
     }
-    add(words, " at ");
-    add_nodes(words, get(what, "to"));
+    sim_text_put(words, " at ");
 }
 
-static void add_special(struct words *words, const cJSON *step)
+static void add_operands(struct sim_text *words, enum sim_operands operands,
+                         const cJSON *value)
 {
-    if (get(step, "cut") != NULL) {
-        add_from_to(words, get(step, "cut"), " are cut off");
-    } else if (get(step, "clog") != NULL) {
-        add_from_to(words, get(step, "clog"), " are held up");
-    } else if (get(step, "link") != NULL) {
-        add_from_to(words, get(step, "link"), " get other link conditions");
-    } else if (get(step, "partition") != NULL) {
-        add(words, "the network is partitioned");
-    } else if (get(step, "propose") != NULL) {
-        add_request(words, get(step, "propose"), " writes ");
-    } else if (get(step, "read") != NULL) {
-        add_request(words, get(step, "read"), " reads ");
-    } else if (get(step, "disk") != NULL) {
-        add(words, "the disk of ");
-        add_nodes(words, get(get(step, "disk"), "nodes"));
-        add(words, get(get(step, "disk"), "full") != NULL ? " is full"
-                   : get(get(step, "disk"), "fsync_errors") != NULL
-                       ? " fails"
-                       : " is slow");
-    } else if (get(step, "clock") != NULL) {
-        add(words, "the clock of ");
-        add_nodes(words, get(get(step, "clock"), "nodes"));
-        add(words, " goes wrong");
-    } else if (get(step, "replace") != NULL) {
-        add(words, "the operator replaces ");
-        add_nodes(words, get(get(step, "replace"), "node"));
-        add(words, " by ");
-        add_nodes(words, get(get(step, "replace"), "by"));
-    } else if (get(step, "heal") != NULL) {
-        add(words, "everything heals");
+    switch (operands) {
+    case SIM_OPERANDS_NODES:
+        add_nodes(words, value);
+        break;
+    case SIM_OPERANDS_SETTINGS:
+        add_nodes(words, get(value, "nodes"));
+        break;
+    case SIM_OPERANDS_SERVER:
+        add_nodes(words, get(value, "to"));
+        break;
+    case SIM_OPERANDS_ENDS:
+        sim_text_put(words, "from ");
+        add_nodes(words, get(value, "from"));
+        sim_text_put(words, " to ");
+        add_nodes(words, get(value, "to"));
+        sim_text_put(words,
+                     cJSON_IsTrue(get(value, "both_ways")) ? " and back" : "");
+        break;
+    case SIM_OPERANDS_REPLACEMENT:
+        add_nodes(words, get(value, "node"));
+        sim_text_put(words, " by ");
+        add_nodes(words, get(value, "by"));
+        break;
+    case SIM_OPERANDS_GROUPS:
+    case SIM_OPERANDS_PAIRS:
+    case SIM_OPERANDS_NONE:
+        break;
     }
 }
 
-static void add_step(struct words *words, const cJSON *step)
+/* What a disk does other than be slow; NULL: nothing. */
+static const char *disk_trouble(const cJSON *disk)
 {
-    for (size_t i = 0; i < sizeof plain / sizeof *plain; i++) {
-        const cJSON *nodes = get(step, plain[i].key);
-        if (nodes != NULL) {
-            add(words, plain[i].before);
-            add_nodes(words, nodes);
-            add(words, plain[i].after);
-            return;
-        }
+    return cJSON_IsTrue(get(disk, "full"))     ? " is full"
+           : cJSON_IsTrue(get(disk, "hangs"))  ? " hangs"
+           : get(disk, "fsync_errors") != NULL ? " fails"
+                                               : NULL;
+}
+
+static void add_step(struct sim_text *words, const cJSON *step)
+{
+    const struct sim_action_type *type = script_action(step);
+    const cJSON *value = get(step, type->name);
+    const char *trouble = disk_trouble(get(step, "disk"));
+    if (type->effect == SIM_EFFECT_CLIENT) {
+        add_request(words, value, type->phrase.before);
+    } else {
+        sim_text_put(words, type->phrase.before);
     }
-    add_special(words, step);
+    add_operands(words, type->operands, value);
+    sim_text_put(words, trouble != NULL ? trouble : type->phrase.after);
 }
 
 /* "from node 1"; nothing for any. */
-static void add_end(struct words *words, const char *word, const cJSON *nodes)
+static void add_end(struct sim_text *words, const char *word,
+                    const cJSON *nodes)
 {
     if (nodes != NULL && !cJSON_IsString(nodes)) {
-        add(words, word);
+        sim_text_put(words, word);
         add_nodes(words, nodes);
     }
 }
 
-static void add_rule(struct words *words, const cJSON *rule)
+static void add_rule(struct sim_text *words, const cJSON *rule)
 {
     const char *kind = cJSON_GetStringValue(get(rule, "kind"));
     const cJSON *number = get(rule, "number");
-    add(words, number != NULL ? "the " : "each ");
-    add(words, kind != NULL ? kind : "message");
+    sim_text_put(words, number != NULL ? "the " : "each ");
+    sim_text_put(words, kind != NULL ? kind : "message");
     if (cJSON_IsArray(number)) {
-        add(words, "s number ");
+        sim_text_put(words, "s number ");
         add_number(words, cJSON_GetArrayItem(number, 0));
-        add(words, " to ");
+        sim_text_put(words, " to ");
         add_number(words, cJSON_GetArrayItem(number, 1));
     } else if (number != NULL) {
-        add(words, " number ");
+        sim_text_put(words, " number ");
         add_number(words, number);
     }
     add_end(words, " from ", get(rule, "from"));
     add_end(words, " to ", get(rule, "to"));
-    add(words, cJSON_IsTrue(get(rule, "lost")) ? " is lost"
-               : get(rule, "again") != NULL    ? " arrives twice"
-                                               : " arrives late");
+    sim_text_put(words, cJSON_IsTrue(get(rule, "lost")) ? " is lost"
+                        : get(rule, "again") != NULL    ? " arrives twice"
+                                                        : " arrives late");
 }
 
 /* One after the other, as far as anybody would read. */
 #define MAX_TOLD 12
 
-static void add_script(struct words *words, const cJSON *scenario)
+static void add_script(struct sim_text *words, const cJSON *scenario)
 {
     const cJSON *lists[] = {get(get(scenario, "network"), "messages"),
                             get(scenario, "faults")};
@@ -210,10 +168,10 @@ static void add_script(struct words *words, const cJSON *scenario)
         cJSON_ArrayForEach(each, lists[i])
         {
             if (told == MAX_TOLD) {
-                add(words, "; and so on");
+                sim_text_put(words, "; and so on");
                 return;
             }
-            add(words, told++ == 0 ? " " : "; ");
+            sim_text_put(words, told++ == 0 ? " " : "; ");
             if (i == 0) {
                 add_rule(words, each);
             } else {
@@ -221,7 +179,7 @@ static void add_script(struct words *words, const cJSON *scenario)
             }
         }
     }
-    add(words, told == 0 ? " no fault is needed." : ".");
+    sim_text_put(words, told == 0 ? " no fault is needed." : ".");
 }
 
 /* --- the whole ------------------------------------------------------------ */
@@ -229,32 +187,24 @@ static void add_script(struct words *words, const cJSON *scenario)
 static char *description(const struct shrink *shrink, const char *file,
                          unsigned long long seed, bool certain)
 {
-    char numbers[96];
-    struct words words = {.text = NULL};
-    snprintf(numbers, sizeof numbers, ", seed %llu", seed);
-    add(&words, "Shrunk from ");
-    add(&words, file);
-    add(&words, numbers);
-    add(&words, ":");
+    struct sim_text words = {0};
+    sim_text_add(&words, "Shrunk from %s, seed %llu:", file, seed);
     if (certain) {
         add_script(&words, shrink->best);
     } else {
-        snprintf(numbers, sizeof numbers,
-                 " some randomness is left; seed %" PRIu64 " reproduces it.",
-                 shrink->found.seed);
-        add(&words, numbers);
+        sim_text_add(
+            &words, " some randomness is left; seed %" PRIu64 " reproduces it.",
+            shrink->found.seed);
     }
-    snprintf(numbers, sizeof numbers,
-             " The failure, after %" PRIu64 " step%s: ", shrink->found.steps,
-             shrink->found.steps == 1 ? "" : "s");
-    add(&words, numbers);
+    sim_text_add(&words, " The failure, after %" PRIu64 " step%s: ",
+                 shrink->found.steps, shrink->found.steps == 1 ? "" : "s");
     if (strcmp(shrink->trials.wanted.what, "died") == 0) {
-        add(&words, shrink->trials.wanted.kind);
+        sim_text_put(&words, shrink->trials.wanted.kind);
     } else {
         struct sim_result result = shrink_run(shrink, NULL);
-        add(&words, failure_words(&result));
+        sim_text_put(&words, failure_words(&result));
     }
-    return words.text;
+    return words.bytes;
 }
 
 static const char *const order[] = {

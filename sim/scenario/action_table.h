@@ -1,0 +1,104 @@
+/* What is known of each kind of action: one row of the table in actions.c.
+ * How an action is carried out is in sim/faults/handlers.c. */
+#ifndef SIM_SCENARIO_ACTION_TABLE_H
+#define SIM_SCENARIO_ACTION_TABLE_H
+
+#include "sim/scenario/actions.h"
+
+/* Where the value of an action names its nodes. */
+enum sim_operands {
+    SIM_OPERANDS_NONE,        /* "heal": "all" */
+    SIM_OPERANDS_NODES,       /* "crash": nodes */
+    SIM_OPERANDS_SETTINGS,    /* "disk": {"nodes": nodes, ...} */
+    SIM_OPERANDS_SERVER,      /* "read": {"to": node, ...} */
+    SIM_OPERANDS_ENDS,        /* "cut": {"from": nodes, "to": nodes, ...} */
+    SIM_OPERANDS_GROUPS,      /* "partition": [nodes, nodes] */
+    SIM_OPERANDS_PAIRS,       /* "mesh": [[1, 2], [2, 3]] */
+    SIM_OPERANDS_REPLACEMENT, /* "replace": {"node": nodes, "by": nodes} */
+};
+
+/* What an action changes. */
+enum sim_effect {
+    SIM_EFFECT_MACHINE, /* something else about a machine */
+    SIM_EFFECT_DOWN,    /* machines go down */
+    SIM_EFFECT_PAUSED,
+    SIM_EFFECT_DISK,
+    SIM_EFFECT_CLOCK,
+    SIM_EFFECT_CUT,     /* links lose every message, */
+    SIM_EFFECT_HELD,    /* hold them back, */
+    SIM_EFFECT_LINK,    /* or change them in another way */
+    SIM_EFFECT_HEAL,    /* other faults end */
+    SIM_EFFECT_CLIENT,  /* no fault: a client sends a request */
+    SIM_EFFECT_MEMBERS, /* no fault: the operator requests other members, */
+    SIM_EFFECT_LEADER,  /* or another leader */
+};
+
+/* The nodes that "a node" draws from. */
+enum sim_eligible {
+    SIM_ELIGIBLE_UP,
+    SIM_ELIGIBLE_RUNNING, /* up, and not paused */
+    SIM_ELIGIBLE_PAUSED,
+    SIM_ELIGIBLE_DOWN, /* "all" then means only these as well */
+};
+
+struct scenario_reader;
+struct scenario_key;
+struct sim_json_value;
+
+struct sim_action_type {
+    const char *name; /* its key in a step */
+    void (*read)(struct scenario_reader *reader,
+                 const struct sim_json_value *value,
+                 const struct scenario_key *key, void *action);
+    enum sim_operands operands;
+    enum sim_effect effect;
+    enum sim_eligible eligible;
+    bool breaks; /* it makes life harder for the nodes */
+    bool lasts;  /* until "for" or healing undoes it; see sim_action_lasts() */
+    uint32_t needs;   /* SIM_FEATURE_...: it cannot happen without these, */
+    uint32_t uses;    /* and it makes use of these */
+    const char *idle; /* why it changed nothing, if it did not */
+    struct {
+        const char *before, *after;
+    } phrase; /* around its nodes, in the description of a shrunk scenario */
+};
+
+/* By enum sim_action_kind. */
+extern const struct sim_action_type sim_action_types[SIM_ACTION_KIND_COUNT];
+
+/* The action that `key` names; SIM_ACTION_KIND_COUNT if there is none. */
+enum sim_action_kind sim_action_named(const char *key);
+
+static inline const struct sim_action_type *
+sim_action_type(const struct sim_action *action)
+{
+    return &sim_action_types[action->kind];
+}
+
+static inline enum sim_effect sim_action_effect(const struct sim_action *action)
+{
+    return sim_action_type(action)->effect;
+}
+
+static inline bool sim_action_is_on_links(const struct sim_action *action)
+{
+    enum sim_effect effect = sim_action_effect(action);
+    return effect == SIM_EFFECT_CUT || effect == SIM_EFFECT_HELD ||
+           effect == SIM_EFFECT_LINK;
+}
+
+/* The features without which it cannot happen. */
+static inline uint32_t sim_action_needs(const struct sim_action *action)
+{
+    return sim_action_type(action)->needs |
+           (action->as == SIM_AS_WITNESS ? SIM_FEATURE_WITNESSES : 0u);
+}
+
+/* Whether the operator carries it out (sim/faults/operator.h). */
+static inline bool sim_action_is_wish(const struct sim_action *action)
+{
+    enum sim_effect effect = sim_action_effect(action);
+    return effect == SIM_EFFECT_MEMBERS || effect == SIM_EFFECT_LEADER;
+}
+
+#endif
