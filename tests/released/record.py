@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Records what public headers declare, so that tests/released.sh can compare.
+"""Records what public headers declare, so that tests/released/headers.sh can compare.
 
 usage: record.py TOP OUTPUT HEADER...
     record.py . tests/released sim/node.h sim/simulation.h

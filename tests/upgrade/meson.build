@@ -57,7 +57,7 @@ if upgrade_missing == ''
       args: [raftsim, meson.current_build_dir(), seeds],
       depends: upgrade_nodes,
       priority: 5,
-      suite: name == 'upgrade' ? [] : 'long',
+      suite: ['upgrade', name == 'upgrade' ? [] : 'long'],
       timeout: 900,
       workdir: meson.project_source_root(),
     )
@@ -75,7 +75,7 @@ if get_option('b_sanitize') == 'none'
       args: options + [raftsim] + pace_nodes,
       depends: paces,
       priority: 5,
-      suite: name == 'pace' ? [] : 'long',
+      suite: ['upgrade', name == 'pace' ? [] : 'long'],
       timeout: 1800,
     )
   endforeach

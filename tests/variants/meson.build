@@ -1,6 +1,6 @@
 # Variants of the toy Raft in tests/nodes: wrong ones, which the checks have to
 # find, and right ones that do things in another way than raft/, which they must
-# not accuse. Each is a patch; tests/test_variants.c says what is expected.
+# not accuse. Each is a patch; tests/variants/test_variants.c says what is expected.
 variants = [
   'alone-without-a-vote',
   'batches',
@@ -19,7 +19,6 @@ variants = [
 toy = files('../nodes/tick_node.c', '../nodes/tick_raft.c',
   '../nodes/tick_raft.h', '../../sim/answers.h', '../../sim/node.h',
   '../../sim/configuration.h')
-variant_nodes = []
 foreach name : variants
   variant_nodes += custom_target('variant-' + name,
     input: ['build.sh', name + '.patch'],
@@ -32,9 +31,10 @@ foreach name : variants
   )
 endforeach
 
+variants_folder = meson.current_build_dir()
+
 test('variants',
-  executable('test_variants', '../test_variants.c',
-    link_with: support,
+  executable('test_variants', 'test_variants.c', '../commands/shell_harness.c',
     dependencies: [sim, criterion],
   ),
   depends: [raftsim] + variant_nodes,
@@ -43,6 +43,6 @@ test('variants',
     'RAFTSIM_SOURCE': meson.project_source_root(),
     'VARIANTS': meson.current_build_dir(),
   },
-  suite: 'criterion',
+  suite: ['variants', 'criterion'],
   timeout: 600,
 )

@@ -1,5 +1,5 @@
 # Instructions are counted where valgrind is, of a program that is optimized and
-# has nothing else in it (tests/check_instructions.py).
+# has nothing else in it (tests/benchmark/check_instructions.py).
 valgrind = find_program('valgrind', required: get_option('benchmark'))
 counts_instructions = valgrind.found() and \
     get_option('optimization') in ['2', '3'] and \

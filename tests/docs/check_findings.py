@@ -1,0 +1,65 @@
+#!/usr/bin/env python3
+"""Each finding in etcd's library names all that its scenario uses.
+
+A setting, a rule for messages or a fault that is not known here is an error, so that
+a new scenario cannot rest on something that the table does not say.
+"""
+
+import json
+import re
+import sys
+from pathlib import Path
+
+FOLDER = Path(__file__).resolve().parents[2] / "scenarios/etcd"
+
+# Keys of "raft", of a rule and of a step, with the words for them; "": usual.
+WORDS = {
+    "lease_reads": "reads by lease",
+    "pre_vote": "no pre-vote",
+    "check_quorum": "no check quorum",
+    "by_node": "unequal election timeouts",
+    "again": "duplicated",
+    "lost": "lost",
+    "expire_timer": "early timeout",
+    "disk": "slow disk",
+    "corrupt": "corrupted disk",
+    "members": "joint change",
+    "unfinished_writes": "within a write",
+    **dict.fromkeys(
+        "election_timeout from to kind delay at after when for comment isolate cut heal "
+        "partition crash restart add as remove demote replace transfer compact read "
+        "propose".split(),
+        "",
+    ),
+}
+
+
+def used(scenario):
+    raft = scenario.get("raft", {})
+    yield from (k for k in raft if (k, raft[k]) != ("pre_vote", True))
+    network = scenario.get("network", {})
+    yield from (key for key in network if key != "messages")
+    # At the start, a timer only chooses the first leader.
+    steps = [step for step in scenario.get("faults", []) if step.get("at") != "0s"]
+    for item in network.get("messages", []) + steps:
+        yield from item
+
+
+def main():
+    page = (FOLDER / "README.md").read_text("utf-8")
+    needs = dict(re.findall(r"^\| \[.*?\]\((.*?\.json)\) \|[^|]*\|([^|]*)\|", page, re.M))
+    files = sorted(FOLDER.rglob("*.json"))
+    problems = set()
+    for file in files:
+        name = str(file.relative_to(FOLDER))
+        scenario = json.loads(file.read_text("utf-8"))
+        words = [WORDS.get(key, f"the unknown {key}") for key in used(scenario)]
+        for word in words + ["two voters"] * (scenario["nodes"] == 2):
+            if name not in needs or word not in needs[name]:
+                problems.add(f"{name}: the table does not name {word or 'it'}")
+    print("\n".join(sorted(problems)) or f"{len(files)} findings name what they need")
+    return 1 if problems or not files else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())

@@ -1,0 +1,101 @@
+#!/usr/bin/env python3
+"""Checks that the sources build on each other in one direction.
+
+Each folder of sim/ and tools/ is a module, and so is raft/. A file includes
+headers of its own module and of modules below it. The order is that of the table
+"Modules" in sim/README.md.
+"""
+
+import os
+import re
+import sys
+from pathlib import Path
+
+MAP = "sim/README.md"
+
+# The rest of the simulator does not depend on which Raft it runs.
+USERS = {
+    "raft": ("sim/builtin", "tools/benchmark", "tools/server"),
+    "sim/builtin": ("tools/benchmark", "tools/load", "tools/view/playground"),
+}
+
+# The headers directly in sim/, which programs and adapters include, belong to
+# the module that defines their functions.
+PUBLIC = {
+    "sim/answers.h": "sim/node",
+    "sim/configuration.h": "sim/node",
+    "sim/node.h": "sim/node",
+    "sim/simulation.h": "sim/run",
+}
+
+INCLUDE = re.compile(r'^[ \t]*#[ \t]*include[ \t]*"([^"]+)"', re.MULTILINE)
+
+
+def read_layers(top: Path) -> dict[str, int]:
+    """The row of each module, from the top down: the links of the first column."""
+    section = (top / MAP).read_text(encoding="utf-8").split("\n## Modules\n")[1]
+    cells = re.findall(r"^\|([^|]*)\|", section.split("\n## ")[0], re.MULTILINE)
+    return {
+        os.path.normpath(os.path.join(os.path.dirname(MAP), link)): row
+        for row, cell in enumerate(cells)
+        for link in re.findall(r"\]\(([^)]+)\)", cell)
+    }
+
+
+def module_of(path: str) -> str:
+    """The module of a file, named from the top of the tree."""
+    return PUBLIC.get(path, os.path.dirname(path))
+
+
+def check_file(top: Path, path: str, layers: dict[str, int]) -> list[str]:
+    """The faults of a source file."""
+    user = module_of(path)
+    if user not in layers:
+        return [f'{path}: give {user}/ a row in the table "Modules" of {MAP}']
+    text = (top / path).read_text(encoding="utf-8")
+    faults = []
+    for match in INCLUDE.finditer(text):
+        used = module_of(match[1])
+        place = f"{path}:{text.count(chr(10), 0, match.start(1)) + 1}"
+        if used not in layers:
+            faults.append(f'{place}: write "{match[1]}" with its path from the top')
+        elif user != used and (
+            layers[user] >= layers[used] or user not in USERS.get(used, (user,))
+        ):
+            faults.append(f"{place}: {user}/ may not use {used}/ ({match[1]})")
+    return faults
+
+
+def unlisted_tests(top: Path) -> list[str]:
+    """Test files that the meson.build beside them forgets: they would never run."""
+    return [
+        f"{path.relative_to(top)}: add it to the meson.build of its folder"
+        for path in sorted((top / "tests").rglob("test_*.c"))
+        if not (build := path.with_name("meson.build")).is_file()
+        or f"'{path.name}'" not in build.read_text(encoding="utf-8")
+    ]
+
+
+def main() -> int:
+    """Checks the tree that this file is part of."""
+    top = Path(__file__).resolve().parents[2]
+    layers = read_layers(top)
+    sources = sorted(
+        path.relative_to(top).as_posix()
+        for folder in ("raft", "sim", "tools")
+        for path in (top / folder).rglob("*.[ch]")
+    )
+    faults = [fault for path in sources for fault in check_file(top, path, layers)]
+    faults += [
+        f"{module}/README.md is missing; write one like those of other modules"
+        for module in layers
+        if not (top / module / "README.md").is_file()
+    ]
+    faults += unlisted_tests(top)
+    for fault in faults:
+        print(fault, file=sys.stderr)
+    return 1 if faults else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())

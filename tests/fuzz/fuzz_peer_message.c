@@ -1,0 +1,45 @@
+/* libFuzzer target: any bytes as the frames that another server sends to a
+ * leader of raftkv, while a client waits there for a batch.
+ *
+ * Whatever the leader lets into its log, it can apply and put into a snapshot.
+ * The messages of raft/ within frames have a checksum, which keeps this fuzzer
+ * out; fuzz_raft_message.c and fuzz_raft_step.c go behind it. */
+#undef NDEBUG
+#include <assert.h>
+#include <sys/socket.h>
+#include <unistd.h>
+
+#include "tests/fuzz/kv_bare_server.h"
+
+int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
+
+/* The batch is in the log, and the disk has not reported it yet. */
+static void leave_waiting(struct server *server, int client)
+{
+    struct slice requests = slice_of_text("INCR n\r\nSET k v GET\r\n");
+    assert(send(client, requests.bytes, requests.size, 0) > 0);
+    uv_run(&server->loop, UV_RUN_NOWAIT);
+    server_settle(server);
+    assert(clients_are_waiting(server));
+}
+
+int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
+{
+    struct buffer answers = {0};
+    struct server *server = bare_server_new();
+    int peer = bare_server_connect(server);
+    int client = bare_server_connect(server);
+    bare_server_talk(server, peer, slice_of_text("RAFTKV LINK 1 7 2 1 b\r\n"),
+                     &answers);
+    assert(resp_is(buffer_slice(&answers), "+OK\r\n"));
+    bare_server_talk(server, client, slice_of_text("HELLO 3\r\nSET k u\r\n"),
+                     &answers);
+    leave_waiting(server, client);
+    bare_server_talk(server, peer, (struct slice){data, size}, &answers);
+    assert(!clients_are_waiting(server));
+    close(peer);
+    close(client);
+    bare_server_free(server);
+    buffer_free(&answers);
+    return 0;
+}

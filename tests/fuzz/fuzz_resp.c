@@ -1,0 +1,127 @@
+/* libFuzzer target: any bytes as what a client sends to raftkv.
+ *
+ * The parser finds the same requests however the bytes are cut into pieces. A
+ * whole server gives one well-formed answer to each request, and then ends the
+ * connection. */
+#undef NDEBUG
+#include <assert.h>
+#include <string.h>
+#include <sys/socket.h>
+#include <unistd.h>
+
+#include "tests/fuzz/kv_bare_server.h"
+#include "tools/server/commands.h"
+
+int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
+
+struct reading {
+    uint64_t sum;     /* of all requests */
+    size_t n_answers; /* that they ask for */
+    bool may_end;     /* one of them may be the last that is answered */
+};
+
+static void note(struct reading *reading, enum resp_status status,
+                 const struct resp_request *request)
+{
+    if (status == RESP_WHOLE && request->n_arguments == 0) {
+        return;
+    }
+    reading->sum = checksum_number(reading->sum, status);
+    reading->n_answers += status == RESP_HTTP ? 0 : 1;
+    if (status == RESP_WHOLE) {
+        for (size_t i = 0; i < request->n_arguments; i++) {
+            reading->sum = checksum(reading->sum, request->arguments[i]);
+        }
+        reading->may_end = reading->may_end || commands_is_link(request) ||
+                           resp_is(request->arguments[0], "QUIT");
+    }
+}
+
+/* The bytes come in pieces of this size. */
+static struct reading read_all(struct slice bytes, size_t piece)
+{
+    static struct resp_request request;
+    struct reading reading = {0};
+    struct resp_rest rest = {0};
+    size_t at = 0;
+    size_t come = 0;
+    enum resp_status status = RESP_WHOLE;
+    while (status != RESP_BROKEN && status != RESP_HTTP &&
+           (status != RESP_PARTIAL || come < bytes.size)) {
+        status = resp_parse((struct slice){bytes.bytes + at, come - at}, rest,
+                            &request);
+        if (status == RESP_PARTIAL && come < bytes.size) {
+            come += piece < bytes.size - come ? piece : bytes.size - come;
+            status = RESP_WHOLE;
+        } else if (status != RESP_PARTIAL) {
+            note(&reading, status, &request);
+            assert(request.size <= come - at);
+            at += request.size;
+            rest = request.rest;
+        }
+    }
+    return reading;
+}
+
+/* Passes over one line, and its string. Gives the elements that it announces.
+ */
+static size_t pass_element(struct slice *answers)
+{
+    const uint8_t *end = memmem(answers->bytes, answers->size, "\r\n", 2);
+    assert(end != NULL && end > answers->bytes);
+    size_t size = (size_t)(end - answers->bytes);
+    uint8_t kind = answers->bytes[0];
+    int64_t number = 0;
+    assert(memchr(answers->bytes, '\n', size) == NULL);
+    if (kind != '+' && kind != '-' && kind != '_') {
+        assert(kind != 0 && strchr(":$=*%", kind) != NULL);
+        assert(
+            resp_number((struct slice){answers->bytes + 1, size - 1}, &number));
+    }
+    size +=
+        (kind == '$' || kind == '=') && number >= 0 ? (size_t)number + 4 : 2;
+    assert(size <= answers->size);
+    assert(memcmp(answers->bytes + size - 2, "\r\n", 2) == 0);
+    answers->bytes += size;
+    answers->size -= size;
+    return kind == '*' ? (size_t)number : kind == '%' ? 2 * (size_t)number : 0;
+}
+
+static size_t count_answers(struct slice answers)
+{
+    size_t count = 0;
+    for (; answers.size > 0; count++) {
+        for (size_t open = 1; open > 0; open--) {
+            open += pass_element(&answers);
+        }
+    }
+    return count;
+}
+
+int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
+{
+    if (size == 0) {
+        return 0;
+    }
+    struct slice bytes = {data, size};
+    struct reading reading = read_all(bytes, size);
+    assert(read_all(bytes, 1 + size / 64).sum == reading.sum);
+
+    struct buffer answers = {0};
+    struct server *server = bare_server_new();
+    int socket = bare_server_connect(server);
+    bare_server_talk(server, socket, (struct slice){data, size / 2}, &answers);
+    bare_server_talk(server, socket,
+                     (struct slice){data + size / 2, size - size / 2},
+                     &answers);
+    shutdown(socket, SHUT_WR);
+    bare_server_talk(server, socket, (struct slice){0}, &answers);
+    size_t count = count_answers(buffer_slice(&answers));
+    assert(reading.may_end ? count <= reading.n_answers
+                           : count == reading.n_answers);
+    assert(server->clients.count == 0);
+    close(socket);
+    bare_server_free(server);
+    buffer_free(&answers);
+    return 0;
+}

@@ -1,0 +1,44 @@
+what_is_installed = [raftsim, sim_installed, sim_library, raft_installed,
+  raft_library, manual_pages]
+if can_compile_wasm
+  what_is_installed += playground_page
+endif
+
+# What is installed for people: pages, examples and completions.
+test('installed', find_program('check_installed.py'),
+  args: ['meson', meson.project_build_root()],
+  depends: what_is_installed,
+  priority: 5,
+  suite: 'machine',
+  timeout: 300,
+)
+
+# An instrumented library would ask for the instrumentation in what links with it.
+if sanitizes
+  subdir_done()
+endif
+
+# What is installed is enough to build with.
+test('install', find_program('install.sh'),
+  args: ['meson', meson.project_build_root(), cc.cmd_array()],
+  depends: what_is_installed,
+  suite: 'machine',
+  timeout: 120,
+)
+
+# What `meson setup` leaves out, and with which flags the rest is built.
+test('configure', find_program('configure.sh'), args: ['meson', cc.cmd_array()],
+  suite: 'machine',
+  timeout: 120,
+)
+
+# One list of dependencies, and a build that follows the machine.
+if 'yaml' in python_with
+  test('dependencies', python_with['yaml'], args: files('lists.py'),
+    suite: 'machine',
+  )
+  test('machine', find_program('order.sh'), args: raftsim,
+    suite: 'machine',
+    timeout: 300,
+  )
+endif

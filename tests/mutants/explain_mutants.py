@@ -1,0 +1,234 @@
+#!/usr/bin/env python3
+"""Measures how often 'raftsim explain' names the step that is to blame.
+
+    explain_mutants.py RAFTSIM BUILD [--only NAME,...] [--failures N] [--jobs N]
+                       [--keep DIR] [--output FILE]
+
+BUILD has the commands raftsim-NAME of the mutants, and tests/mutants/explained.json says what
+each of them does wrong. For each mutant, N failures (default: 10) of different seeds
+are explained. A story agrees if the first step that it blames fits the mutant. A step
+is blamed falsely if it does not fit, or if RAFTSIM, the library without the defect,
+takes it as well.
+
+With --keep, the failures stay in DIR, and the next run explains the same.
+
+Exits with 1 if fewer than 95 of 100 stories agree."""
+
+import argparse
+import concurrent.futures
+import json
+import os
+import pathlib
+import subprocess
+import sys
+import tempfile
+from typing import Any, NamedTuple
+
+TOP = pathlib.Path(__file__).resolve().parents[2]
+SCENARIOS = [
+    "scenarios/swarm.json",
+    "scenarios/swarm-leases.json",
+    "scenarios/swarm-minority.json",
+    "scenarios/swarm-followers.json",
+    "scenarios/swarm-transfers.json",
+]
+FOLDERS = [TOP / "scenarios", TOP / "tests/mutants"]
+SEEDS = "1..12000"  # of each scenario, at most
+ENOUGH = 95  # per cent
+
+Step = dict[str, Any]
+
+
+class Story(NamedTuple):
+    """One failure, explained."""
+
+    file: pathlib.Path
+    blamed: Step | None
+    agrees: bool
+    false_steps: list[Step]
+
+
+class Row(NamedTuple):
+    """All stories of a mutant."""
+
+    name: str
+    stories: list[Story]
+
+
+def call(*arguments: str | pathlib.Path) -> str:
+    """Standard output. A failure that is found is no error."""
+    done = subprocess.run(
+        arguments, capture_output=True, text=True, cwd=TOP, check=False
+    )
+    if done.returncode not in (0, 1, 3):
+        raise RuntimeError(
+            f"{arguments}: exit code {done.returncode}\n{done.stderr[-2000:]}"
+        )
+    return done.stdout
+
+
+def scenarios_of(name: str) -> list[str]:
+    """Where the mutant is found, the soonest first. One that escapes general scenarios
+    may have one of its own."""
+    patch = (TOP / f"tests/mutants/{name}.patch").read_text(encoding="utf-8")
+    if "\nescapes: " in patch:
+        own = f"tests/mutants/{name}.json"
+        return [own] if (TOP / own).exists() else []
+    first = [line[10:] for line in patch.splitlines() if line.startswith("scenario: ")]
+    if "lease" in name or name == "campaigns-as-if-told":
+        first = ["scenarios/swarm-leases.json"]
+    return first + [scenario for scenario in SCENARIOS if scenario not in first]
+
+
+def seed_of(file: pathlib.Path) -> int:
+    """Files are named SCENARIO-SEED.json."""
+    return int(file.stem.rsplit("-", 1)[1])
+
+
+def find_failures(
+    mutant: pathlib.Path, folder: pathlib.Path, count: int
+) -> list[pathlib.Path]:
+    """Files of so many failures, or fewer if there are not so many."""
+    found: list[pathlib.Path] = []
+    for scenario in scenarios_of(mutant.name.removeprefix("raftsim-")):
+        missing = count - len(found)
+        kept = folder / pathlib.Path(scenario).stem
+        if missing > 0 and not kept.is_dir():
+            kept.mkdir(parents=True)
+            limits = ["--stop-after", str(missing), "--max-alike", str(missing)]
+            call(
+                mutant, "sweep", scenario, "--seeds", SEEDS,
+                "--jobs", "1", "--quiet", *limits, "--failures", kept,
+            )
+        found += sorted(kept.glob("*.json"), key=seed_of)[:missing]
+    return found
+
+
+def fits(step: Step, guilty: list[Step]) -> bool:
+    """Whether the step is one of those that the mutant does wrong."""
+    return any(
+        all(step.get(name) in allowed for name, allowed in kind.items() if name != "who")
+        for kind in guilty
+    )
+
+
+def first_difference(
+    mutant: pathlib.Path, raftsim: pathlib.Path, file: pathlib.Path
+) -> int:
+    """The first step in which the mutant does something that the library without the
+    defect does not: up to there, the two runs are the same. It is kept beside FILE."""
+    known = file.with_suffix(".step")
+    if known.exists():
+        return int(known.read_text(encoding="utf-8"))
+    name = f"{file.parent.name}.json"
+    scenario = next(folder / name for folder in FOLDERS if (folder / name).exists())
+    options = ["--seed", str(seed_of(file)), "--trace", "-", "--trace-format", "jsonl"]
+    runs = [
+        subprocess.Popen(
+            [command, "run", scenario, *options], stdout=subprocess.PIPE, cwd=TOP
+        )
+        for command in (mutant, raftsim)
+    ]
+    step = 0
+    for line, other in zip(*(run.stdout or [] for run in runs)):
+        if not line.startswith(b"{"):  # the summary follows the trace
+            break
+        step = json.loads(line).get("step", 0)
+        if line != other:
+            break
+    for run in runs:
+        run.kill()
+        run.communicate()
+    known.write_text(str(step), encoding="utf-8")
+    return step
+
+
+def explain(
+    mutant: pathlib.Path, raftsim: pathlib.Path, file: pathlib.Path, guilty: list[Step]
+) -> Story:
+    """What the story of the failure says."""
+    told = json.loads(call(mutant, "explain", "--json", file))
+    parted = first_difference(mutant, raftsim, file)
+    blamed = told.get("first_breach")
+    steps = [blamed] if blamed else []
+    steps += [step for step in told.get("steps", []) if step["breach"]]
+    false_steps = [
+        step for step in steps if step["step"] < parted or not fits(step, guilty)
+    ]
+    agrees = blamed is not None and blamed not in false_steps
+    return Story(file, blamed, agrees, false_steps)
+
+
+def measure(
+    build: pathlib.Path,
+    raftsim: pathlib.Path,
+    name: str,
+    options: argparse.Namespace,
+    guilty: list[Step],
+) -> Row:
+    """The row of one mutant."""
+    mutant = build / f"raftsim-{name}"
+    with tempfile.TemporaryDirectory() as temporary:
+        folder = (options.keep or pathlib.Path(temporary)).resolve() / name
+        files = find_failures(mutant, folder, options.failures)
+        return Row(name, [explain(mutant, raftsim, file, guilty) for file in files])
+
+
+def table(rows: list[Row]) -> str:
+    """Markdown: a line for each mutant, and the sum."""
+    lines = ["| mutant | stories that agree | with a false step |", "|---|---:|---:|"]
+    every = Row("all", [story for row in rows for story in row.stories])
+    for name, stories in [*rows, every]:
+        agree = sum(story.agrees for story in stories)
+        wrong = sum(bool(story.false_steps) for story in stories)
+        lines.append(f"| {name} | {agree} of {len(stories)} | {wrong} |")
+    return "\n".join([*lines, ""])
+
+
+def show(row: Row) -> None:
+    """What disagrees, for people."""
+    agree = sum(story.agrees for story in row.stories)
+    print(f"{row.name}: {agree} of {len(row.stories)}", flush=True)
+    for story in row.stories:
+        if not story.agrees or story.false_steps:
+            print(f"    {story.file}: {json.dumps(story.blamed)}")
+        for step in story.false_steps:
+            if step != story.blamed:
+                print(f"        {json.dumps(step)}")
+
+
+def main() -> int:
+    """Measures all mutants, or those that were asked for."""
+    parser = argparse.ArgumentParser(description=(__doc__ or "").split("\n", 1)[0])
+    parser.add_argument("raftsim", type=pathlib.Path)
+    parser.add_argument("build", type=pathlib.Path)
+    parser.add_argument("--only")
+    parser.add_argument("--failures", type=int, default=10)
+    parser.add_argument("--jobs", type=int, default=os.cpu_count())
+    parser.add_argument("--keep", type=pathlib.Path)
+    parser.add_argument("--output", type=pathlib.Path)
+    options = parser.parse_args()
+    guilty = json.loads((TOP / "tests/mutants/explained.json").read_text(encoding="utf-8"))
+    names = options.only.split(",") if options.only else sorted(guilty)
+    build, raftsim = options.build.resolve(), options.raftsim.resolve()
+    rows: list[Row] = []
+    with concurrent.futures.ThreadPoolExecutor(options.jobs) as pool:
+        waiting = [
+            pool.submit(measure, build, raftsim, name, options, guilty[name])
+            for name in names
+        ]
+        for row in concurrent.futures.as_completed(waiting):
+            rows.append(row.result())
+            show(rows[-1])
+    rows.sort()
+    text = table(rows)
+    print(text)
+    if options.output:
+        options.output.write_text(text, encoding="utf-8")
+    stories = [story for row in rows for story in row.stories]
+    agree = sum(story.agrees for story in stories)
+    return 0 if 100 * agree >= ENOUGH * len(stories) > 0 else 1
+
+
+if __name__ == "__main__":
+    sys.exit(main())

@@ -1,0 +1,19 @@
+# Whole runs, judged by other programs.
+judged = [variant_nodes.length() > 0 ? ['--variants', variants_folder] : [],
+  raftsim, source, mutants_folder]
+foreach name, quick : {'second_opinion': true, 'second_opinion_whole': false}
+  test(name, python,
+    args: [files('test_second_opinion.py'), quick ? '--quick' : [], judged],
+    depends: mutant_commands + variant_nodes,
+    priority: 10,
+    suite: ['second_opinion', quick ? [] : 'long'],
+    timeout: 600,
+  )
+endforeach
+
+foreach name : ['second_opinion_rules', 'etcd_trace']
+  test(name, python, args: [files('test_' + name + '.py'), raftsim, source],
+    suite: 'second_opinion',
+    timeout: 120,
+  )
+endforeach

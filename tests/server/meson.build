@@ -1,0 +1,44 @@
+# The parts that need neither a network nor a disk.
+if criterion.found()
+  test('server_machine',
+    executable('test_server_machine', 'test_server_machine.c', raftkv_machine,
+      c_args: '-D_GNU_SOURCE',
+      link_whole: runner,
+      dependencies: [raft, criterion],
+    ),
+    suite: ['server', 'criterion'],
+  )
+endif
+
+foreach name : ['server', 'server_clients', 'server_folders', 'server_limits',
+    'server_pipelines']
+  test(name, name == 'server_clients' ? python_with.get('redis', python) : python,
+    args: [files('test_' + name + '.py'), raftkv],
+    suite: 'server',
+    timeout: 120,
+  )
+endforeach
+
+faults = [files('test_server_faults.py'), raftkv, raftsim]
+test('server_faults', python, args: faults + '15',
+  priority: 10,
+  suite: 'server',
+  timeout: 120,
+)
+if not sanitizes
+  test('server_disks', python,
+    args: [files('test_server_disks.py'), raftkv,
+      shared_module('failing_disk', 'failing_disk.c',
+        name_prefix: '',
+        c_args: '-D_GNU_SOURCE',
+        dependencies: dl,
+      )],
+    suite: 'server',
+    timeout: 120,
+  )
+  test('server_faults_hour', python, args: faults + '3600',
+    priority: 10,
+    suite: ['server', 'long'],
+    timeout: 4500,
+  )
+endif

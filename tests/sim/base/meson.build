@@ -1,0 +1,11 @@
+units += {'sim_base': files(
+  'test_columns.c',
+  'test_event_queue.c',
+  'test_intern.c',
+  'test_json_pretty.c',
+  'test_json_read.c',
+  'test_percent.c',
+  'test_table.c',
+  'test_utf8.c',
+  'test_window.c',
+)}

@@ -1,0 +1,16 @@
+units += {'sim_check': files(
+  'checker_harness.c',
+  'test_broken_nodes.c',
+  'test_checker.c',
+  'test_checker_commit.c',
+  'test_checker_disk.c',
+  'test_checker_leader.c',
+  'test_checker_log.c',
+  'test_checker_members.c',
+  'test_checker_quorum.c',
+  'test_checker_reclaim.c',
+  'test_checker_requests.c',
+  'test_checker_sessions.c',
+  'test_checker_snapshot.c',
+  'test_checks.c',
+)}

@@ -1,0 +1,11 @@
+units += {'sim_clients': files(
+  'clients_harness.c',
+  'test_client_story.c',
+  'test_clients.c',
+  'test_clients_history.c',
+  'test_clients_judged.c',
+  'test_clients_sessions.c',
+  'test_clients_workload.c',
+  'test_script_clients.c',
+  'test_waits.c',
+)}

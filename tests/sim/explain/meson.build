@@ -1,0 +1,3 @@
+units += {'sim_explain': files(
+  'test_why.c',
+)}

@@ -1,0 +1,411 @@
+/* Stories of broken nodes tell what is broken; of sound ones, nothing is. */
+#include <criterion/criterion.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/rules/rules.h"
+#include "sim/run/internal.h"
+#include "tests/support/broken_node.h"
+#include "tests/support/broken_run.h"
+#include "tests/support/sim_harness.h"
+#include "tests/support/why_harness.h"
+
+/* --- stories -------------------------------------------------------------- */
+
+#define MAX_WORDS 5u
+
+struct tale {
+    const struct broken_type *type;
+    const char *body;
+    const char *words[MAX_WORDS]; /* of lines, in their order */
+    const char *breach;           /* of the line that breaks a rule; or NULL */
+    const char *rule;             /* of the rule; or NULL: none is known */
+};
+
+/* Node 3 becomes leader while node 1 has a lease, and is cut off. */
+#define SHORT_LEASE                                                            \
+    "'nodes': 3, 'duration': '2s',"                                            \
+    "'raft': {'lease_reads': true, 'pre_vote': false},"                        \
+    "'workload': {'clients': 32, 'rate': '400/s', 'keys': 1,"                  \
+    "             'timeout': '50ms',"                                          \
+    "             'operations': {'set': 15, 'read_lease': 85}},"               \
+    "'faults': [{'at': '0s', 'expire_timer': 1},"                              \
+    "           {'at': '1s', 'isolate': 1}, {'at': '1s', 'expire_timer': 3}]"
+
+static const struct tale tales[] = {
+    {&broken_counts_refusals,
+     BROKEN_STAGE ", 'faults': [{'at': '10ms', 'expire_timer': [1, 2]}]",
+     {"campaigns in term 1",
+      "becomes leader of term 1 with an empty log, elected by 1 (1 of 3 "
+      "voters)"},
+     "which is not a majority of 1, 2, 3",
+     "majority of the voters (paper, 5.2)"},
+    {&broken_ignores_candidates_log,
+     BROKEN_STAGE ", 'faults': ["
+                  "{'at': '10ms', 'expire_timer': 1},"
+                  "{'when': {'leader_elected': 1}, 'isolate': 3},"
+                  "{'when': {'committed': 1}, 'heal': 'network'},"
+                  "{'after': '0s', 'isolate': 1},"
+                  "{'after': '0s', 'expire_timer': 3}]",
+     {"becomes leader of term 1", "stores entry 1 of term 1 from 1",
+      "commits up to entry 1 of term 1, stored on 1, 2 (2 of 3 voters)",
+      "votes for 3 in term 2; the candidate's log is empty",
+      "becomes leader of term 2 with an empty log"},
+     "though its own log is more up-to-date",
+     "(paper, 5.4.1)"},
+    {&broken_forgets_its_vote,
+     BROKEN_VOTE_KEPT,
+     {"votes for 1 in term 1", "crashes as follower of term 1 (/faults/2)",
+      "restarts from its disk: term 1, vote for 1", "campaigns in term 1",
+      "votes for 3 in term 1"},
+     "but starts without that vote",
+     "at most one candidate in a term"},
+    {&broken_hasty_follower,
+     BROKEN_ELECTION,
+     {"becomes leader of term 1", "stores entry 1 of term 1 from 1",
+      "acknowledges entries to node 1 in term 1: its log matches up to 1"},
+     "though its disk has no entry 1 (its log ends at 0)",
+     "stable storage before it answers (paper, Figure 2)"},
+    {&broken_leader_overwrites,
+     BROKEN_BUSY,
+     {"becomes leader of term 1", "deletes entry 2 of term 1, appends entry 2"},
+     "though it is the leader",
+     "never overwrites or deletes"},
+    {&broken_snapshots_no_members,
+     BROKEN_COMPACTING,
+     {"commits up to entry 20 of term 1",
+      "takes a snapshot up to entry 20 of term 1"},
+     "though that has other members than the log gives",
+     "(dissertation, 5.1)"},
+    {&broken_ignores_newer_terms,
+     BROKEN_ELECTION,
+     {"receives vote_request from 3 in term 25, and stays in term 24"},
+     "though the message from 3 is of term 24",
+     "learns of a higher term adopts it"},
+    {&broken_leads_in_an_old_term,
+     "'nodes': 3, 'duration': '3s', 'workload': {'clients': 0},"
+     "'raft': {'pre_vote': false}, 'faults': ["
+     "{'when': {'committed': 1}, 'isolate': 3, 'for': '1500ms'}]",
+     {"becomes leader of term 1",
+      "receives append_response from 3 in term 7, and stays in term 1",
+      "is leader of term 1"},
+     "though the message from 3 is of term 7",
+     "learns of a higher term adopts it"},
+    {&broken_claims_an_order,
+     SHORT_LEASE,
+     {"campaigns in term 2", "becomes leader of term 2"},
+     "it tells the voters that its leader told it to campaign, though "
+     "none did",
+     "only if its leader told it to campaign"},
+    {&broken_followers_never_apply,
+     BROKEN_ELECTION,
+     {"becomes leader of term 1", "is leader of term 1, log up to",
+      "is follower of term 1 (leader: 1), log up to"},
+     NULL,
+     NULL},
+};
+
+/* The words come in lines that follow each other, or in one. */
+static void expect_words(const struct sim_why_story *story,
+                         const struct tale *tale)
+{
+    size_t line = 0;
+    for (size_t i = 0; i < MAX_WORDS && tale->words[i] != NULL; i++) {
+        while (line < story->n_lines &&
+               strstr(story->lines[line].text, tale->words[i]) == NULL) {
+            line++;
+        }
+        cr_assert_lt(line, story->n_lines, "%s: no line with '%s'",
+                     tale->type->base.name, tale->words[i]);
+        line++;
+    }
+}
+
+Test(rec, a_story_names_the_step_that_is_wrong)
+{
+    for (size_t i = 0; i < sizeof tales / sizeof *tales; i++) {
+        const struct tale *tale = &tales[i];
+        const char *name = tale->type->base.name;
+        struct told told = why_told(tale->body, &tale->type->base, 1, 24);
+        const struct sim_why_story *story = &told.story;
+        cr_assert(told.told && story->told, "%s", name);
+        cr_assert_leq(story->n_lines, 24, "%s", name);
+        expect_words(story, tale);
+        cr_assert_eq(story->has_breach, tale->breach != NULL, "%s: %s", name,
+                     story->breach.text);
+        if (tale->breach != NULL) {
+            cr_assert(story->breach_on_path, "%s", name);
+            cr_assert_not_null(strstr(story->breach.text, tale->breach),
+                               "%s: %s", name, story->breach.text);
+            const struct sim_why_line *line = why_line(story, tale->breach);
+            cr_assert(line != NULL && line->breach, "%s", name);
+        }
+        cr_assert_eq(story->rule != NULL, tale->rule != NULL, "%s", name);
+        if (tale->rule != NULL) {
+            cr_assert_not_null(strstr(story->rule, tale->rule), "%s: %s", name,
+                               story->rule);
+        }
+        sim_why_story_free(&told.story);
+    }
+}
+
+/* The leader that answers by its lease, and the voters, did nothing wrong. */
+Test(rec, who_trusts_a_false_claim_is_not_blamed)
+{
+    struct told told =
+        why_told(SHORT_LEASE, &broken_claims_an_order.base, 1, 0);
+    size_t breaches = 0;
+    cr_assert(told.told);
+    for (size_t i = 0; i < told.story.n_lines; i++) {
+        const struct sim_why_line *line = &told.story.lines[i];
+        if (line->breach) {
+            cr_expect_str_eq(line->rule, "told_by_leader", "%s", line->text);
+            breaches++;
+        }
+    }
+    cr_assert_gt(breaches, 0);
+    sim_why_story_free(&told.story);
+}
+
+/* Node 1 claims the same in term 1, and nobody comes to harm. */
+Test(rec, the_broken_step_that_did_harm_is_named)
+{
+    struct told told =
+        why_told(SHORT_LEASE, &broken_claims_an_order.base, 1, 24);
+    cr_assert(told.told && told.story.has_breach);
+    cr_expect(told.story.breach_on_path);
+    cr_expect_not_null(strstr(told.story.breach.text, "campaigns in term 2"),
+                       "%s", told.story.breach.text);
+    sim_why_story_free(&told.story);
+}
+
+/* The few lines have the change of the members that a wrong majority is about,
+ * and count by those that ruled when the leader committed: node 1 leaves the
+ * joint configuration right after that. */
+Test(rec, the_members_that_decide_are_told)
+{
+    struct told told =
+        why_told("'nodes': 5, 'members': [1, 2, 3], 'duration': '3s',"
+                 "'workload': {'start': '2s', 'rate': '400/s'},"
+                 "'network': {'delay': '1ms'}, 'disk': {'fsync': '1us'},"
+                 "'faults': [{'at': '1s', 'add': [4, 5]}, {'at': '2s',"
+                 "'disk': {'nodes': 'all', 'fsync': '100ms'}}]",
+                 &broken_counts_unsent.base, 1, 24);
+    cr_assert(told.told && told.story.has_breach);
+    cr_assert_not_null(why_line(&told.story, "(voters 1, 2, 3, 4, 5; old"));
+    cr_assert_not_null(why_line(
+        &told.story, "stored on 1 (1 of 5 new voters, 1 of 3 old voters), "
+                     "which is not a majority of voters 1, 2, 3, 4, 5; old "
+                     "voters 1, 2, 3; appends entry 7 of term 1 (members"));
+    sim_why_story_free(&told.story);
+}
+
+/* --- how much is told ----------------------------------------------------- */
+
+Test(rec, few_lines_are_the_nearest_of_all)
+{
+    const struct sim_node_type *type = &broken_applies_repetitions.base;
+    const char *body =
+        "'nodes': 3, 'duration': '3s', 'network': {'delay': '5ms'},"
+        "'workload': {'clients': 4, 'rate': '400/s', 'timeout': '12ms'}";
+    struct told all = why_told(body, type, 1, 0);
+    struct told few = why_told(body, type, 1, 5);
+    cr_assert(all.told && few.told);
+    cr_assert_eq(all.result.violation.property, SIM_EXACTLY_ONCE);
+    cr_assert_eq(all.story.n_left_out, 0);
+    cr_assert_gt(all.story.n_lines, few.story.n_lines);
+    cr_assert_leq(few.story.n_lines, 5);
+    cr_assert_eq(few.story.n_lines + few.story.n_left_out, all.story.n_lines);
+    for (size_t i = 0; i < few.story.n_lines; i++) {
+        const struct sim_why_line *line =
+            why_line(&all.story, few.story.lines[i].text);
+        cr_assert_not_null(line, "%s", few.story.lines[i].text);
+        cr_assert_eq(line->step, few.story.lines[i].step);
+    }
+    sim_why_story_free(&all.story);
+    sim_why_story_free(&few.story);
+}
+
+Test(rec, a_run_as_expected_has_no_story)
+{
+    struct told told = why_told(BROKEN_ELECTION, NULL, 1, 24);
+    cr_assert_not(told.told);
+    cr_assert_eq(told.result.verdict, SIM_VERDICT_AS_EXPECTED);
+    cr_assert_eq(told.story.n_lines, 0);
+}
+
+Test(rec, a_broken_contract_has_the_story_of_its_step)
+{
+    struct told told =
+        why_told(BROKEN_BUSY, &broken_writes_with_a_gap.base, 1, 24);
+    cr_assert_eq(told.result.verdict, SIM_VERDICT_CONTRACT);
+    cr_assert(told.told && told.story.told);
+    cr_assert_gt(told.story.n_lines, 0);
+    const struct sim_why_line *last = &told.story.lines[told.story.n_lines - 1];
+    cr_assert_eq(last->step, told.result.steps);
+    sim_why_story_free(&told.story);
+}
+
+/* --- what happens to the world -------------------------------------------- */
+
+/* The cut that keeps a node from knowing is a line, with its place in the
+ * scenario; of its links only the number. */
+Test(rec, cuts_and_crashes_are_told_with_their_cause)
+{
+    struct told told =
+        why_told(BROKEN_STAGE ", 'faults': ["
+                              "{'at': '10ms', 'expire_timer': 1},"
+                              "{'when': {'leader_elected': 1}, 'isolate': 3},"
+                              "{'when': {'committed': 1}, 'heal': 'network'},"
+                              "{'after': '0s', 'isolate': 1},"
+                              "{'after': '0s', 'expire_timer': 3}]",
+                 &broken_ignores_candidates_log.base, 1, 24);
+    const struct sim_why_line *cut =
+        why_line(&told.story, "isolate: 3 (4 links) (/faults/1)");
+    cr_assert_not_null(cut);
+    cr_assert_eq(cut->node, SIM_NONE);
+    sim_why_story_free(&told.story);
+}
+
+/* Of a cut in one direction, also whom nobody reaches any more. */
+Test(rec, a_cut_has_its_direction)
+{
+    struct told told = why_told("'nodes': 5, 'duration': '3s',"
+                                "'raft': {'pre_vote': false}, 'faults': ["
+                                "{'at': '1s', 'cut': {'from': 'rest',"
+                                " 'to': 3}, 'for': '1500ms'}]",
+                                &broken_leads_in_an_old_term.base, 1, 24);
+    cr_assert(told.told);
+    cr_assert_not_null(why_line(&told.story, "(4 links, all to 3)"));
+    sim_why_story_free(&told.story);
+}
+
+/* A lease that lasts too long by the fault of a clock, long before. */
+Test(rec, a_clock_that_spoils_a_lease_is_told)
+{
+    struct told told =
+        why_told("'nodes': 3, 'duration': '4s', 'raft': {'lease_reads': true},"
+                 "'workload': {'clients': 16, 'rate': '400/s', 'keys': 1,"
+                 "             'timeout': '60ms',"
+                 "             'operations': {'set': 20, 'read_lease': 80}},"
+                 "'faults': [{'at': '1s', 'clock': {'nodes': 'leader',"
+                 "            'rate': '-90%'}},"
+                 "           {'at': '2s', 'isolate': 1, 'for': '2s'}]",
+                 NULL, 1, 24);
+    cr_assert(told.told);
+    cr_expect_not_null(why_line(&told.story,
+                                "clock: 1 (/faults/0): runs 90% too slow, but "
+                                "leases allow for 1%"));
+    cr_expect_not_null(why_line(&told.story, " by its own clock, which runs "
+                                             "90% too slow, but leases"));
+    sim_why_story_free(&told.story);
+}
+
+/* --- sound runs ----------------------------------------------------------- */
+
+/* None of its steps and messages is one that a rule forbids. */
+static void expect_no_breach(const struct sim_recorder *rec, const char *name,
+                             uint64_t seed)
+{
+    char room[SIM_WHY_LINE_SIZE] = "";
+    for (uint32_t i = 0; i < rec->n_records; i++) {
+        struct sim_text text = sim_text_in(room, sizeof room);
+        cr_assert_eq(
+            why__breach_of_step(rec, i, &text), WHY_KEEPS_RULES,
+            "%s, seed %" PRIu64 ", step %" PRIu64 ", node %" PRIu32 "%s", name,
+            seed, rec->records[i].step, rec->records[i].node, room);
+    }
+    for (uint32_t i = 0; i < rec->n_messages; i++) {
+        struct sim_text text = sim_text_in(room, sizeof room);
+        cr_assert_eq(
+            why__breach_of_message(rec, i, &text), WHY_KEEPS_RULES,
+            "%s, seed %" PRIu64 ", step %" PRIu64 ", node %" PRIu32 "%s", name,
+            seed, rec->messages[i].left_step, rec->messages[i].from, room);
+    }
+}
+
+static void expect_sound(const char *name, uint64_t seeds)
+{
+    char path[128];
+    snprintf(path, sizeof path, "scenarios/%s", name);
+    char *text = harness_read_file(path, NULL);
+    for (uint64_t seed = 1; seed <= seeds; seed++) {
+        struct sim_scenario *scenario = harness_parse(text, seed);
+        struct sim_options options = {
+            .seed = seed,
+            .node_type = &sim_raft_node_type,
+            .checks = true,
+            .explain = true,
+            .max_steps = 5000000,
+        };
+        struct sim_simulation *simulation =
+            sim_simulation_new(scenario, &options);
+        while (sim_simulation_advance(simulation, UINT64_MAX) ==
+               SIM_VERDICT_RUNNING) {
+        }
+        expect_no_breach(simulation->cluster->recorder, name, seed);
+        sim_simulation_free(simulation);
+        sim_scenario_free(scenario);
+    }
+    free(text);
+}
+
+Test(rec, no_step_of_a_sound_run_is_a_breach)
+{
+    expect_sound("swarm.json", 60);
+    expect_sound("swarm-leases.json", 30);
+    expect_sound("swarm-hosts.json", 30);
+    expect_sound("swarm-minority.json", 20);
+    expect_sound("swarm-followers.json", 20);
+    expect_sound("swarm-transfers.json", 20);
+    expect_sound("figure-8.json", 1);
+    expect_sound("lease-within-drift.json", 2);
+    expect_sound("../tests/good_scenarios/read_before_removal.json", 1);
+    expect_sound("../tests/good_scenarios/vote_after_lost_term.json", 1);
+}
+
+/* A majority is one of the voters: learners are no part of it. */
+Test(rec, learners_are_not_told_among_voters)
+{
+    char room[SIM_WHY_LINE_SIZE] = "";
+    struct sim_text text = sim_text_in(room, sizeof room);
+    struct sim_configuration members = {.priorities = {0}};
+    sim_set_add(&members.voters, 1);
+    sim_set_add(&members.voters, 3);
+    sim_set_add(&members.learners, 2);
+    sim_set_add(&members.witnesses, 3);
+    rec__add_members(&text, &members);
+    cr_expect_str_eq(room, "voters 1, 3; learner 2; witness 3");
+    text.size = 0;
+    rec__add_voters(&text, &members);
+    cr_expect_str_eq(room, "voters 1, 3; witness 3");
+}
+
+/* Each has its words, and shows on one side of a step. */
+Test(rec, every_rule_has_a_section)
+{
+    for (int rule = WHY_KEEPS_RULES + 1; rule < WHY_RULE_COUNT; rule++) {
+        const char *text = why__rule_text((enum why_rule)rule);
+        cr_assert_not_null(text, "rule %d", rule);
+        cr_assert(strstr(text, "(paper, ") != NULL ||
+                      strstr(text, "dissertation, ") != NULL,
+                  "%s", text);
+        cr_assert_lt(why__aspect_of_rule((enum why_rule)rule),
+                     REC_ASPECT_COUNT);
+    }
+    for (int property = 0; property < SIM_PROPERTY_COUNT; property++) {
+        const char *text = sim_property_text((enum sim_property)property);
+        cr_assert(text != NULL && text[strlen(text) - 1] == '.');
+    }
+}
+
+/* A rule about what is owed in time is no matter of "keeps_rules". */
+Test(rec, a_rule_guards_safety_or_availability)
+{
+    cr_expect(why__rule_guards_safety(WHY_ONE_VOTE));
+    cr_expect(why__rule_guards_safety(WHY_HEEDS_LEADER)); /* leases */
+    cr_expect_not(why__rule_guards_safety(WHY_TIMER_RUNS_ON));
+    cr_expect_not(why__rule_guards_safety(WHY_PRE_VOTES_SUFFICE));
+}

@@ -1,0 +1,9 @@
+units += {'sim_faults': files(
+  'test_asks.c',
+  'test_damage.c',
+  'test_faults.c',
+  'test_nemeses.c',
+  'test_operator.c',
+  'test_targets.c',
+  'test_trigger.c',
+)}

@@ -1,0 +1,5 @@
+units += {'sim_node': files(
+  'test_answers.c',
+  'test_configuration.c',
+  'test_node_type.c',
+)}

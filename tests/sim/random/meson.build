@@ -1,0 +1,4 @@
+units += {'sim_random': files(
+  'test_distribution.c',
+  'test_prng.c',
+)}

@@ -1,0 +1,6 @@
+units += {'sim_scenario': files(
+  'test_scenario.c',
+  'test_scenario_expand.c',
+  'test_scenario_members.c',
+  'test_scenario_script.c',
+)}

@@ -1,0 +1,17 @@
+units += {'sim_world': files(
+  'disk_harness.c',
+  'test_broken_contract.c',
+  'test_clock.c',
+  'test_cluster.c',
+  'test_cluster_disks.c',
+  'test_disk.c',
+  'test_disk_errors.c',
+  'test_disk_model.c',
+  'test_host.c',
+  'test_host_gate.c',
+  'test_hosts.c',
+  'test_mail.c',
+  'test_network.c',
+  'test_network_rules.c',
+  'test_observers.c',
+)}

@@ -1,0 +1,17 @@
+# A run as a page, in a browser if there is one.
+if zlib.found()
+  test('view', find_program('test_view.py'), args: raftsim,
+    suite: 'view',
+    timeout: 300,
+  )
+endif
+
+# The same, with the simulator in the page.
+if can_compile_wasm
+  test('playground', find_program('test_playground.py'),
+    args: [raftsim, playground_page, source / 'scenarios'],
+    depends: playground_page,
+    suite: 'view',
+    timeout: 300,
+  )
+endif
