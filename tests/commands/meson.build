@@ -10,6 +10,13 @@ command_needs = [raftsim, unrepeatable, tick, tick_without_no_op, strange,
   libraft.found() ? libraft_node : [],
   etcd_missing == '' ? [etcd_library, etcd_node] : []]
 
+test('transcripts', cram, args: [transcripts, meson.current_source_dir()],
+  depends: command_needs,
+  priority: 10,
+  suite: ['commands', 'criterion'],
+  timeout: 3600,
+)
+
 if criterion.found()
   test('commands',
     executable('test_commands',

@@ -1,10 +1,14 @@
 #!/usr/bin/env python3
-"""Runs the examples of every page, and compares what comes out with what stands there.
+"""Runs the commands in every page, and compares what comes out with what stands there.
 
-    check_readme.py [--update] RAFTSIM [PAGE...]
+    check_readme.py [--update] RAFTSIM [FILE...]
 
-Without a PAGE, these are all .md files of the tree. --update writes what comes out into
-the pages.
+Without a FILE, these are all .md files of the tree and the generated files. --update
+writes what comes out into them; tests/regenerate uses it.
+
+A generated block is the output of a command that runs at the top of the tree. It stands
+between the lines "<!-- generated: COMMAND -->" and "<!-- end -->". A whole file that is
+generated has a row in GENERATED_FILES.
 
 An example is a command in a console block, after "$ ", that begins with raftsim,
 build/tools/raftsim, a mutant, sed or cc; a line that ends with "|" or "\\" continues. If
@@ -23,6 +27,7 @@ Then the sweeps of the jobs for continuous integration, for a second each: they 
 be clean, and to leave the reports that the job keeps. There are two, on all pages.
 """
 
+import difflib
 import os
 import re
 import shlex
@@ -34,8 +39,13 @@ import xml.etree.ElementTree
 from collections.abc import Iterator
 from pathlib import Path
 
-from pages import Example, examples, pages
+from pages import Example, examples, pages, prose
 
+GENERATED_FILES = {
+    "scenarios/schema/scenario.schema.json": "raftsim help schema",
+}
+BEGIN = "<!-- generated:"
+BLOCK = re.compile(rf"^({BEGIN} ([^\n]+) -->\n)(.*?)^(<!-- end -->)$", re.S | re.M)
 JOBS = 2
 SEEDS = 20  # of a command without output
 PATIENCE_S = 5  # with one
@@ -48,6 +58,41 @@ COMMIT = (
     "git init -q . && git -c user.name=x -c user.email=x@example.org "
     "commit -q --allow-empty -m x"
 )
+
+
+def generate(command: str) -> str:
+    done = subprocess.run(
+        command, shell=True, stdout=subprocess.PIPE, encoding="utf-8", check=False
+    )
+    if done.returncode != 0 or not done.stdout.strip():
+        sys.exit(f"{command}: failed, or printed nothing")
+    return done.stdout
+
+
+def check_generated(file: Path, update: bool) -> tuple[int, int]:
+    """The numbers of generated parts, and of files that are wrong."""
+    text = file.read_text("utf-8")
+    if str(file) in GENERATED_FILES:
+        new, count = generate(GENERATED_FILES[str(file)]), 1
+    else:
+        # Markers in a fenced block show how they are written.
+        markers = [line for line in prose(text).split("\n") if line.startswith(BEGIN)]
+        blocks = [m for m in BLOCK.finditer(text) if m[1][:-1] in markers]
+        new, count = text, len(blocks)
+        if count != len(markers):
+            sys.exit(f'{file}: a generated block lacks its "<!-- end -->"')
+        for m in reversed(blocks):
+            new = new[: m.start(3)] + generate(m[2]) + new[m.end(3) :]
+    if new == text:
+        return count, 0
+    if update:
+        print(f"rewritten: {file}")
+        file.write_text(new, "utf-8")
+        return count, 0
+    print(f"{file} is out of date; run: tests/regenerate {file}")
+    print(*list(difflib.unified_diff(text.split("\n"), new.split("\n"), n=0))[2:40],
+          sep="\n")
+    return count, 1
 
 
 def commands(example: Example) -> Iterator[tuple[str, list[str]]]:
@@ -126,7 +171,6 @@ def check_page(page: Path, raftsim: Path, update: bool) -> tuple[int, int]:
                 got = output(command, tree)
                 if got == wanted:
                     continue
-                bad += 1
                 print(f"{page}:{example.line}:\n$ {command}\ngives")
                 print("  " + "\n  ".join(got))
                 print("the page has\n  " + "\n  ".join(wanted))
@@ -138,6 +182,8 @@ def check_page(page: Path, raftsim: Path, update: bool) -> tuple[int, int]:
                         ),
                         "utf-8",
                     )
+                else:
+                    bad += 1
     if count:
         print(f"{page}: {count} examples, {bad} wrong")
     return count, bad
@@ -185,21 +231,21 @@ def main() -> int:
         os.environ.pop(name, None)  # this is not the job that they are meant for
     os.environ["PATH"] = f"{raftsim.parent}:{os.environ['PATH']}"
     total = wrong = sweeps = 0
-    for page in named or pages(Path(".")):
-        count, bad = check_page(page, raftsim, update)
-        total += count
-        wrong += bad
+    for page in named or [*map(Path, GENERATED_FILES), *pages(Path("."))]:
+        counts = check_generated(page, update), check_page(page, raftsim, update)
+        total += sum(count for count, _ in counts)
+        wrong += sum(bad for _, bad in counts)
         for sweep in jobs(page.read_text("utf-8")):
             sweeps += 1
             problem = check_job(sweep, raftsim)
             if problem is not None:
                 wrong += 1
                 print(f"{page}:\n$ {sweep}\n{problem}")
-    print(f"{total} examples, {sweeps} jobs, {wrong} wrong")
+    print(f"{total} examples and generated parts, {sweeps} jobs, {wrong} wrong")
     if not named and sweeps != JOBS:
         print(f"there should be {JOBS} jobs")
         return 1
-    return 1 if wrong or not total else 0
+    return 1 if wrong or not (total or update) else 0
 
 
 if __name__ == "__main__":

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
-"""There is one list of dependencies: the manual's table is made from it, and no other
-file tells apt to install a package that it has."""
+"""There is one list of dependencies: no other file tells apt to install a package that
+it has."""
 
 import re
 import subprocess
@@ -19,8 +19,6 @@ def run(*command):
 def main():
     problems = []
     table = run("tools/dependencies", "table")
-    if f"\n{table}\n" not in (TOP / "tools/INSTALL.md").read_text("utf-8"):
-        problems.append(f"tools/INSTALL.md should have this table:\n{table}")
     purposes = re.findall(r"^\| `(\w+)`", table, re.M)
     # git is needed to get the list.
     packages = set(run("tools/dependencies", "list", *purposes).split()) - {"git"}

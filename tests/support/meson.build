@@ -33,3 +33,8 @@ support = declare_dependency(
   link_whole: runner,
   dependencies: [builtin, sim, raft, cjson, criterion],
 )
+
+test('runners', cram, args: [transcripts, files('runners.t')],
+  depends: raftsim,
+  suite: ['commands', 'criterion'],
+)

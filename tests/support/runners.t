@@ -1,0 +1,93 @@
+The runner of transcripts and the checker of generated blocks fail when they should.
+
+  $ run() { "$CRAM_PYTHON" ../tests/support/transcripts.py ../build "$@"; }
+  $ transcript() { sed 's/^|/  /' >x.t; }
+  $ pages() { ../tests/docs/check_readme.py "$@" ../build/tools/raftsim x.md; }
+
+## Other output fails, and so does another exit code
+
+  $ transcript <<'END'
+  > ## output
+  > |$ echo a
+  > |b
+  > ## code
+  > |$ false | cat
+  > ## order
+  > |$ echo a; echo b
+  > |b
+  > |a* (glob)
+  > ## right
+  > |$ cat; ls; echo a
+  > |? (glob)
+  > END
+  $ run x.t | grep -E '^(\[FAIL|Synthesis)'
+  [FAIL] x.t:1: output
+  [FAIL] x.t:4: code
+  [FAIL] x.t:6: order
+  Synthesis: Tested: 4 | Passing: 1
+  [1]
+
+## A transcript that tests nothing fails
+
+  $ printf '## a\n  $ exit 80\n' >x.t; run x.t
+  [SKIP] x.t:1: a
+  Synthesis: Tested: 0 | Passing: 0
+  [1]
+  $ printf '## a\n$ false\n' >x.t; run x.t
+  x.t:1: a: no command; indent each by two spaces
+  [1]
+  $ printf '  $ false\n' >x.t; run x.t
+  x.t: no case; begin one with "## TITLE"
+  [1]
+
+## An update keeps the patterns that still match, wherever they are now
+
+  $ transcript <<'END'
+  > ## a
+  > |$ printf '%s\n' new 'took 12 s' 'seed 7' 'was 3'
+  > |took * s (glob)
+  > |seed \d+ (re)
+  > |is * (glob)
+  > END
+  $ run --update x.t >/dev/null; sed 's/^  //; s/[()]//g' x.t | tail -n 4
+  new
+  took * s glob
+  seed \d+ re
+  was 3
+  $ run x.t
+  Synthesis: Tested: 1 | Passing: 1
+
+## An update does not write a case whose shell ended, or whose prelude failed
+
+  $ printf '## a\n  $ exit 0\n  $ echo a\n' | tee before >x.t
+  $ run --update x.t | grep FAIL
+  [FAIL] x.t:1: a: the shell ended
+  [1]
+  $ cmp before x.t
+  $ printf '  $ false\n## a\n  $ echo a\n' | tee before >x.t
+  $ run --update x.t | grep FAIL
+  [FAIL] x.t:2: a
+  [1]
+  $ cmp before x.t
+
+## A generated block that is out of date fails, until it is written anew
+
+  $ printf '%s\n' a '<!-- generated: echo new -->' old '<!-- end -->' z >x.md
+  $ pages | grep 'out of date'
+  x.md is out of date; run: tests/regenerate x.md
+  [1]
+  $ pages --update >/dev/null && pages >/dev/null && cat x.md
+  a
+  <!-- generated: echo new -->
+  new
+  <!-- end -->
+  z
+
+## A block without its end fails, and so does one whose command fails
+
+  $ echo '<!-- generated: echo new -->' >x.md; pages --update
+  x.md: a generated block lacks its "<!-- end -->"
+  [1]
+  $ printf '%s\n' '<!-- generated: false -->' '<!-- end -->' >x.md; pages --update
+  false: failed, or printed nothing
+  [1]

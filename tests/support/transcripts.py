@@ -1,0 +1,185 @@
+#!/usr/bin/env python3
+"""Runs transcripts: commands of the shell, each with the output that it has to give.
+
+The format is cram's. A line "## TITLE" begins a case, which runs in a shell and an
+empty folder of its own, after the commands that stand above the first title. A case
+that ends with `exit 80` is left out. tests/README.md tells what a case finds there.
+"""
+
+import argparse
+import difflib
+import os
+import sys
+import tempfile
+from concurrent.futures import ProcessPoolExecutor
+from pathlib import Path
+from typing import NamedTuple
+
+import cram
+from cram._diff import esc, glob, regex
+
+TOP = Path(__file__).resolve().parents[2]
+TITLE = b"## "
+INDENT = b"  "
+COMMAND = (b"  $ ", b"  > ")
+LAST = [b"  $ echo finished\n", b"  finished\n"]
+PATIENCE_S = 900  # for one case, under sanitizers
+
+# cram writes the script to standard input, where a command could read it away.
+SHELL = [
+    "timeout", str(PATIENCE_S), "bash", "-o", "pipefail", "-c",
+    '. ../tests/support/helpers.sh && eval "$(cat)"',
+]
+
+
+class Case(NamedTuple):
+    """A title and what follows it."""
+
+    file: Path
+    line: int
+    prelude: list[bytes]
+    lines: list[bytes]
+
+    def name(self) -> str:
+        title = self.lines[0][len(TITLE) :].decode().strip()
+        return f"{self.file}:{self.line}: {title}"
+
+
+def read_cases(file: Path) -> list[Case]:
+    lines = [line + b"\n" for line in file.read_bytes().splitlines()]
+    starts = [n for n, line in enumerate(lines) if line.startswith(TITLE)]
+    if not starts:
+        sys.exit(f'{file}: no case; begin one with "## TITLE"')
+    cases = [
+        Case(file, start + 1, lines[: starts[0]], lines[start:end])
+        for start, end in zip(starts, starts[1:] + [len(lines)])
+    ]
+    for case in cases:
+        if not any(line.startswith(COMMAND) for line in case.lines):
+            sys.exit(f"{case.name()}: no command; indent each by two spaces")
+    return cases
+
+
+def environment(build: Path, scratch: Path) -> dict[str, str]:
+    """What GitHub is told is a test of its own, wherever the tests run."""
+    variables = {k: v for k, v in os.environ.items() if not k.startswith("GITHUB_")}
+    folders = [str(build / name) for name in ("tools", "tests", "tests/mutants")]
+    variables["PATH"] = os.pathsep.join([*folders, variables["PATH"]])
+    variables["XDG_STATE_HOME"] = str(scratch / "state")
+    variables["CRAM_PYTHON"] = sys.executable
+    return variables
+
+
+def is_output(line: bytes) -> bool:
+    return line.startswith(INDENT) and not line.startswith(COMMAND)
+
+
+def split(lines: list[bytes]) -> list[tuple[bytes, list[bytes]]]:
+    """Each line that is not output, with the output below it."""
+    parts: list[tuple[bytes, list[bytes]]] = [(b"", [])]
+    for line in lines:
+        if is_output(line):
+            parts[-1][1].append(line)
+        else:
+            parts.append((line, []))
+    return parts
+
+
+def keep_patterns(wanted: list[bytes], got: list[bytes]) -> list[bytes]:
+    """The output that came, with each line as it was written if that matches."""
+    kept = []
+    for line in got:
+        for n, pattern in enumerate(wanted):
+            if any(matches(pattern, line) for matches in (esc, glob, regex)):
+                line, wanted = pattern, wanted[:n] + wanted[n + 1 :]
+                break
+        kept.append(line)
+    return kept
+
+
+class Outcome(NamedTuple):
+    """The prelude and the case as they turned out."""
+
+    lines: list[bytes]
+    finished: bool  # no command ended the shell
+
+
+def run(case: Case, build: Path) -> Outcome | None:
+    """None: the case is left out."""
+    written = case.prelude + case.lines
+    with tempfile.TemporaryDirectory(prefix="transcript-") as folder:
+        scratch = Path(folder)
+        # Paths through these are the same on every machine, and need no quotes.
+        for name in "scenarios", "tests", "tools":
+            (scratch / name).symlink_to(TOP / name)
+        (scratch / "build").symlink_to(build)
+        (scratch / "case").mkdir()
+        os.chdir(scratch / "case")
+        variables = environment(build, scratch)
+        _, came, _ = cram.test(written + LAST, shell=SHELL, env=variables)
+        os.chdir(TOP)
+    if came is None:
+        return None
+    if came[-len(LAST) :] != LAST:
+        return Outcome(came, False)
+    lines = []
+    for (line, patterns), (_, output) in zip(split(written), split(came)):
+        lines += [line, *keep_patterns(patterns, output)]
+    return Outcome(lines[1:], True)
+
+
+def report(case: Case, outcome: Outcome) -> None:
+    print(f"[FAIL] {case.name()}" + ("" if outcome.finished else ": the shell ended"))
+    written, came = (
+        [line.decode(errors="replace") for line in lines]
+        for lines in (case.prelude + case.lines, outcome.lines)
+    )
+    sys.stdout.writelines(list(difflib.unified_diff(written, came))[2:])
+
+
+def rewrite(case: Case, outcome: Outcome) -> bool:
+    """Puts the new output into the file, unless the fault is in the prelude."""
+    size = len(case.prelude)
+    if not outcome.finished or outcome.lines[: size + 1] != case.prelude + case.lines[:1]:
+        return False
+    old, new = b"".join(case.lines), b"".join(outcome.lines[size:])
+    case.file.write_bytes(case.file.read_bytes().replace(old, new, 1))
+    return True
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--update", action="store_true", help="write the new output")
+    parser.add_argument("--only", default="", help="cases with this in their title")
+    parser.add_argument("build", type=Path, help="the build folder")
+    parser.add_argument("paths", type=Path, nargs="+", help="NAME.t, or a folder")
+    options = parser.parse_args()
+    cases = [
+        case
+        for path in options.paths
+        for file in (sorted(path.rglob("*.t")) if path.is_dir() else [path])
+        for case in read_cases(file)
+        if options.only.encode() in case.lines[0]
+    ]
+    tested = passing = 0
+    with ProcessPoolExecutor() as pool:
+        outcomes = pool.map(run, cases, [options.build.resolve()] * len(cases))
+        for case, outcome in zip(cases, outcomes):
+            if outcome is None:
+                print(f"[SKIP] {case.name()}")
+                continue
+            tested += 1
+            if outcome.finished and outcome.lines == case.prelude + case.lines:
+                passing += 1
+            elif options.update and rewrite(case, outcome):
+                print(f"rewritten: {case.name()}")
+                passing += 1
+            else:
+                report(case, outcome)
+    # As Criterion says it, for the totals of tools/test.
+    print(f"Synthesis: Tested: {tested} | Passing: {passing}")
+    return 0 if 0 < tested == passing else 1
+
+
+if __name__ == "__main__":
+    sys.exit(main())
