@@ -4,18 +4,17 @@
     test_bench.py SOURCE
 """
 
-import glob
 import os
 import subprocess
 import sys
 import unittest
 
 sys.dont_write_bytecode = True
-SOURCE = sys.argv.pop(1)
+SOURCE = os.path.abspath(sys.argv.pop(1))
 sys.path.insert(0, os.path.join(SOURCE, "tools"))
 
 # pylint: disable=wrong-import-position
-from benchmark import callgrind, found, runs, table  # noqa: E402
+from benchmark import callgrind, found, report, runs, table  # noqa: E402
 
 # As callgrind writes it: names that are numbers the second time, code that was
 # inlined from b.c, and a call whose cost is that of what was called.
@@ -62,27 +61,36 @@ class Callgrind(unittest.TestCase):
             },
         )
 
-    def test_areas(self):
+    def test_an_area_is_a_folder_of_the_tree(self):
         for name, area in (
-            ("/x/build/../sim/base/event_queue.c", "queue"),
-            ("/x/build/../raft/message.c", "codec"),
-            ("/x/build/../raft/log.h", "node (raft/ and its adapter)"),
-            ("/x/build/../sim/model/log_tree.c", "checks"),
-            ("/x/build/../tools/benchmark/measure.c", callgrind.REST),
+            (f"{SOURCE}/build/../sim/base/event_queue.c", "sim/base"),
+            (f"{SOURCE}/build/../sim/a/new/module.c", "sim/a/new"),
+            (f"{SOURCE}/build/../raft/log.h", "raft"),
+            (f"{SOURCE}-other/raft/log.c", callgrind.LIBRARY),
             ("./malloc/./malloc/malloc.c", callgrind.LIBRARY),
             ("/usr/lib/libc.so.6", callgrind.LIBRARY),
         ):
-            self.assertEqual(callgrind.area_of(name), area, name)
+            self.assertEqual(callgrind.area_of(name, SOURCE), area, name)
 
-    def test_what_every_step_runs_has_an_area(self):
-        rare = {"scenario", "explain"}
-        files = glob.glob(os.path.join(SOURCE, "raft", "*.c"))
-        for room in glob.glob(os.path.join(SOURCE, "sim", "*", "")):
-            if os.path.basename(room[:-1]) not in rare:
-                files += glob.glob(os.path.join(room, "*.c"))
-        self.assertGreater(len(files), 100)
-        for name in files:
-            self.assertNotEqual(callgrind.area_of(name), callgrind.REST, name)
+    def test_the_files_of_an_area_add_up(self):
+        by_file = {"/x/sim/a.c": 5, "/x/sim/b.h": 7, "/lib/libc.so.6": 3}
+        self.assertEqual(
+            callgrind.by_area(by_file, "/x"), {"sim": 12, callgrind.LIBRARY: 3}
+        )
+
+    def test_a_program_without_line_numbers_has_no_profile(self):
+        by_file = {"/x/build/tools/benchmark/measure": 95, "/lib/libc.so.6": 5}
+        with self.assertRaisesRegex(RuntimeError, "lacks debug information"):
+            callgrind.by_area(by_file, "/x")
+
+
+class Page(unittest.TestCase):
+    def test_a_section_is_replaced_and_the_others_stay(self):
+        before = report.page(["## A\n\nold a", "## B\n\nold b", "## C\n\nold c"])
+        self.assertEqual(
+            report.page(["## D\n\nnew d", "## B\n\nnew b"], before).partition("## ")[2],
+            "A\n\nold a\n\n## B\n\nnew b\n\n## C\n\nold c\n\n## D\n\nnew d\n",
+        )
 
 
 class Figures(unittest.TestCase):
@@ -139,7 +147,9 @@ class Command(unittest.TestCase):
     def test_help_tells_of_each_group(self):
         told = self.bench("--help")
         self.assertEqual(told.returncode, 0)
-        for group in "nodes", "faults", "watching", "sweep", "log", "libraft", "long":
+        groups = self.bench("nonsense").stderr.partition("there are ")[2].split(",")
+        self.assertGreater(len(groups), 10)
+        for group in map(str.strip, groups):
             self.assertIn(f"\n  {group} ", told.stdout)
 
     def test_bad_usage(self):

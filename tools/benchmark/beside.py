@@ -14,24 +14,19 @@ LOG = 10000
 WANTED = {"3": 1.5, "5": 2.0}
 
 ALIKE = f"""\
-Alike: {INFLIGHT} commands of 16 bytes on their way at any time, the next one when one
-has been applied by the leader; 15 ms from server to server, nothing lost; 10 ms for a
-write; heartbeats each 100 ms, election time-outs from 1 s; snapshots after as many
-entries, and as many kept; no faults, so that one leader leads from the beginning. A
-commit is an entry of a command. Both then commit as many a virtual second, which the
-tables show. Times are of the processor, with one process after the other, in turns; the
-ratios are of runs of the same turn.
+The baseline is libraft 0.15's own in-memory cluster. Both sides have {INFLIGHT} commands
+of 16 bytes in flight, 15 ms from server to server, 10 ms for a write, heartbeats every
+100 ms, election timeouts from 1 s, and no loss or fault. So both commit equally many
+commands per virtual second. They differ in these points:
 
-Different: libraft's cluster checks Election Safety after each step, and Leader
-Append-Only, by walking the log, until the log is first compacted; raftsim checks all
-its properties after each step, and that what its clients saw is linearizable. libraft's state machine
-counts, and its commands are 16 bytes of which 8 are a number. raftsim's is the map of
-keys, whose commands hold a session, a key and a value of 16 bytes; its clients are
-simulated as well (they ask the server that answered last, and it takes no time).
-raftsim's messages are encoded and decoded as for a wire; in libraft's cluster they
-stay structures. libraft's servers are ticked each 100 ms; raftsim's have timers.
-libraft's cluster takes memory for each message and gives it back, so that its figures
-hang more on what new pages cost on a machine.
+| | libraft's cluster | raftsim |
+|---|---|---|
+| checks | Election Safety; Leader Append-Only, by walking the log, until the first \
+compaction | all properties, and linearizability |
+| state machine | a counter | a map of keys, with sessions and simulated clients |
+| messages | structures, each allocated and freed, so the figures depend more on the \
+cost of new pages | encoded and decoded |
+| time | a tick every 100 ms | timers |
 """
 
 
@@ -79,9 +74,9 @@ def rows_of(told, counts, names):
     return rows, ratios
 
 
-HEADS = ["", "commits/s", "ratio", "instructions a commit"]
+HEADS = ["", "commits/s", "ratio", "instructions per commit"]
 HEADS += ["deliveries/s", "steps/s"]
-HEADS += ["commits a virtual second", "commits in all", "peak"]
+HEADS += ["commits per virtual second", "commits in all", "peak"]
 
 
 def compacted(job):
@@ -90,7 +85,7 @@ def compacted(job):
     names = []
     for every, keep in COMPACTING:
         for nodes in 3, 5:
-            label = f"{nodes} nodes, every {every}"
+            label = f"{nodes} nodes, snapshot interval {every}"
             skip = ["--skip-commits", str(3 * COMPACTING[0][0])]
             parts = part(skip, commits=commits), part(skip, commits=5000)
             sizes = ["--nodes", nodes, "--every", every, "--keep", keep]
@@ -104,29 +99,20 @@ def compacted(job):
     told, counts = job.run("libraft", cases)
     rows, ratios = rows_of(told, counts, names)
     text = (
-        f"\n**With snapshots**, every 1024 entries, 128 kept (libraft's defaults), and "
-        "every 100, 10 kept; after the first snapshots were made.\n\n"
+        "\n**With snapshots**, measured after the first ones. An interval of 1024 "
+        "entries keeps 128 (libraft's defaults), and one of 100 keeps 10.\n\n"
         + table(HEADS, rows)
     )
     targets = [
         at_least(
-            f"commits/s, {label}, to libraft's cluster",
+            f"commits/s / baseline, {label}",
             WANTED[label.split()[0]],
             ratio,
             times,
         )
         for (label, _, _), ratio in zip(names, ratios)
     ]
-    felt = [
-        [
-            f"commits a second, {label}, every check on",
-            number(runs.rate(told[ours], "commits").middle),
-            f"{number(runs.rate(told[theirs], 'commits').middle)}, libraft's own cluster",
-        ]
-        for label, ours, theirs in names
-        if str(COMPACTING[0][0]) in label
-    ]
-    return text, targets, felt
+    return text, targets
 
 
 def uncompacted(job):
@@ -150,12 +136,12 @@ def uncompacted(job):
     text = (
         f"\n**Without compaction**, from a log of {LOG:,} entries on: libraft's cluster "
         "finds it on its disks at the start, raftsim has written it in the same run. "
-        "raftsim is measured over more commits, as it would be over too soon; its log "
+        "raftsim is measured over more commits, because it is much faster; its log "
         f"grows to {2 * LOG:,} entries meanwhile.\n\n" + table(HEADS, rows)
     )
     targets = [
         at_least(
-            f"commits/s, {label}, no compaction at {LOG:,} entries, to libraft's cluster",
+            f"commits/s / baseline, {label}, no compaction",
             1000,
             ratio,
             times,
@@ -166,6 +152,6 @@ def uncompacted(job):
 
 
 def libraft(job):
-    first, targets, felt = compacted(job)
+    first, targets = compacted(job)
     second, more = uncompacted(job)
-    return Section("Beside libraft", ALIKE + first + second, targets + more, felt)
+    return Section("Comparison with libraft", ALIKE + first + second, targets + more)

@@ -50,17 +50,16 @@ def bounds(job):
             cases.append(job.bench.measure(f"{n} nodes, {load}", scenario, *steps))
     told = runs.interleaved(cases, job.repeats, job.progress, "bounds")
     events = _events(job, cases)
-    heads = ["", "ns a step", "commits/s", "instructions a step", "instructions a ns"]
-    heads += ["not in a cache of 32 KiB", "jumps guessed wrong"]
+    heads = ["", "ns per step", "commits/s", "instructions per step", "per ns"]
+    heads += ["instruction cache misses", "branch misses"]
     rows = [
         _row(case.name, told[case.name], events.get(case.name)) for case in cases
     ]
     text = (
-        "First the library alone: its nodes hand each other their messages, encoded and "
-        "decoded, with 8 commands on their way; nobody simulates or checks anything. "
-        "Then whole steps. The last two columns are of a simple processor that callgrind "
-        "simulates: how often a step needs a line of code that a cache of the usual size "
-        "does not hold any more, and how often a jump went elsewhere than last time.\n\n"
+        "In the first two rows, the nodes pass each other their encoded messages, with 8 "
+        "commands in flight, and nothing is simulated or checked. The other rows are "
+        "whole steps of the simulator. The misses are per step, on the simple processor "
+        "that callgrind simulates, with an instruction cache of 32 KiB.\n\n"
         + table(heads, rows)
     )
-    return Section("What bounds a step", text, [])
+    return Section("The library alone, caches and branches", text, [])

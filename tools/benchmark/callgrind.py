@@ -141,71 +141,29 @@ def count_all(commands, jobs):
 
 # --- areas ----------------------------------------------------------------------
 
-# What a source file belongs to, by the beginning of its name below the top of the
-# tree; the longest one counts.
-_AREAS = {
-    "queue": ["sim/base/event_queue"],
-    "network and mail": ["sim/world/network", "sim/world/mail", "sim/world/delivery"],
-    "codec": ["raft/message", "raft/bytes", "sim/builtin/raft_node_messages"],
-    "node (raft/ and its adapter)": [
-        "raft/",
-        "sim/builtin/",
-        "sim/node",
-        "sim/answers",
-        "sim/faults/asks",
-    ],
-    "host, disks and clocks": [
-        "sim/world/",
-        "sim/run/",
-        "sim/simulation",
-        "sim/model/archive",
-        "sim/faults/damage",
-        "sim/faults/reach",
-    ],
-    "checks": [
-        "sim/check/",
-        "sim/coverage/",
-        "sim/history/",
-        "sim/model/",
-        "sim/configuration",
-        "sim/node/configuration",
-        "sim/base/window",
-        "sim/base/intern",
-        "sim/run/double_check",
-        "sim/run/judge",
-    ],
-    "clients and state machine": ["sim/clients/", "sim/model/kv"],
-    "faults and chance": ["sim/faults/", "sim/random/"],
-    "hash and trace": [
-        "sim/trace/",
-        "sim/base/hash",
-        "sim/base/json",
-        "sim/base/utf8",
-    ],
-    "memory and tables": ["sim/base/"],
-}
-
-REST = "the rest"
 LIBRARY = "the C library"
-AREAS = [*_AREAS, REST, LIBRARY]
 
 
-def area_of(name):
-    match = re.search(r"(?:^|/)((?:raft|sim/[^/]+|sim|tools/benchmark)/[^/]+\.[ch])$", name)
-    if not match:
-        return LIBRARY
-    found = [
-        (len(start), area)
-        for area, starts in _AREAS.items()
-        for start in starts
-        if match.group(1).startswith(start)
-    ]
-    return max(found)[1] if found else REST
+def area_of(name, source):
+    """The folder of a file of the tree `source`, such as sim/world."""
+    top = os.path.realpath(source)
+    path = os.path.realpath(name)
+    # The C library's own sources have relative names. The program itself may lie in
+    # the tree, too: it stands for all code that has no line numbers.
+    is_source = os.path.isabs(name) and name.endswith((".c", ".h"))
+    if is_source and path.startswith(top + os.sep):
+        return os.path.relpath(os.path.dirname(path), top)
+    return LIBRARY
 
 
-def by_area(by_file):
-    """(area, instructions), in the order of AREAS; none that took nothing."""
+def by_area(by_file, source):
+    """The instructions of each area."""
     costs = collections.Counter()
     for name, cost in by_file.items():
-        costs[area_of(name)] += cost
-    return [(area, costs[area]) for area in AREAS if costs[area]]
+        costs[area_of(name, source)] += cost
+    if 2 * costs[LIBRARY] > sum(costs.values()):
+        raise RuntimeError(
+            f"most instructions are in no source file of {source}; the program lacks "
+            "debug information, or valgrind cannot read it"
+        )
+    return costs

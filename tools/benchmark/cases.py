@@ -78,6 +78,16 @@ class Workbench:
             **keys,
             "expect": {"progress_within": "never"},
         }
+        return self._write(name, whole)
+
+    def with_rules(self, name):
+        """A shipped scenario as --rules runs it."""
+        with open(self.shipped(name), encoding="utf-8") as file:
+            whole = json.load(file)
+        whole.setdefault("expect", {})["keeps_rules"] = True
+        return self._write(name + " with rules", whole)
+
+    def _write(self, name, whole):
         path = os.path.join(self.folder, name.replace(" ", "-") + ".json")
         with open(path, "w", encoding="utf-8") as file:
             json.dump(whole, file)

@@ -17,13 +17,13 @@ KINDS = {
         "monotonic_commit",
         "state_machine_safety",
     ],
-    "what is on disks": ["durable_before_acknowledged", "contract"],
+    "durability and contract": ["durable_before_acknowledged", "contract"],
     "members": ["configuration_matches_log", "one_change_at_a_time"],
     "snapshots": ["snapshot_equals_replay", "snapshot_of_committed"],
     "commands applied twice": ["exactly_once"],
     "stale or lost answers": ["linearizability"],
-    "service that stops": ["progress"],
-    "elections without need": ["expectation"],
+    "progress": ["progress"],
+    "needless elections": ["expectation"],
 }
 
 
@@ -40,7 +40,7 @@ def read(path: str) -> dict[str, tuple[str, float]]:
 
 
 def found(job: Job) -> Section:
-    """The table, and a row of the first one."""
+    """The group."""
     folder = os.path.join(job.bench.source, "tests", "mutants")
     plain = read(os.path.join(folder, "FOUND.md"))
     strict = read(os.path.join(folder, "FOUND-BY-RULES.md"))
@@ -59,23 +59,11 @@ def found(job: Job) -> Section:
                     number(max(ruled)) if ruled else NOTHING,
                 ]
             )
-    heads = ["", "bugs", "half of them", "the last", "half, with `--rules`", "the last"]
+    heads = ["", "mutants", "median", "slowest", "median, `--rules`", "slowest"]
     text = (
-        "Seconds of one processor until a general swarm finds a known bug, the median "
-        "of ten starts, by what the bug broke first. From the last hunts, in "
-        "`tests/mutants/FOUND.md` and `FOUND-BY-RULES.md`.\n\n"
+        "Seconds until the hunt finds a mutant (the median of its ten trials), by the "
+        "property that it violated first. This sums up `FOUND.md` and "
+        "`FOUND-BY-RULES.md`; [Mutation tests](../../tests/mutants/README.md#results) "
+        "names their scenarios, build and revision.\n\n"
     )
-    every = [seconds for _, seconds in plain.values()]
-    felt = [
-        [
-            f"seconds until a bug is found, half of {len(every)}",
-            number(statistics.median(every)),
-            NOTHING,
-        ],
-        [
-            f"the same, nine tenths of {len(every)}",
-            number(statistics.quantiles(every, n=10)[-1]),
-            NOTHING,
-        ],
-    ]
-    return Section("Bugs", text + table(heads, rows), [], felt)
+    return Section("Time to find a bug", text + table(heads, rows), [])

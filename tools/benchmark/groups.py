@@ -1,12 +1,16 @@
 """The groups of measurements: each makes a section of the file."""
 
+import json
 import os
+import shlex
+import subprocess
+import sys
 
 from . import runs
 from .cases import LOADS, NODES, part
-from .runs import Figure, figure
+from .runs import figure
 from .section import Section, at_least, at_most, ns_a_step, per_step
-from .table import NOTHING, number, percent, size, spread, table, times, whole
+from .table import number, percent, size, spread, table, times, whole
 
 SKIP = ["--skip-steps", "20000"]
 
@@ -29,10 +33,10 @@ def nodes(job):
             )
     told, counts = job.run("nodes", cases)
     text = (
-        "No faults. Idle: no clients. Steady: 8 clients, together 1000 commands a "
-        "second. Saturating: 256 clients, each with a command on its way at any "
-        "time. The memory of a node is that of the whole run after 20,000 steps, "
-        "checks and clients included, divided by the nodes.\n"
+        "No faults. Idle: no clients. Steady: 8 clients, together 1000 commands per "
+        "second. Saturating: 256 clients, each always with a command in flight. The "
+        "memory per node is that of the whole run after 20,000 steps, checks and "
+        "clients included, divided by the nodes.\n"
     )
     for load in LOADS:
         rows = []
@@ -54,17 +58,15 @@ def nodes(job):
                     number(runs.of(each, "start_ns").middle / 1e6),
                 ]
             )
-        heads = ["nodes", "ns a step", "of 5 nodes'", "instructions a step"]
-        heads += ["steps/s", "commits/s", "memory a node", "peak", "start, ms"]
+        heads = ["nodes", "ns per step", "/ 5 nodes", "instructions per step"]
+        heads += ["steps/s", "commits/s", "memory per node", "peak", "start, ms"]
         text += f"\n**{load.capitalize()}**\n\n" + table(heads, rows)
-    targets = [
-        at_most(f"ns a step, {n} nodes, steady", 150, runs.ns_a(told[f"steady {n}"], "steps"))
-        for n in (3, 5)
-    ]
+    steady = {n: runs.ns_a(told[f"steady {n}"], "steps") for n in (3, 5)}
+    targets = [at_most(f"ns per step, {n} nodes, steady", 150, steady[n]) for n in steady]
     many = runs.ratio(
         told["steady 101"], told["steady 5"], ns_a_step
     )
-    targets.append(at_most("ns a step, 101 nodes to 5, steady", 2, many, times))
+    targets.append(at_most("time per step, 101 nodes / 5, steady", 2, many, times))
     start = figure(run["start_ns"] / 1e6 for run in told["steady 101"])
     targets.append(at_most("ms until 101 nodes have started", 50, start))
     return Section("Nodes and loads", text, targets)
@@ -104,90 +106,142 @@ def faults(job):
             ]
         )
     text = (
-        "Whole runs of the scenarios of these names, from the scenario's text to the "
-        "verdict, one seed after the other on one processor. (Instructions: of two "
-        "seeds.)\n\n"
+        "Whole runs of shipped scenarios, from the scenario's text to the verdict, one "
+        "seed after the other. The instructions are those of seeds 1 and 2, without "
+        "reading the scenario and setting up the run.\n\n"
     )
-    heads = ["", "seeds/s", "ns a step", "instructions a step", "steps/s"]
-    felt = [
-        [
-            "seeds of the swarm a second, on one processor",
-            number(runs.rate(told["swarm"], "seeds").middle),
-            NOTHING,
-        ]
-    ]
-    return Section(
-        "Faults", text + table(heads + ["commits/s", "peak"], rows), [], felt
-    )
+    heads = ["", "seeds/s", "ns per step", "instructions per step", "steps/s"]
+    heads += ["commits/s", "peak"]
+    return Section("Runs with faults", text + table(heads, rows), [])
 
 
 # --- watching -------------------------------------------------------------------
 
+ALL = "checks and hash"
 WATCHING = {
-    "checks, hash": [],
-    "no checks, hash": ["--no-checks"],
-    "checks, no hash": ["--no-hash"],
-    "no checks, no hash": ["--no-checks", "--no-hash"],
-    "checks, hash, trace as text": ["--written"],
+    ALL: [],
+    "no checks": ["--no-checks"],
+    "no hash": ["--no-hash"],
+    "neither": ["--no-checks", "--no-hash"],
+    "both, and a trace as text": ["--written"],
 }
 
+# What a run may spend on it, and the way that is without it.
+SHARES = [("checks", 0.25, "no checks"), ("hash", 0.10, "no hash")]
 
-def share(told, without):
-    """Of a run, by what is saved where a thing is left out: 0 to 1."""
-    saved = runs.ratio(without, told, ns_a_step)
-    return Figure(1 - saved.middle, 1 - saved.high, 1 - saved.low)
+
+def costs(job, what, commands):
+    """{(way, kind): instructions a step} of {(way, kind): (scenario, options)}, and
+    their table, in which each way is compared with the first."""
+    cases = [
+        job.bench.measure(key, scenario, options, options)
+        for key, (scenario, options) in commands.items()
+    ]
+    counts = runs.counted(cases, job.progress, what)
+    cost = {key: per_step(counted) for key, counted in counts.items()}
+    ways, kinds = (list(dict.fromkeys(names)) for names in zip(*cost))
+
+    def cell(way, kind):
+        value = cost[way, kind]
+        return f"{whole(value)} ({times(value / cost[ways[0], kind])})"
+
+    rows = [[way, *(cell(way, kind) for kind in kinds)] for way in ways]
+    return cost, table(["", *kinds], rows)
 
 
 def watching(job):
-    kinds = [(f"{n} nodes, {load}", n, load) for n, load in
-             ((3, "steady"), (5, "steady"), (5, "saturating"))]
-    cases = [
-        job.bench.measure(
-            f"{kind}: {way}",
-            job.bench.loaded(n, load),
-            part(SKIP, job.amount(300000)) + options,
-            part(SKIP, 30000) + options,
-        )
-        for kind, n, load in kinds
+    kinds = {
+        f"{n} nodes, {load}": job.bench.loaded(n, load)
+        for n, load in ((3, "steady"), (5, "steady"), (5, "saturating"))
+    }
+    commands = {
+        (way, kind): (scenario, part(SKIP, 30000) + options)
         for way, options in WATCHING.items()
+        for kind, scenario in kinds.items()
+    }
+    cost, text = costs(job, "watching", commands)
+    targets = [
+        at_most(
+            f"share of the {what}, {kind}",
+            limit,
+            figure([1 - cost[way, kind] / cost[ALL, kind]]),
+            percent,
+        )
+        for what, limit, way in SHARES
+        for kind in kinds
+        if "steady" in kind
     ]
-    told, counts = job.run("watching", cases)
-    text = (
-        "What checking and tracing take. Checks are all properties after each step, and "
-        "what clients were told. A run is the same step for step with and without them. "
-        "The ratios are of runs of the same turn.\n"
+    intro = (
+        "Instructions per step. The checks are all properties, and the linearizability "
+        "of what clients saw. The run is the same in each row.\n\n"
     )
-    targets = []
-    for kind, _, _ in kinds:
-        all_of_it = f"{kind}: checks, hash"
-        rows = []
-        for way in WATCHING:
-            name = f"{kind}: {way}"
-            against = runs.ratio(
-                told[name], told[all_of_it], ns_a_step
-            )
-            some = per_step(counts.get(name))
-            rows.append(
-                [
-                    way,
-                    spread(runs.ns_a(told[name], "steps")),
-                    spread(against, times),
-                    whole(some),
-                    number(some and some / per_step(counts[all_of_it])) + "x"
-                    if some
-                    else "-",
-                ]
-            )
-        heads = ["", "ns a step", "of the first", "instructions a step", "of the first"]
-        text += f"\n**{kind[0].upper() + kind[1:]}**\n\n" + table(heads, rows)
-        if "steady" in kind:
-            for what, way, limit in (
-                ("checks", "no checks, hash", 0.25),
-                ("hashed trace", "checks, no hash", 0.10),
-            ):
-                took = share(told[all_of_it], told[f"{kind}: {way}"])
-                targets.append(at_most(f"{what}, of a run, {kind}", limit, took, percent))
-    return Section("Checks and traces", text, targets)
+    return Section("Checks and traces", intro + text, targets)
+
+
+def rules(job):
+    seeds = job.amount(20)
+    commands = {
+        (way, f"`{name}`"): (scenario_of(name), ["--seeds", str(seeds)])
+        for way, scenario_of in (
+            ("properties only", job.bench.shipped),
+            ("with `--rules`", job.bench.with_rules),
+        )
+        for name in ("swarm", "swarm-leases")
+    }
+    _, text = costs(job, "rules", commands)
+    intro = (
+        f"Instructions per step in seeds 1 to {seeds}, without reading the scenario and "
+        "setting up the run.\n\n"
+    )
+    return Section("Rules", intro + text, [])
+
+
+# --- implementations ------------------------------------------------------------
+
+
+def _implementations(bench):
+    """What --node takes for each kind of implementation that is there, and the
+    virtual seconds that keep it busy for a while."""
+    toy = os.path.join(bench.folder, "tick.so")
+    files = ["tests/nodes/tick_node.c", "tests/nodes/tick_raft.c"]
+    command = ["cc", "-O2", "-shared", "-fPIC", "-I.", *files, "-o", toy]
+    if subprocess.run(command, cwd=bench.source, check=False).returncode != 0:
+        raise runs.Failed("the toy library could not be built")
+    template = os.path.join(bench.source, "tools", "nodes", "template.py")
+    kinds = {
+        "`raft/`, built in": ("builtin", 100),
+        "the toy library, an adapter in C": (toy, 50),
+    }
+    for name, title in ("libraft", "libraft"), ("etcd", "etcd's library, in Go"):
+        adapter = os.path.join(bench.build, "tools", "nodes", name + ".so")
+        if os.path.exists(adapter):
+            kinds[title] = (adapter, 20)
+    program = shlex.join([sys.executable, template])
+    return {**kinds, "the template, a program in Python": (program, 2)}
+
+
+def implementations(job):
+    command = [job.bench.program("raftsim"), "run", "--json"]
+    cases = []
+    for name, (node, seconds) in _implementations(job.bench).items():
+        scenario = job.bench.scenario(
+            f"for {seconds} s",
+            duration=f"{job.amount(1000 * seconds)}ms",
+            workload=LOADS["steady"]["workload"],
+        )
+        cases.append(runs.Case(name, [*command, scenario, "--node", node], None, True))
+    told, _ = job.run("implementations", cases)
+    rows = []
+    for name, each in told.items():
+        steps = json.loads(each[0]["output"])["steps"]
+        speed = runs.of_runs(each, lambda run: steps * 1e9 / run["processor_ns"])
+        rows.append([name, spread(speed), whole(steps)])
+    text = (
+        "`raftsim run --node` with 3 nodes under steady load, without faults or "
+        "snapshots. The time is that of the whole command, with the processes of the "
+        "nodes and their start.\n\n"
+    )
+    return Section("Implementations", text + table(["", "steps/s", "steps"], rows), [])
 
 
 # --- sweep ----------------------------------------------------------------------
@@ -208,12 +262,11 @@ def sweep(job):
         on_processor = figure(seeds * 1e9 / run["processor_ns"] for run in each)
         rows.append([f"`-j {n}`", spread(on_wall), spread(on_processor), spread(got)])
     gain = runs.ratio(told["-j 1"], told["-j 2"], lambda run: run["wall_ns"])
-    cores = os.cpu_count() or 1
     text = (
-        f"`raftsim sweep scenarios/swarm.json --seeds 1..{seeds}`, by the clock on the "
-        f"wall, on a machine with {cores} processors. Where two workers got fewer than "
-        "two processors, something else took the rest.\n\n"
+        f"`raftsim sweep scenarios/swarm.json --seeds 1..{seeds}`; medians. The first "
+        "column is by wall-clock time. If two workers got fewer than two processors, "
+        "the machine had other work.\n\n"
     )
-    heads = ["", "seeds/s", "seeds a second of a processor", "processors it got"]
+    heads = ["", "seeds/s", "seeds/s per processor", "processors used"]
     text += table(heads, rows)
-    return Section("Sweeps", text, [at_least("sweep, 2 workers to 1", 1.9, gain, times)])
+    return Section("Sweeps", text, [at_least("speed of 2 workers / 1", 1.9, gain, times)])

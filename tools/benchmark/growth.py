@@ -61,14 +61,14 @@ def log(job):
         )
         if entries == sizes[-1]:
             targets.append(
-                at_most(f"ns a step, {name}, to 1,000 entries", 1.2, against, times)
+                at_most(f"time per step, {name} / 1,000", 1.2, against, times)
             )
-    heads = ["", "ns a step", "of 1,000's", "instructions a step", "commits/s"]
+    heads = ["", "ns per step", "/ 1,000 entries", "instructions per step", "commits/s"]
     text = (
-        "200,000 steps from there on, with 3 nodes and 256 clients that write. "
-        "Compaction: every 1000 entries, 100 kept. The heap is that of the whole "
-        "process where the part begins, and what it asked for; the peak is what was "
-        "resident.\n\n"
+        "200,000 steps after the log has reached this length, with 3 nodes and 256 "
+        "clients that write. Compaction takes a snapshot every 1000 entries and keeps "
+        "100. The heap is what the process had allocated before these steps; the peak "
+        "is its largest resident size.\n\n"
     )
     text += table(heads + ["heap", "peak"], rows)
     text += "".join(f"\nLeft out: {why}.\n" for why in left_out)
@@ -110,7 +110,7 @@ def long(job):
             size(run["peak_bytes"]),
         ]
     ]
-    heads = ["steps", "commits", "seconds", "ns a step", "heap at the end", "peak"]
+    heads = ["steps", "commits", "seconds", "ns per step", "heap at the end", "peak"]
     text = "One run, 3 nodes, steady load, with compaction.\n\n" + table(heads, rows)
     peak = runs.of([run], "peak_bytes")
     return Section(LONG_TITLE, text, [at_most(what, LONG_PEAK, peak, size)])

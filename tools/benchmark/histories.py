@@ -11,9 +11,6 @@ from . import runs
 from .section import Job, Section, at_most
 from .table import number, size, spread, table, whole
 
-# Each file is too small to be measured once.
-TIMES = 50
-
 CLIENTS = 10
 
 # What is written: a name, keys, and how many values there are (0: each is new).
@@ -39,7 +36,7 @@ class Operation:
 
 
 def events(amount: int, keys: int, values: int) -> Iterator[str]:
-    """A right history in EDN: a third each of reads, writes and compare-and-sets,
+    """A linearizable history in EDN: a third each of reads, writes and compare-and-sets,
     by ten clients at once."""
     chance = random.Random(1)
     stored: dict[int, int] = {}
@@ -98,69 +95,49 @@ def event(client: int, kind: str, function: str, key: int, value: str) -> str:
     )
 
 
-def check(job: Job, name: str, files: list[str]) -> runs.Case:
-    """Some of the histories are not linearizable: that is no failure here."""
+def check(job: Job, name: str, path: str) -> runs.Case:
+    """One of the histories is not linearizable: that is no failure here."""
     script = '"$@" >/dev/null; test $? -le 1'
     raftsim = job.bench.program("raftsim")
-    command = ["sh", "-c", script, "sh", raftsim, "check-history", *files]
+    command = ["sh", "-c", script, "sh", raftsim, "check-history", path]
     return runs.Case(name, command, None, True)
 
 
-def count(files: list[str]) -> int:
+def count(path: str) -> int:
     """How many operations are in there."""
-    total = 0
-    for name in files:
-        with open(name, encoding="utf-8") as file:
-            text = file.read()
-        total += text.count(":invoke") + text.count('"start"')
-    return total
-
-
-def recorded(job: Job) -> dict[str, list[str]]:
-    """Those in the folder HISTORIES, by their kind; empty without one."""
-    folder = os.environ.get("HISTORIES", "")
-    names = sorted(os.listdir(folder)) if folder else []
-    kinds = {
-        "a register, of Jepsen's test of etcd": "etcd_",
-        "a map with appends, of Porcupine": "kv-",
-    }
-    found = {
-        kind: [os.path.join(folder, name) for name in names if name.startswith(begin)]
-        for kind, begin in kinds.items()
-    }
-    return {kind: files * TIMES for kind, files in found.items() if files}
+    with open(path, encoding="utf-8") as file:
+        text = file.read()
+    return text.count(":invoke") + text.count('"start"')
 
 
 def histories(job: Job) -> Section:
     """The group."""
     amount = job.amount(300000)
-    files = recorded(job)
+    files = {}
     for i, (name, keys, values) in enumerate(KINDS):
         path = os.path.join(job.bench.folder, f"history-{i}.edn")
         with open(path, "w", encoding="utf-8") as file:
             file.writelines(events(amount, keys, values))
-        files[name] = [path]
-    files[STALE] = [os.path.join(job.bench.folder, "stale.jsonl")]
-    with open(files[STALE][0], "w", encoding="utf-8") as file:
+        files[name] = path
+    files[STALE] = os.path.join(job.bench.folder, "stale.jsonl")
+    with open(files[STALE], "w", encoding="utf-8") as file:
         file.writelines(stale(job.amount(1000000)))
-    cases = [check(job, name, paths) for name, paths in files.items()]
+    cases = [check(job, name, path) for name, path in files.items()]
     told, _ = job.run("histories", cases)
     rows = []
-    for name, paths in files.items():
-        operations = count(paths)
+    for name, path in files.items():
+        operations = count(path)
         ns = runs.figure(run["processor_ns"] / operations for run in told[name])
-        in_bytes = sum(map(os.path.getsize, paths)) / operations
+        in_bytes = os.path.getsize(path) / operations
         rows.append(
             [name, whole(operations), spread(ns), number(1e9 / ns.middle), size(in_bytes)]
         )
-    heads = ["", "operations", "ns an operation", "operations/s", "file, an operation"]
+    heads = ["", "operations", "ns per operation", "operations/s", "size of each"]
     text = (
-        "`raftsim check-history` on whole files, with reading them. The recorded "
-        f"histories are small and are read {TIMES} times in one run; most of them are "
-        "not linearizable, and the search for the smallest contradiction counts as "
-        "well. Three large files are right, and made by ten clients at once: a third "
-        "each of reads, writes and compare-and-sets. In the last one, each value is "
-        "written once, and the time includes naming the operations that contradict "
+        "`raftsim check-history` on whole files, including reading them; medians. The "
+        "first three histories are linearizable, and come from ten concurrent clients: "
+        "a third each of reads, writes and compare-and-sets. In the last one, each value "
+        "is written once, and the time includes finding the operations that contradict "
         "each other.\n\n"
     )
     seconds = runs.figure(

@@ -48,14 +48,15 @@ def limits(job: Job) -> Section:
         if image > MIB:
             what = f"ms of the longest step, {name}"
             targets.append(at_most(what, HEARTBEAT_MS, longest))
-    heads = ["", "longest step, ms", "s a command", "s to catch up"]
-    heads += ["sent, of what is needed", "memory of a node", "elections"]
+    heads = ["", "longest step, ms", "s per command", "s to catch up"]
+    heads += ["sent / needed", "memory per node", "elections"]
     text = (
-        "Three servers of raft/ with the settings that `raft/raft.h` suggests, without "
-        "the simulator. One was away, and needs the image and ten commands more, while "
-        "clients go on, one command after the other. Large messages share a connection, "
-        "small ones have another. Only the steps are measured in real time. Needed are "
-        "the image for one follower and ten commands for two; the memory holds the "
-        "image and all commands that no snapshot has replaced.\n\n"
+        "Three servers of `raft/` with the settings that `raft/raft.h` suggests, without "
+        "the simulator. One was down, and needs the snapshot's image and ten more "
+        "commands, while clients send one command after the other. Large messages share "
+        "a connection, small ones have another. The longest step is in real time (the "
+        "median of the runs); all other times are virtual. The bytes needed are the "
+        "image for one follower and ten commands for two. The memory holds the image and "
+        "all commands that no snapshot has replaced.\n\n"
     )
     return Section("Large data and slow disks", text + table(heads, rows), targets)

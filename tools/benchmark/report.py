@@ -1,21 +1,18 @@
-"""The file that tools/bench writes."""
+"""The page that tools/bench writes: one section for each group."""
 
 import os
+import re
 import sys
 import textwrap
 
 from .table import table
 
 TOP = """\
-# How fast raftsim is
+# Benchmark results
 
-Made by `tools/bench`, which measures all of this again. {about}
-
-A figure is that of the quickest of {repeats} runs (of fewer, where a run takes long), as
-what else the machine does can only slow them, with the lowest and the highest in
-brackets. The runs of a group take turns. Times are of one processor, with every check on
-and the hash made, where nothing else is said. Instructions are counted by callgrind, and
-repeat exactly.
+`tools/bench` writes this page; [README.md](README.md) describes the method. Times are
+processor time on one processor, with all checks and the hash on, unless a section says
+otherwise. Brackets hold the lowest and the highest of the repeated runs.
 """
 
 
@@ -30,32 +27,36 @@ def _wrapped(content):
     )
 
 
-def text(sections, left_out, about, repeats):
-    parts = [TOP.format(about=about, repeats=repeats)]
-    parts += [f"Left out: {why}." for why in left_out]
-    felt = [row for section in sections for row in section.felt]
-    if felt:
-        heads = ["", "raftsim", "the best that runs here beside it"]
-        parts += ["## What users feel", table(heads, felt)]
+def text(section, conditions):
+    """A section with its targets, and the conditions under which it was measured."""
+    parts = ["## " + section.title, section.text]
     rows = [
         [target.what, target.wanted, target.value, "yes" if target.kept else "**no**"]
-        for section in sections
         for target in section.targets
     ]
     if rows:
-        parts += ["## Targets", table(["", "wanted", "measured", "met"], rows)]
-    for section in sections:
-        parts += ["## " + section.title, section.text]
-    return "\n\n".join(map(_wrapped, parts)) + "\n"
+        parts.append(table(["target", "wanted", "measured", "met"], rows))
+    return "\n\n".join(map(_wrapped, [*parts, conditions]))
 
 
-def write(output, content):
+def page(texts, before=""):
+    """The page `before` with these sections in place of those of the same titles."""
+    kept = re.split(r"^(?=## )", before, flags=re.M)[1:]
+    by_title = {each.partition("\n")[0]: each.strip() for each in [*kept, *texts]}
+    return "\n\n".join([_wrapped(TOP), *by_title.values()]) + "\n"
+
+
+def write(output, texts):
     """A file is there as a whole, or as it was."""
     if output == "-":
-        sys.stdout.write(content)
+        sys.stdout.write(page(texts))
         return
+    before = ""
+    if os.path.exists(output):
+        with open(output, encoding="utf-8") as file:
+            before = file.read()
     beside = output + ".new"
     with open(beside, "w", encoding="utf-8") as file:
-        file.write(content)
+        file.write(page(texts, before))
     os.replace(beside, output)
     print(f"bench: {os.path.relpath(output)}", file=sys.stderr)

@@ -121,7 +121,8 @@ def run(case, memory=None):
             raise OutOfMemory(f"{case.name}: {said}")
         raise Failed(f"{case.name}: exit code {done.returncode}: {said}")
     if case.wall:
-        return {"wall_ns": wall_ns, "processor_ns": processor_ns() - used}
+        used = processor_ns() - used
+        return {"wall_ns": wall_ns, "processor_ns": used, "output": done.stdout}
     return json.loads(done.stdout)
 
 

@@ -8,9 +8,8 @@ from .table import number, spread
 # A promise of speed, and what came of it. `value` is what `limit` is about.
 Target = collections.namedtuple("Target", "what wanted value kept")
 
-# What a group gives: the text below its title, its targets, and rows of the first
-# table, which is about what users feel.
-Section = collections.namedtuple("Section", "title text targets felt", defaults=[()])
+# What a group gives: the text below its title, and its targets.
+Section = collections.namedtuple("Section", "title text targets")
 
 
 class Job:

@@ -6,6 +6,13 @@ import shutil
 import subprocess
 
 BUILD = "build-fast"
+ORIGIN = os.path.join(BUILD, "bench-origin.txt")
+
+# The profile needs line numbers, and valgrind 3.19 cannot read clang's DWARF 5.
+DEBUG = ["-Ddebug=true", "-Dc_args=-gdwarf-4", "-Dc_link_args=-gdwarf-4"]
+
+# Some are there only with their library.
+TARGETS = "measure", "alone", "limits", "fixture", "libraft", "etcd", "etcd.so.go"
 
 
 class Missing(Exception):
@@ -32,22 +39,23 @@ def _must(command, source):
 
 
 def build(source):
-    """Returns the build directory, and whether libraft's cluster is in it."""
+    """Builds all that is measured, and notes what it was built from."""
     for program, package in ("meson", "meson"), ("ninja", "ninja-build"):
         if shutil.which(program) is None:
             raise Missing(
                 f"{program} is not there (package {package}); ./tools/quickstart "
                 "installs what building needs"
             )
-    folder = os.path.join(source, BUILD)
-    _must(["tools/build-fast", BUILD], source)
-    targets = ["benchmark/measure", "benchmark/alone", "benchmark/limits"]
-    _must(["ninja", "-C", BUILD, *(f"tools/{name}" for name in targets)], source)
+    _must(["tools/build-fast", BUILD, *DEBUG], source)
     targets = json.loads(_must(["meson", "introspect", "--targets", BUILD], source))
-    has_libraft = any(target["name"] == "fixture" for target in targets)
-    if has_libraft:
-        _must(["ninja", "-C", BUILD, "tools/benchmark/fixture"], source)
-    return folder, has_libraft
+    files = [
+        os.path.relpath(target["filename"][0], os.path.realpath(f"{source}/{BUILD}"))
+        for target in targets
+        if target["name"] in TARGETS
+    ]
+    _must(["ninja", "-C", BUILD, *files], source)
+    with open(os.path.join(source, ORIGIN), "w", encoding="utf-8") as file:
+        file.write(_origin(source, targets))
 
 
 def _first(command, source):
@@ -68,9 +76,8 @@ def _processor():
     return "an unknown processor"
 
 
-def about(source):
-    """Where the figures come from: the machine, the compiler, the tree."""
-    targets = json.loads(_must(["meson", "introspect", "--targets", BUILD], source))
+def _origin(source, targets):
+    """The revision and the compiler."""
     compiler = next(
         part["compiler"][-1]
         for target in targets
@@ -84,7 +91,15 @@ def about(source):
         source,
     )
     return (
-        f"{_processor()}, {os.cpu_count()} processors; "
-        f"{_first([compiler, '--version'], source)}, as `tools/build-fast` builds; "
-        f"revision {tree}{' with changes' if changed else ''}."
+        f"revision {tree}{' with changes' if changed else ''}, built by "
+        f"`tools/build-fast` with {_first([compiler, '--version'], source)}"
     )
+
+
+def about(source):
+    """Where the figures come from: the tree, the compiler, the machine."""
+    try:
+        with open(os.path.join(source, ORIGIN), encoding="utf-8") as file:
+            return f"{file.read()}; {_processor()}, {os.cpu_count()} processors"
+    except FileNotFoundError as problem:
+        raise Missing(f"tools/bench has not built {BUILD}/ yet") from problem

@@ -1,17 +1,15 @@
-"""Where the time goes: instructions by area of the source."""
+"""The profile: instructions by folder of the source."""
 
 from . import callgrind, runs
 from .cases import part
 from .groups import SKIP
 from .section import Section
-from .table import number, percent, table
+from .table import percent, table, whole
 
 STEPS = 50000
 
 
 def profile(job):
-    if not job.counts:
-        return Section("Where the time goes", "Left out: no valgrind.\n", [])
     bench = job.bench
     kinds = {
         "3 nodes, steady": (bench.loaded(3, "steady"), part(SKIP, STEPS)),
@@ -24,26 +22,21 @@ def profile(job):
         for name, (scenario, options) in kinds.items()
     ]
     found = runs.counted(cases, job.progress, "profile")
-    areas = {name: dict(callgrind.by_area(found[name].by_file)) for name in kinds}
-    rows = []
-    for area in callgrind.AREAS:
-        row = [area]
-        for name in kinds:
-            cost = areas[name].get(area, 0)
-            row += [
-                number(cost / found[name].told["steps"]),
-                percent(cost / found[name].instructions),
-            ]
-        rows.append(row)
-    row = ["**all**"]
-    for name in kinds:
-        row += [number(found[name].instructions / found[name].told["steps"]), "100%"]
-    rows.append(row)
-    heads = [""]
-    for name in kinds:
-        heads += [name, ""]
+    areas = {name: callgrind.by_area(found[name].by_file, bench.source) for name in kinds}
+    every = {area for costs in areas.values() for area in costs}
+
+    def row(title, cost_of):
+        return [title] + [
+            f"{whole(cost_of(name) / counted.told['steps'])} "
+            f"({percent(cost_of(name) / counted.instructions)})"
+            for name, counted in found.items()
+        ]
+
+    rows = [row(area, lambda name: areas[name][area]) for area in sorted(every)]
+    rows.append(row("**all**", lambda name: found[name].instructions))
     text = (
-        "Instructions a step, and their share. Inlined code counts for the file that it "
-        "stands in.\n\n" + table(heads, rows)
+        "Instructions per step by folder of the source, and their share. Inlined code "
+        "counts for the file in which it is written. Reading the scenario and setting up "
+        "a run are not counted.\n\n"
     )
-    return Section("Where the time goes", text, [])
+    return Section("Profile", text + table(["", *kinds], rows), [])
