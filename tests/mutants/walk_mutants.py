@@ -195,7 +195,7 @@ def main():
                 failed.append(name)
                 print(f"{name}: FAILED: {error}", flush=True)
     if options.output:
-        command = "python3 tests/mutants/walk_mutants.py build/tools/raftsim build/tests/mutants --output tests/mutants/SHRUNK.md"
+        command = "python3 tests/mutants/walk_mutants.py build/tools/raftsim build/tests/mutants"
         with open(options.output, "w", encoding="utf-8") as file:
             file.write(table(rows, failed, command))
     bad = [r["name"] for r in rows if r["control"] is not None]
