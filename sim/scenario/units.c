@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "sim/scenario/reader.h"
+#include "sim/scenario/units.h"
 
 /* `factor` smallest units make one of this; it is divisible by ten to the power
  * of `decimals`, which is how many decimals may stand before it. */
@@ -150,4 +151,20 @@ enum scenario_fit scenario__quantity(const char *text,
     }
     *value = scale(unit, whole, decimals, count);
     return *value > max ? SCENARIO_TOO_LARGE : SCENARIO_FITS;
+}
+
+bool sim_read_duration(const char *text, uint64_t max, uint64_t *us)
+{
+    return scenario__quantity(text, SCENARIO_DURATION, max, us) ==
+           SCENARIO_FITS;
+}
+
+bool sim_read_size(const char *text, uint64_t max, uint64_t *bytes)
+{
+    return scenario__quantity(text, SCENARIO_SIZE, max, bytes) == SCENARIO_FITS;
+}
+
+bool sim_read_share(const char *text, uint64_t max, uint64_t *ppm)
+{
+    return scenario__quantity(text, SCENARIO_PART, max, ppm) == SCENARIO_FITS;
 }

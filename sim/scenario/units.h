@@ -1,0 +1,19 @@
+/* Amounts as scenarios write them: digits, maybe with decimals, and a unit.
+ * Each function reads the whole text exactly, and returns false if it is not
+ * such an amount, or is above `max`. */
+#ifndef SIM_UNITS_H
+#define SIM_UNITS_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+/* "150ms", "1.5s"; also us, m, h. */
+bool sim_read_duration(const char *text, uint64_t max, uint64_t *us);
+
+/* "512MiB", "1.5GB"; also B, KB, MB, KiB, GiB. */
+bool sim_read_size(const char *text, uint64_t max, uint64_t *bytes);
+
+/* "2.5%", "300ppm" */
+bool sim_read_share(const char *text, uint64_t max, uint64_t *ppm);
+
+#endif
