@@ -1,8 +1,4 @@
-/* The commands of raftsim, and the exit codes that they share.
- *
- * A command takes the program's name as it was typed (for messages that a
- * person can paste), its own arguments with its name first, and returns the
- * exit code. */
+/* What a command of raftsim is given, and the exit codes that all share. */
 #ifndef TOOLS_COMMAND_H
 #define TOOLS_COMMAND_H
 
@@ -17,20 +13,18 @@ enum exit_code {
 /* How command lines and files name this project's own Raft. */
 #define NODE_BUILTIN "builtin"
 
-int cmd_run(const char *program, int argc, char **argv);
-int cmd_check(const char *program, int argc, char **argv);
-int cmd_check_history(const char *program, int argc, char **argv);
-int cmd_replay(const char *program, int argc, char **argv);
-int cmd_shrink(const char *program, int argc, char **argv);
-int cmd_sweep(const char *program, int argc, char **argv);
-int cmd_merge(const char *program, int argc, char **argv);
-int cmd_explain(const char *program, int argc, char **argv);
-int cmd_compare(const char *program, int argc, char **argv);
-int cmd_hunt(const char *program, int argc, char **argv);
-int cmd_view(const char *program, int argc, char **argv);
-/* What this build lacks for cmd_view(), in a sentence; NULL: nothing. */
+/* What this build lacks for the command 'view', in a sentence; NULL: nothing.
+ */
 extern const char *const cmd_view_lacks;
 
-int cmd_help(const char *program, int argc, char **argv);
+/* A command line whose options are good. */
+struct command_line {
+    const char *program; /* as typed: for commands that a person can paste */
+    const char *command; /* "run" */
+    void *values;        /* the command's struct, as its options filled it */
+    char **operands;
+    int n_operands;
+    char **words; /* all after the program's name; NULL ends them */
+};
 
 #endif

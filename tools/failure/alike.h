@@ -10,10 +10,6 @@
 #include <stdint.h>
 #include <stdio.h>
 
-/* So many of a kind are printed and saved, unless --max-alike says otherwise.
- */
-#define ALIKE_USUAL 10u
-
 struct alike_kind {
     const char *path; /* of the scenario */
     char *what, *kind;

@@ -4,35 +4,10 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "tools/cli/command.h"
-#include "tools/cli/help.h"
 #include "tools/cli/input.h"
-#include "tools/cli/options.h"
+#include "tools/cli/quoting.h"
 #include "tools/cli/shipped.h"
-#include "tools/load/node.h"
-#include "tools/report/report.h"
-
-bool subject_take(struct subject *subject, int key, const char *value)
-{
-    switch (key) {
-    case 's':
-        subject->has_seed = true;
-        return options_take_number("seed", value, &subject->seed);
-    case HELP_EXPLAIN_NODE:
-        subject->runner.node = value;
-        return true;
-    case HELP_EXPLAIN_DRAWS:
-        return draws_take(value, subject->draws);
-    case HELP_EXPLAIN_RULES:
-        input_expect_rules();
-        return true;
-    case HELP_EXPLAIN_WITHOUT:
-        without_free(&subject->without);
-        return without_parse(value, &subject->without);
-    default:
-        return false;
-    }
-}
+#include "tools/run/without.h"
 
 /* A failure that was kept is run from its decisions. */
 static bool read_failure(struct subject *subject,
@@ -40,16 +15,8 @@ static bool read_failure(struct subject *subject,
 {
     struct artifact *artifact = &subject->artifact;
     struct sim_options *simulation = &subject->runner.simulation;
-    if (subject->has_seed || subject->without.text != NULL ||
-        subject->draws[0] != '\0' || input_expects_rules()) {
-        fprintf(stderr,
-                "raftsim: %s already holds the seed, what was left out and "
-                "what was expected; do not give --seed, --draws, --without or "
-                "--rules\n",
-                input_name(subject->path));
-        return false;
-    }
-    if (!artifact_parse(subject->path, text, artifact)) {
+    if (!run_request_fits_failure(&subject->request, subject->path) ||
+        !artifact_parse(subject->path, text, artifact)) {
         return false;
     }
     subject->scenario = artifact->scenario;
@@ -66,21 +33,27 @@ static bool read_failure(struct subject *subject,
 static bool read_scenario(struct subject *subject,
                           const struct artifact_text *text)
 {
-    const uint64_t *seed = subject->has_seed ? &subject->seed : NULL;
+    const struct run_request *request = &subject->request;
+    const uint64_t *seed = request->seed.given ? &request->seed.value : NULL;
     subject->scenario =
-        draws_scenario(subject->path, text, seed, subject->draws);
+        draws_scenario(subject->path, text, seed, request->draws);
     if (subject->scenario == NULL) {
         return false;
     }
     subject->runner.simulation.seed =
-        subject->has_seed ? subject->seed : subject->scenario->seed;
-    return without_apply(&subject->without, subject->scenario, subject->path);
+        seed != NULL ? *seed : subject->scenario->seed;
+    return without_apply(request->without, subject->scenario, subject->path);
 }
 
-enum exit_code subject_read(struct subject *subject, const char *command)
+enum exit_code subject_read(struct subject *subject,
+                            const struct command_line *line)
 {
+    struct sim_options *simulation = &subject->runner.simulation;
     struct artifact_text text;
-    subject->path = subject->found = shipped_find(subject->path);
+    *simulation = run_request_simulation(&subject->request);
+    simulation->explain = true;
+    subject->program = line->program;
+    subject->path = shipped_find(line->operands[0]);
     char *bytes = artifact_input(subject->path, &text.size);
     if (bytes == NULL) {
         if (errno == ENOENT) {
@@ -89,28 +62,32 @@ enum exit_code subject_read(struct subject *subject, const char *command)
         return EXIT_BAD_INPUT;
     }
     text.bytes = bytes;
-    bool good = artifact_is_one(&text) ? read_failure(subject, &text)
-                                       : read_scenario(subject, &text);
+    bool is_failure = artifact_is_one(&text);
+    if (!is_failure) {
+        bytes = run_request_edit(&subject->request, bytes, &text.size);
+        text.bytes = bytes;
+    }
+    bool good = is_failure ? read_failure(subject, &text)
+                           : read_scenario(subject, &text);
     free(bytes);
     if (!good) {
         return EXIT_BAD_INPUT;
     }
-    const char *node = subject->artifact.scenario != NULL
-                           ? subject->artifact.node
-                           : NODE_BUILTIN;
-    return node_set_from(&subject->runner, node, subject->path,
-                         subject->program, command);
+    enum exit_code code =
+        run_request_load(&subject->request, subject->artifact.node,
+                         subject->path, line, &simulation->node_type);
+    subject->runner.node = subject->request.node;
+    return code;
 }
 
 char *subject_repeat(const struct subject *subject)
 {
     if (subject->artifact.scenario != NULL) {
-        return report_command(subject->program, "replay", subject->path);
+        return quoting_command(subject->program, "replay", subject->path);
     }
-    char *command = report_repeat(
-        subject->program, subject->path, &subject->runner.simulation,
-        subject->without.text, false, subject->runner.node);
-    return draws_add(command, subject->draws);
+    struct run_request single = run_request_single(
+        &subject->request, subject->runner.simulation.seed, false);
+    return run_request_command(&single, subject->program, "run", subject->path);
 }
 
 void subject_clear(struct subject *subject)
@@ -119,6 +96,5 @@ void subject_clear(struct subject *subject)
         sim_scenario_free(subject->scenario);
     }
     artifact_clear(&subject->artifact);
-    without_free(&subject->without);
-    free(subject->found);
+    free(subject->path);
 }

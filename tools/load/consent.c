@@ -15,8 +15,8 @@
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
 #include "tools/cli/input.h"
+#include "tools/cli/quoting.h"
 #include "tools/cli/terminal.h"
-#include "tools/report/report.h"
 
 #define SPACES " \t\n"
 
@@ -248,6 +248,9 @@ bool consent_ask(const char *node, const char *path, const char *command)
     fputs("It was not run, because it would have all your rights. If you trust "
           "it, type:\n    ",
           stderr);
-    print_line(report_with_node(command, node));
+    struct sim_text line = {0};
+    sim_text_add(&line, "%s --node", command);
+    quoting_add(&line, node);
+    print_line(line.bytes);
     return false;
 }

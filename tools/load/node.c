@@ -14,10 +14,10 @@
 #include "sim/builtin/raft_node.h"
 #include "sim/node/node_type.h"
 #include "tools/cli/adapters.h"
+#include "tools/cli/quoting.h"
 #include "tools/jobs/workers.h"
 #include "tools/load/consent.h"
 #include "tools/load/program.h"
-#include "tools/report/report.h"
 
 #define SYMBOL "raftsim_node_type"
 
@@ -36,11 +36,10 @@ static enum exit_code complain(const char *path, const char *problem)
 }
 
 static enum exit_code run_program(const char *word, bool is_path,
-                                  struct runner_options *options)
+                                  const struct sim_node_type **type)
 {
-    options->simulation.node_type = program_type(word, is_path);
-    return options->simulation.node_type == NULL ? EXIT_BAD_INPUT
-                                                 : EXIT_AS_EXPECTED;
+    *type = program_type(word, is_path);
+    return *type == NULL ? EXIT_BAD_INPUT : EXIT_AS_EXPECTED;
 }
 
 static bool is_named_as_library(const char *path)
@@ -57,12 +56,12 @@ static bool is_program(const char *path)
            access(path, X_OK) == 0 && !is_named_as_library(path);
 }
 
-static enum exit_code load(const char *path, struct runner_options *options)
+static enum exit_code load(const char *path, const struct sim_node_type **type)
 {
     char problem[SIM_NODE_TYPE_PROBLEM_SIZE];
     void *library = dlopen(path, RTLD_NOW | RTLD_LOCAL);
     if (library == NULL && is_program(path)) {
-        return run_program(path, true, options);
+        return run_program(path, true, type);
     }
     if (library == NULL) {
         /* The linker's words begin with the path, most of the time. */
@@ -74,17 +73,17 @@ static enum exit_code load(const char *path, struct runner_options *options)
         }
         return EXIT_BROKEN;
     }
-    const struct sim_node_type *type = dlsym(library, SYMBOL);
-    if (type == NULL) {
+    const struct sim_node_type *found = dlsym(library, SYMBOL);
+    if (found == NULL) {
         dlclose(library);
         return complain(path, "it has no symbol " SYMBOL
                               ", which an adapter defines (see sim/node.h)");
     }
-    if (!sim_node_type_check(type, problem)) {
+    if (!sim_node_type_check(found, problem)) {
         dlclose(library);
         return complain(path, problem);
     }
-    options->simulation.node_type = type;
+    *type = found;
     return EXIT_AS_EXPECTED;
 }
 
@@ -105,15 +104,15 @@ static const char *why_missing(const char *word)
                                         : NULL;
 }
 
-static enum exit_code choose(struct runner_options *options)
+static enum exit_code choose(const char *word,
+                             const struct sim_node_type **type)
 {
-    const char *word = options->node;
-    options->simulation.node_type = &sim_raft_node_type;
+    *type = &sim_raft_node_type;
     if (node_is_builtin(word)) {
         return EXIT_AS_EXPECTED;
     }
     if (program_is_command(word)) {
-        return run_program(word, false, options);
+        return run_program(word, false, type);
     }
     char *path = adapters_find(word);
     if (path == NULL && access(word, R_OK) == 0) {
@@ -144,29 +143,25 @@ static enum exit_code choose(struct runner_options *options)
         free(path);
         return EXIT_BAD_INPUT;
     }
-    enum exit_code code = load(path, options);
+    enum exit_code code = load(path, type);
     free(path);
     return code;
 }
 
-enum exit_code node_set(struct runner_options *options)
+enum exit_code node_load(const char *word, const struct sim_node_type **type)
 {
-    consent_remember(options->node);
-    return choose(options);
+    consent_remember(word);
+    return choose(word, type);
 }
 
-enum exit_code node_set_from(struct runner_options *options, const char *node,
-                             const char *path, const char *program,
-                             const char *command)
+enum exit_code node_load_saved(const char *word, const char *path,
+                               const char *program, const char *command,
+                               const struct sim_node_type **type)
 {
-    if (options->node != NULL) {
-        return node_set(options);
-    }
-    char *line = report_command(program, command, path);
-    bool allowed = consent_ask(node, path, line);
+    char *line = quoting_command(program, command, path);
+    bool allowed = consent_ask(word, path, line);
     free(line);
-    options->node = node;
-    return allowed ? choose(options) : EXIT_BAD_INPUT;
+    return allowed ? choose(word, type) : EXIT_BAD_INPUT;
 }
 
 uint64_t node_patience_us(const struct sim_node_type *type)

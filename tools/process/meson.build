@@ -1,4 +1,5 @@
 command_sources += files(
+  'jobs_option.c',
   'pool.c',
   'worker.c',
 )

@@ -69,29 +69,6 @@ void report_problem(const struct report *report,
  * violated in step 812". */
 void report_print_short(const struct report *report, FILE *out);
 
-/* The command `word` of the program with a file, quoted for a shell: "raftsim
- * replay f/swarm-7.json"; to be freed. */
-char *report_command(const char *program, const char *word, const char *path);
-
-/* The command with --node added; to be freed. */
-char *report_with_node(const char *command, const char *node);
-
-/* Whether a command from a file has the form of those that repeat a run: one
- * 'run' or 'replay', with nothing in it that a shell would act on. */
-bool report_is_repeat(const char *command);
-
-/* The command that repeats a run, quoted for a shell; to be freed. `without`:
- * the nemeses that it left out, as typed, or NULL. `twice`: it takes two runs
- * to see what is wrong. `node`: whose Raft (tools/load/node.h). */
-char *report_repeat(const char *program, const char *path,
-                    const struct sim_options *options, const char *without,
-                    bool twice, const char *node);
-
-/* The command that explains the violation that ended a run, in the same way. */
-char *report_explain(const char *program, const char *path,
-                     const struct sim_options *options, const char *without,
-                     const char *node);
-
 /* Whether 'raftsim explain' has a story of what went wrong. */
 bool report_can_be_explained(const struct report *report);
 

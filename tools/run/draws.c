@@ -6,13 +6,10 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
-#include "sim/base/text.h"
 #include "tools/cli/input.h"
 #include "tools/cli/options.h"
 
-/* Takes the seeds one by one; false if there are more or fewer, or one is not
- * good. */
-static bool read_seeds(const char *text, struct sim_draws *draws)
+bool draws_read(const char *text, struct sim_draws *draws)
 {
     for (size_t i = 0; i < SIM_DRAWS; i++) {
         char number[32];
@@ -31,20 +28,6 @@ static bool read_seeds(const char *text, struct sim_draws *draws)
     return true;
 }
 
-bool draws_take(const char *word, char *draws)
-{
-    struct sim_draws read;
-    if (!read_seeds(word, &read)) {
-        fprintf(stderr,
-                "raftsim: --draws '%s': expected %u seeds with commas between "
-                "them, as guided runs print them\n",
-                word, SIM_DRAWS);
-        return false;
-    }
-    draws_print(&read, draws);
-    return true;
-}
-
 const char *draws_print(const struct sim_draws *draws, char *text)
 {
     size_t size = 0;
@@ -60,7 +43,7 @@ struct artifact_text draws_make(const struct artifact_text *text, uint64_t seed,
 {
     struct sim_draws read;
     struct artifact_text made = {.size = text->size};
-    if (draws[0] != '\0' && read_seeds(draws, &read)) {
+    if (draws[0] != '\0' && draws_read(draws, &read)) {
         made.bytes =
             sim_scenario_expand_drawn(text->bytes, text->size, seed, &read);
         made.size = strlen(made.bytes);
@@ -87,15 +70,4 @@ struct sim_scenario *draws_scenario(const char *path,
     scenario = input_parse(path, made.bytes, made.size, &own, stderr);
     free((char *)made.bytes);
     return scenario;
-}
-
-char *draws_add(char *command, const char *draws)
-{
-    struct sim_text text = {0};
-    if (draws[0] == '\0') {
-        return command;
-    }
-    sim_text_add(&text, "%s --draws %s", command, draws);
-    free(command);
-    return text.bytes;
 }

@@ -11,9 +11,8 @@
 /* Room for the word and its end. */
 #define DRAWS_SIZE 336u
 
-/* Takes the word of a command line into `draws`, of DRAWS_SIZE bytes. False,
- * after saying so on stderr, if it is not such a word. */
-bool draws_take(const char *word, char *draws);
+/* False if the text is not such a word. */
+bool draws_read(const char *text, struct sim_draws *draws);
 
 /* Returns `text`, of DRAWS_SIZE bytes. */
 const char *draws_print(const struct sim_draws *draws, char *text);
@@ -28,9 +27,5 @@ struct artifact_text draws_make(const struct artifact_text *text, uint64_t seed,
 struct sim_scenario *draws_scenario(const char *path,
                                     const struct artifact_text *text,
                                     const uint64_t *seed, const char *draws);
-
-/* The command with these draws as an option, in place of `command`, which it
- * frees. Without any it stays as it is. */
-char *draws_add(char *command, const char *draws);
 
 #endif

@@ -2,7 +2,7 @@ command_sources += files(
   'death.c',
   'draws.c',
   'guide.c',
-  'repeat.c',
+  'request.c',
   'runner.c',
   'without.c',
 )

@@ -1,34 +1,5 @@
-#include <stddef.h>
-
-#include "tools/cli/command.h"
+/* The page 'raftsim help view', but for its options. */
 #include "tools/cli/help.h"
-
-const struct options_spec help_view_options[] = {
-    {'o', "output", "PAGE",
-     "Write the page to this file; '-' is standard output (default: "
-     "NAME-SEED.html "
-     "in the current directory, where NAME is that of the scenario's file)."},
-    {'m', "max-size", "SIZE",
-     "Show only the part of a long run around its failure, or else its end, so "
-     "that the page is no larger than this, such as 5MiB (default: 19MiB)."},
-    {'s', "seed", "N",
-     "Run with this seed instead of the scenario's own: 0 to "
-     "18446744073709551615, decimal or 0x hexadecimal."},
-    {HELP_EXPLAIN_NODE, "node", "NAME|FILE.so",
-     "The Raft implementation to run, as for 'raftsim run' (default: that of "
-     "the failure)."},
-    {HELP_EXPLAIN_WITHOUT, "without", "LIST",
-     "Leave nemeses out, such as /nemeses/3,/nemeses/7, as 'raftsim run' "
-     "does."},
-    {HELP_EXPLAIN_DRAWS, "draws", "SEEDS",
-     "Draw what the scenario leaves to the seed before the run from these 16 "
-     "seeds, as 'raftsim run' does."},
-    {HELP_EXPLAIN_RULES, "rules", NULL,
-     "Expect the scenario to keep the rules of the paper too, as 'raftsim run' "
-     "does."},
-    {'h', "help", NULL, "Print this page."},
-    {0, NULL, NULL, NULL},
-};
 
 static const struct help_line description[] = {
     {NULL,
@@ -74,20 +45,10 @@ static const struct help_line examples[] = {
     {NULL, NULL},
 };
 
-static const struct help_section sections[] = {
+const struct help_section view_page[] = {
     {"DESCRIPTION", description},
     {"EXIT STATUS", exit_status},
     {"ENVIRONMENT", help_environment},
     {"EXAMPLES", examples},
     {NULL, NULL},
-};
-
-const struct help_topic help_view = {
-    .name = "view",
-    .chapter = '1',
-    .purpose = "show a run as a picture in the browser",
-    .run = cmd_view,
-    .usage = "FAILURE | FILE",
-    .options = help_view_options,
-    .sections = sections,
 };

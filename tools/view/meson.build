@@ -35,7 +35,7 @@ if zlib.found()
     capture: true,
   )
   view_sources = [
-    files('cmd_view.c', 'page.c', 'view.c'),
+    files('page.c', 'view.c'),
     custom_target('view_page_text',
       input: view_page,
       output: 'view_page.c',
@@ -44,5 +44,5 @@ if zlib.found()
     ),
   ]
 endif
-view_sources = [view_sources, files('help.c')]
+view_sources = [view_sources, files('cmd_view.c', 'help.c')]
 subdir('playground')

@@ -26,6 +26,8 @@
 /* They take the built-in nodes a few seconds, and others ten times as long. */
 #define STEPS_TO_DECIDE UINT64_C(6000000)
 
+const char *const cmd_view_lacks = NULL;
+
 /* --- where the page goes -------------------------------------------------- */
 
 /* "swarm-11.html": of a saved failure, whose name has the seed already, with
@@ -221,9 +223,9 @@ static enum exit_code write_page_safely(struct view *view, const char *path)
     return EXIT_BROKEN;
 }
 
-enum exit_code view_make(struct view *view)
+enum exit_code view_make(struct view *view, const struct command_line *line)
 {
-    enum exit_code code = subject_read(&view->subject, "view");
+    enum exit_code code = subject_read(&view->subject, line);
     if (code != EXIT_AS_EXPECTED) {
         return code;
     }

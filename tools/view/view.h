@@ -12,8 +12,8 @@ struct view {
                            NAME-SEED.html, as artifact_path() names failures */
 };
 
-/* Runs `subject.path`, writes the page and says where it is. Exit codes are
+/* Runs the line's operand, writes the page and says where it is. Exit codes are
  * those of help_view. */
-enum exit_code view_make(struct view *view);
+enum exit_code view_make(struct view *view, const struct command_line *line);
 
 #endif

@@ -4,12 +4,25 @@
 #include <string.h>
 
 #include "sim/base/json_write.h"
-#include "tools/cli/command.h"
 #include "tools/cli/help.h"
 #include "tools/cli/input.h"
-#include "tools/cli/options.h"
+#include "tools/cli/option_types.h"
 #include "tools/cli/scenario_files.h"
 #include "tools/commands/check/check_remarks.h"
+
+struct command {
+    bool json;
+};
+
+static const struct option_row options[] = {
+    {.name = "json",
+     .letter = 'j',
+     .type = &option_flag,
+     .offset = offsetof(struct command, json),
+     .help = "Print a line of JSON for each FILE, and nothing else, on "
+             "standard output."},
+    {0},
+};
 
 /* `id`: of a remark; NULL for a problem. */
 static void put_problem(struct sim_json_writer *json, const char *id,
@@ -69,7 +82,7 @@ static void print_json(const char *path, int error,
     sim_json_writer_clear(&json);
 }
 
-static int check(const char *path, bool json)
+static enum exit_code check(const char *path, bool json)
 {
     struct sim_scenario_problems problems = {0};
     struct sim_scenario_problems places = {0};
@@ -91,7 +104,7 @@ static int check(const char *path, bool json)
     } else {
         input_print_problems(path, &problems, stdout);
     }
-    int code = scenario != NULL ? EXIT_AS_EXPECTED : EXIT_BAD_INPUT;
+    enum exit_code code = scenario != NULL ? EXIT_AS_EXPECTED : EXIT_BAD_INPUT;
     sim_scenario_free(scenario);
     sim_scenario_problems_free(&problems);
     sim_scenario_problems_free(&places);
@@ -100,39 +113,33 @@ static int check(const char *path, bool json)
     return code;
 }
 
-int cmd_check(const char *program, int argc, char **argv)
+static enum exit_code cmd_check(const struct command_line *line)
 {
-    struct options options = {"check", help_check_options, argc, argv};
-    int code = EXIT_AS_EXPECTED;
-    const char *value;
-    bool json = false;
-    int key;
-    int count;
-    (void)program;
-    while ((key = options_next(&options, &value)) != OPTIONS_END) {
-        if (key == 'h') {
-            return help_page("check", stdout) ? EXIT_AS_EXPECTED : EXIT_BROKEN;
-        }
-        if (key != 'j') {
-            return EXIT_BAD_INPUT;
-        }
-        json = true;
-    }
+    const struct command *command = line->values;
     struct scenario_files files = {0};
-    char **operands = options_operands(&options, &count);
-    if (count == 0) {
-        fputs("raftsim: check needs a scenario file, or a folder of them\n",
-              stderr);
-        options_hint("check");
-        return EXIT_BAD_INPUT;
-    }
-    if (!scenario_files_add(&files, operands, count)) {
-        code = EXIT_BAD_INPUT;
-    }
+    enum exit_code code =
+        scenario_files_add(&files, line->operands, line->n_operands)
+            ? EXIT_AS_EXPECTED
+            : EXIT_BAD_INPUT;
     for (size_t i = 0; i < files.count; i++) {
-        int result = check(files.paths[i], json);
-        code = result > code ? result : code;
+        enum exit_code one = check(files.paths[i], command->json);
+        code = one > code ? one : code;
     }
     scenario_files_free(&files);
     return code;
 }
+
+extern const struct help_section check_page[];
+
+const struct help_topic help_check = {
+    .name = "check",
+    .chapter = '1',
+    .purpose = "check scenario files without running them",
+    .run = cmd_check,
+    .usage = "FILE...",
+    .options = options,
+    .size = sizeof(struct command),
+    .operands = OPERANDS_SCENARIOS,
+    .needs = "a scenario file, or a folder of them",
+    .sections = check_page,
+};

@@ -1,15 +1,5 @@
-#include <stddef.h>
-
-#include "tools/cli/command.h"
+/* The page 'raftsim help check', but for its options. */
 #include "tools/cli/help.h"
-
-const struct options_spec help_check_options[] = {
-    {'j', "json", NULL,
-     "Print a line of JSON for each FILE, and nothing else, on standard "
-     "output."},
-    {'h', "help", NULL, "Print this page."},
-    {0, NULL, NULL, NULL},
-};
 
 static const struct help_line description[] = {
     {NULL, "Reads each FILE ('-' is standard input, a folder stands for the "
@@ -54,20 +44,10 @@ static const struct help_line examples[] = {
     {NULL, NULL},
 };
 
-static const struct help_section sections[] = {
+const struct help_section check_page[] = {
     {"DESCRIPTION", description},
     {"JSON OUTPUT", json},
     {"EXIT STATUS", exit_status},
     {"EXAMPLES", examples},
     {NULL, NULL},
-};
-
-const struct help_topic help_check = {
-    .name = "check",
-    .chapter = '1',
-    .purpose = "check scenario files without running them",
-    .run = cmd_check,
-    .usage = "FILE...",
-    .options = help_check_options,
-    .sections = sections,
 };

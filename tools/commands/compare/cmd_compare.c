@@ -5,79 +5,73 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "tools/cli/amounts.h"
 #include "tools/cli/atomic_file.h"
-#include "tools/cli/command.h"
 #include "tools/cli/help.h"
 #include "tools/cli/input.h"
-#include "tools/cli/options.h"
 #include "tools/cli/output.h"
 #include "tools/cli/scenario_files.h"
 #include "tools/cli/self.h"
 #include "tools/commands/compare/compare.h"
 #include "tools/jobs/workers.h"
 #include "tools/load/node.h"
-#include "tools/process/pool.h"
+#include "tools/process/jobs_option.h"
 
 struct command {
     struct compare_options compare;
+    struct arguments nodes;
+    struct option_seeds seeds;
     struct scenario_files scenarios;
     const char *output;
 };
 
-static bool complain(const char *problem)
-{
-    fprintf(stderr, "raftsim: %s\n", problem);
-    options_hint("compare");
-    return false;
-}
+static const struct option_row rows[] = {
+    {.name = "node",
+     .value = "NAME|FILE.so",
+     .type = &option_list,
+     .offset = offsetof(struct command, nodes),
+     .hint = HINT_NODE,
+     .help = "An implementation to compare, as for 'raftsim run'. Give this "
+             "option once for each implementation. See 'raftsim help nodes'."},
+    {.name = "seeds",
+     .value = "A..B",
+     .type = &option_seeds,
+     .offset = offsetof(struct command, seeds),
+     .preset = "1..10",
+     .help = "Run each scenario with these seeds on each implementation."},
+    {.group = run_request_rows,
+     .offset = offsetof(struct command, compare.request)},
+    {.group = jobs_option, .offset = offsetof(struct command, compare.workers)},
+    {.name = "output",
+     .letter = 'o',
+     .value = "FILE",
+     .type = &option_text,
+     .offset = offsetof(struct command, output),
+     .hint = HINT_FILE,
+     .help = "Also write the tables to FILE, as Markdown."},
+    {0},
+};
 
-static bool add_node(struct command *command, const char *word)
+static bool take_nodes_and_seeds(struct command *command)
 {
-    if (command->compare.n_nodes == COMPARE_MAX_NODES) {
+    struct compare_options *compare = &command->compare;
+    compare->seeds = command->seeds.range;
+    if (compare->seeds.last - compare->seeds.first >= COMPARE_MAX_SEEDS) {
+        fprintf(stderr, "raftsim: --seeds: compare runs %u seeds at most\n",
+                COMPARE_MAX_SEEDS);
+        return false;
+    }
+    if (command->nodes.count > COMPARE_MAX_NODES) {
         fprintf(stderr, "raftsim: --node can be given %u times at most\n",
                 COMPARE_MAX_NODES);
         return false;
     }
-    command->compare.nodes[command->compare.n_nodes++].word = word;
-    return true;
-}
-
-static bool take_seeds(struct command *command, const char *text)
-{
-    struct seeds *seeds = &command->compare.seeds;
-    if (!seeds_parse("seeds", text, seeds)) {
-        return false;
+    for (; compare->n_nodes < command->nodes.count; compare->n_nodes++) {
+        compare->nodes[compare->n_nodes].word =
+            command->nodes.argv[compare->n_nodes];
     }
-    if (seeds->last - seeds->first >= COMPARE_MAX_SEEDS) {
-        fprintf(stderr, "raftsim: --seeds %s: compare runs %u seeds at most\n",
-                text, COMPARE_MAX_SEEDS);
-        return false;
-    }
-    return true;
-}
-
-/* True if the option is one, and good. */
-static bool take_option(struct command *command, int key, const char *value)
-{
-    uint64_t number = 0;
-    switch (key) {
-    case HELP_COMPARE_NODE:
-        return add_node(command, value);
-    case HELP_COMPARE_SEEDS:
-        return take_seeds(command, value);
-    case 'j':
-        if (!amounts_count("jobs", value, 1, POOL_MAX_WORKERS, &number)) {
-            return false;
-        }
-        command->compare.workers = (uint32_t)number;
-        return true;
-    case 'o':
-        command->output = value;
-        return true;
-    default:
-        return false;
-    }
+    return compare->n_nodes > 0 ||
+           options_complain(
+               "compare", "compare needs --node NODE for each implementation");
 }
 
 /* Workers read them again and again. */
@@ -86,9 +80,10 @@ static bool check_scenarios(const struct command *command)
     for (uint32_t i = 0; i < command->compare.n_scenarios; i++) {
         const char *path = command->compare.scenarios[i];
         if (scenario_files_is_stream(path)) {
-            return complain("compare reads each scenario many times, which a "
-                            "stream such as standard input does not allow; "
-                            "save it to a file first");
+            return options_complain(
+                "compare", "compare reads each scenario many times, which a "
+                           "stream such as standard input does not allow; "
+                           "save it to a file first");
         }
         struct sim_scenario *scenario = input_scenario(path, NULL, stderr);
         if (scenario == NULL) {
@@ -96,36 +91,19 @@ static bool check_scenarios(const struct command *command)
         }
         sim_scenario_free(scenario);
     }
-    return command->compare.n_scenarios > 0 ||
-           complain("compare needs a scenario file, or a folder of them");
+    return true;
 }
 
-/* True if the command line was good; else `*code` is what to exit with. */
-static bool parse_options(struct command *command,
-                          const struct options *options, int *code)
+/* False, after saying so on stderr, if the command line cannot be done. */
+static bool prepare(struct command *command, const struct command_line *line)
 {
-    const char *value;
-    int key, count;
-    *code = EXIT_BAD_INPUT;
-    while ((key = options_next(options, &value)) != OPTIONS_END) {
-        if (key == 'h') {
-            *code =
-                help_page("compare", stdout) ? EXIT_AS_EXPECTED : EXIT_BROKEN;
-            return false;
-        }
-        if (!take_option(command, key, value)) {
-            return false;
-        }
-    }
-    char **operands = options_operands(options, &count);
-    if (!scenario_files_add(&command->scenarios, operands, count)) {
+    if (!take_nodes_and_seeds(command) ||
+        !scenario_files_add(&command->scenarios, line->operands,
+                            line->n_operands)) {
         return false;
     }
     command->compare.scenarios = (const char *const *)command->scenarios.paths;
     command->compare.n_scenarios = (uint32_t)command->scenarios.count;
-    if (command->compare.n_nodes == 0) {
-        return complain("compare needs --node NODE for each implementation");
-    }
     return check_scenarios(command) &&
            workers_afford(command->compare.workers) &&
            (command->output == NULL ||
@@ -138,12 +116,11 @@ static bool parse_options(struct command *command,
 static enum exit_code find_nodes(struct compare_options *compare)
 {
     for (uint32_t i = 0; i < compare->n_nodes; i++) {
-        struct runner_options runner = {.node = compare->nodes[i].word};
-        enum exit_code code = node_set(&runner);
+        enum exit_code code =
+            node_load(compare->nodes[i].word, &compare->nodes[i].type);
         if (code != EXIT_AS_EXPECTED) {
             return code;
         }
-        compare->nodes[i].type = runner.simulation.node_type;
         for (uint32_t k = 0; k < i; k++) {
             if (strcmp(compare->nodes[k].type->name,
                        compare->nodes[i].type->name) == 0) {
@@ -168,10 +145,11 @@ static bool write_file(const struct command *command,
     FILE *file = open_memstream(&text, &size);
     bool good = file != NULL;
     if (good) {
-        fprintf(file,
-                "# Comparison\n\n    raftsim compare --seeds %" PRIu64
-                "..%" PRIu64,
-                options->seeds.first, options->seeds.last);
+        char *line = run_request_command(&compare->options.request, "raftsim",
+                                         "compare", NULL);
+        fprintf(file, "# Comparison\n\n    %s --seeds %" PRIu64 "..%" PRIu64,
+                line, options->seeds.first, options->seeds.last);
+        free(line);
         for (uint32_t i = 0; i < options->n_nodes; i++) {
             fprintf(file, " --node %s", options->nodes[i].word);
         }
@@ -209,25 +187,32 @@ static enum exit_code go(const struct command *command)
     return code;
 }
 
-int cmd_compare(const char *program, int argc, char **argv)
+static enum exit_code cmd_compare(const struct command_line *line)
 {
-    struct options options = {"compare", help_compare_options, argc, argv};
-    struct command command = {
-        .compare = {.seeds = {1, 10}, .workers = pool_processors()}};
-    int code;
-    if (!parse_options(&command, &options, &code)) {
-        scenario_files_free(&command.scenarios);
-        return code;
+    struct command *command = line->values;
+    enum exit_code code =
+        prepare(command, line) ? find_nodes(&command->compare) : EXIT_BAD_INPUT;
+    if (code == EXIT_AS_EXPECTED) {
+        char *path = self_path(line->program);
+        command->compare.executable = path != NULL ? path : line->program;
+        code = go(command);
+        free(path);
     }
-    code = (int)find_nodes(&command.compare);
-    if (code != EXIT_AS_EXPECTED) {
-        scenario_files_free(&command.scenarios);
-        return code;
-    }
-    char *path = self_path(program);
-    command.compare.executable = path != NULL ? path : program;
-    code = (int)go(&command);
-    free(path);
-    scenario_files_free(&command.scenarios);
+    scenario_files_free(&command->scenarios);
     return code;
 }
+
+extern const struct help_section compare_page[];
+
+const struct help_topic help_compare = {
+    .name = "compare",
+    .chapter = '1',
+    .purpose = "run the same scenarios on several Raft implementations",
+    .run = cmd_compare,
+    .usage = "FILE... --node NAME|FILE.so...",
+    .options = rows,
+    .size = sizeof(struct command),
+    .operands = OPERANDS_SCENARIOS,
+    .needs = "a scenario file, or a folder of them",
+    .sections = compare_page,
+};

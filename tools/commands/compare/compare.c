@@ -118,22 +118,18 @@ static void submit(struct comparer *comparer, const struct task *task)
     struct pool_limits limits = {.cpu_us = silence_us * task->n_left,
                                  .silence_us = silence_us,
                                  .memory_bytes = WORKERS_MEMORY_BYTES};
-    char seeds[64];
-    snprintf(seeds, sizeof seeds, "--seeds=%" PRIu64 "..%" PRIu64, task->next,
-             task->next + (task->n_left - 1));
-    const char *argv[] = {options->executable,
-                          "run",
-                          "--json",
-                          "--node",
-                          options->nodes[task->node].word,
-                          seeds,
-                          "--",
-                          options->scenarios[task->scenario],
-                          NULL};
+    struct run_request request = options->request;
+    request.node = options->nodes[task->node].word;
+    request.seeds = (struct option_seeds){
+        .given = true, .range = {task->next, task->next + (task->n_left - 1)}};
+    struct arguments words =
+        run_request_argv(&request, options->executable, "run",
+                         &options->scenarios[task->scenario], 1);
     comparer->tasks = sim_grow(comparer->tasks, &comparer->capacity,
                                comparer->n_tasks + 1, sizeof *comparer->tasks);
     comparer->tasks[comparer->n_tasks++] = *task;
-    pool_submit(comparer->pool, argv, &limits);
+    pool_submit(comparer->pool, words.argv, &limits);
+    arguments_free(&words);
 }
 
 static void submit_cell(struct comparer *comparer, uint32_t scenario,

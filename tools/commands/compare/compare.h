@@ -18,6 +18,7 @@
 
 #include "tools/cli/seeds.h"
 #include "tools/jobs/run_line.h"
+#include "tools/run/request.h"
 #include "tools/run/runner.h"
 
 #define COMPARE_MAX_NODES 8u
@@ -57,6 +58,7 @@ struct compare_node {
 };
 
 struct compare_options {
+    struct run_request request;
     const char *executable; /* raftsim itself */
     const char *const *scenarios;
     uint32_t n_scenarios;

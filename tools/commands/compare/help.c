@@ -1,24 +1,5 @@
-#include <stddef.h>
-
-#include "tools/cli/command.h"
+/* The page 'raftsim help compare', but for its options. */
 #include "tools/cli/help.h"
-
-const struct options_spec help_compare_options[] = {
-    {HELP_COMPARE_NODE, "node", "NAME|FILE.so",
-     "An implementation to compare: 'builtin', the NAME of an adapter "
-     "installed "
-     "with raftsim, the path of a shared object or a program, with a '/' in "
-     "it, or a command line, with a space in it. Give this "
-     "option once for each implementation. See 'raftsim help nodes'."},
-    {HELP_COMPARE_SEEDS, "seeds", "A..B",
-     "Run each scenario with these seeds on each implementation (default: "
-     "1..10)."},
-    {'j', "jobs", "N",
-     "Run N workers at the same time (default: one for each processor)."},
-    {'o', "output", "FILE", "Also write the tables to FILE, as Markdown."},
-    {'h', "help", NULL, "Print this page."},
-    {0, NULL, NULL, NULL},
-};
 
 static const struct help_line description[] = {
     {NULL, "Runs each FILE with each seed on each implementation. Each run has "
@@ -83,18 +64,8 @@ static const struct help_line examples[] = {
     {NULL, NULL},
 };
 
-static const struct help_section sections[] = {
+const struct help_section compare_page[] = {
     {"DESCRIPTION", description}, {"OUTPUT", output},
     {"EXIT STATUS", exit_status}, {"ENVIRONMENT", help_environment},
     {"EXAMPLES", examples},       {NULL, NULL},
-};
-
-const struct help_topic help_compare = {
-    .name = "compare",
-    .chapter = '1',
-    .purpose = "run the same scenarios on several Raft implementations",
-    .run = cmd_compare,
-    .usage = "FILE... --node NAME|FILE.so...",
-    .options = help_compare_options,
-    .sections = sections,
 };

@@ -8,10 +8,8 @@
 #include <string.h>
 
 #include "sim/explain/why.h"
-#include "tools/cli/command.h"
 #include "tools/cli/help.h"
 #include "tools/cli/input.h"
-#include "tools/cli/options.h"
 #include "tools/cli/terminal.h"
 #include "tools/commands/explain/explain_mermaid.h"
 #include "tools/failure/decided.h"
@@ -43,57 +41,55 @@ struct explanation {
     struct sim_remarks remarks; /* of a scenario; a saved failure has none */
 };
 
-/* --- reading -------------------------------------------------------------- */
+/* --- options -------------------------------------------------------------- */
 
-static bool take_format(struct explanation *explanation, const char *value)
-{
-    static const char *const formats[] = {
-        [AS_TEXT] = "text", [AS_JSON] = "json", [AS_MERMAID] = "mermaid"};
-    for (size_t i = 0; i < sizeof formats / sizeof *formats; i++) {
-        if (strcmp(value, formats[i]) == 0) {
-            explanation->format = (enum format)i;
-            return true;
-        }
-    }
-    options_unknown("format", value, formats, sizeof formats / sizeof *formats);
-    return false;
-}
+static const char *const formats[] = {
+    [AS_TEXT] = "text", [AS_JSON] = "json", [AS_MERMAID] = "mermaid", NULL};
 
-/* True if the command line was good; else `*code` is what to exit with. */
-static bool parse_options(struct explanation *explanation,
-                          const struct options *options, int *code)
+static bool read_json(const struct option_row *row, const char *text,
+                      void *field)
 {
-    const char *value;
-    int key;
-    *code = EXIT_BAD_INPUT;
-    while ((key = options_next(options, &value)) != OPTIONS_END) {
-        switch (key) {
-        case 'h':
-            *code =
-                help_page("explain", stdout) ? EXIT_AS_EXPECTED : EXIT_BROKEN;
-            return false;
-        case 'a':
-            explanation->all = true;
-            break;
-        case HELP_EXPLAIN_WHEN:
-            explanation->when = true;
-            break;
-        case 'j':
-            explanation->format = AS_JSON;
-            break;
-        case HELP_EXPLAIN_FORMAT:
-            if (!take_format(explanation, value)) {
-                return false;
-            }
-            break;
-        default:
-            if (!subject_take(&explanation->subject, key, value)) {
-                return false;
-            }
-        }
-    }
+    (void)row;
+    (void)text;
+    *(enum format *)field = AS_JSON;
     return true;
 }
+
+static const struct option_type json_format = {.read = read_json};
+
+static const struct option_row options[] = {
+    {.group = run_request_rows,
+     .offset = offsetof(struct explanation, subject.request)},
+    {.name = "all",
+     .letter = 'a',
+     .type = &option_flag,
+     .offset = offsetof(struct explanation, all),
+     .help = "Print every step found on the way to the violation, not only the "
+             "nearest ones."},
+    {.name = "when",
+     .type = &option_flag,
+     .offset = offsetof(struct explanation, when),
+     .help = "Also print when the failure was decided: how often the run fails "
+             "if chance goes another way from a moment on, while the faults "
+             "stay as they fell. A node keeps the random number that it was "
+             "given at its last start, so its election timeouts change only "
+             "with its next one. It takes some seconds."},
+    {.name = "json",
+     .letter = 'j',
+     .type = &json_format,
+     .offset = offsetof(struct explanation, format),
+     .help = "Print one line of JSON, and nothing else, on standard output."},
+    {.name = "format",
+     .value = "FORMAT",
+     .type = &option_choice,
+     .offset = offsetof(struct explanation, format),
+     .choices = formats,
+     .help = "Print the explanation as 'text' (default), as 'json', which is "
+             "--json, or as 'mermaid': a sequence diagram that GitHub and "
+             "GitLab draw in issues and pull requests, between lines with "
+             "```mermaid and ```."},
+    {0},
+};
 
 /* --- telling -------------------------------------------------------------- */
 
@@ -380,7 +376,6 @@ static enum exit_code explain(struct explanation *explanation, FILE *out)
     struct sim_why_story story;
     runner_catch_interrupt();
     progress_bar_start(&bar);
-    explanation->subject.runner.simulation.explain = true;
     explanation->subject.runner.remarks =
         explanation->subject.artifact.scenario == NULL ? &explanation->remarks
                                                        : NULL;
@@ -480,42 +475,35 @@ static enum exit_code explain_death(struct explanation *explanation)
     return EXIT_AS_EXPECTED;
 }
 
-static enum exit_code explain_input(struct explanation *explanation)
+static enum exit_code cmd_explain(const struct command_line *line)
 {
-    enum exit_code code = subject_read(&explanation->subject, "explain");
-    if (code != EXIT_AS_EXPECTED) {
-        return code;
+    struct explanation *explanation = line->values;
+    struct subject *subject = &explanation->subject;
+    subject->runner.tells_death = true;
+    enum exit_code code = subject_read(subject, line);
+    if (code == EXIT_AS_EXPECTED) {
+        code = died_is_one(&subject->artifact) ||
+                       died_is_possible(&subject->runner)
+                   ? explain_death(explanation)
+                   : explain(explanation, stdout);
     }
-    return died_is_one(&explanation->subject.artifact) ||
-                   died_is_possible(&explanation->subject.runner)
-               ? explain_death(explanation)
-               : explain(explanation, stdout);
-}
-
-int cmd_explain(const char *program, int argc, char **argv)
-{
-    struct options options = {"explain", help_explain_options, argc, argv};
-    struct explanation explanation = {.subject = {.program = program}};
-    int code;
-    int count;
-    explanation.subject.runner.simulation = (struct sim_options){
-        .checks = true,
-        .max_steps = SIM_UNLIMITED,
-    };
-    explanation.subject.runner.tells_death = true;
-    if (parse_options(&explanation, &options, &code)) {
-        char **files = options_operands(&options, &count);
-        if (count != 1) {
-            fputs(
-                "raftsim: explain needs exactly one failure or scenario file\n",
-                stderr);
-            options_hint("explain");
-        } else {
-            explanation.subject.path = files[0];
-            code = (int)explain_input(&explanation);
-        }
-    }
-    subject_clear(&explanation.subject);
-    sim_remarks_clear(&explanation.remarks);
+    subject_clear(subject);
+    sim_remarks_clear(&explanation->remarks);
     return code;
 }
+
+extern const struct help_section explain_page[];
+
+const struct help_topic help_explain = {
+    .name = "explain",
+    .chapter = '1',
+    .purpose = "show the few steps that led to a failure",
+    .run = cmd_explain,
+    .usage = "FAILURE | FILE",
+    .options = options,
+    .size = sizeof(struct explanation),
+    .operands = OPERANDS_SCENARIOS,
+    .needs = "exactly one failure or scenario file",
+    .needs_one = true,
+    .sections = explain_page,
+};

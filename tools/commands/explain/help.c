@@ -1,45 +1,5 @@
-#include <stddef.h>
-
-#include "tools/cli/command.h"
+/* The page 'raftsim help explain', but for its options. */
 #include "tools/cli/help.h"
-
-const struct options_spec help_explain_options[] = {
-    {'s', "seed", "N",
-     "Run with this seed instead of the scenario's own: 0 to "
-     "18446744073709551615, decimal or 0x hexadecimal."},
-    {HELP_EXPLAIN_NODE, "node", "NAME|FILE.so",
-     "The Raft implementation to run, as for 'raftsim run' (default: that of "
-     "the failure)."},
-    {'a', "all", NULL,
-     "Print every step found on the way to the violation, not only the nearest "
-     "ones."},
-    {HELP_EXPLAIN_WITHOUT, "without", "LIST",
-     "Leave nemeses out, such as /nemeses/3,/nemeses/7, as 'raftsim run' "
-     "does."},
-    {HELP_EXPLAIN_DRAWS, "draws", "SEEDS",
-     "Draw what the scenario leaves to the seed before the run from these 16 "
-     "seeds, as 'raftsim run' does."},
-    {HELP_EXPLAIN_RULES, "rules", NULL,
-     "Expect the scenario to keep the rules of the paper too, as 'raftsim run' "
-     "does."},
-    {HELP_EXPLAIN_WHEN, "when", NULL,
-     "Also print when the failure was decided: how often the run fails if "
-     "chance goes another way from a moment on, while the faults stay as they "
-     "fell. A node keeps the random number that it was given at its last "
-     "start, "
-     "so its election timeouts change only with its next one. It takes some "
-     "seconds."},
-    {'j', "json", NULL,
-     "Print one line of JSON, and nothing else, on standard output."},
-    {HELP_EXPLAIN_FORMAT, "format", "FORMAT",
-     "Print the explanation as 'text' (default), as 'json', which is --json, "
-     "or "
-     "as 'mermaid': a sequence diagram that GitHub and GitLab draw in issues "
-     "and "
-     "pull requests, between lines with ```mermaid and ```."},
-    {'h', "help", NULL, "Print this page."},
-    {0, NULL, NULL, NULL},
-};
 
 static const struct help_line description[] = {
     {NULL,
@@ -148,7 +108,7 @@ static const struct help_line examples[] = {
     {NULL, NULL},
 };
 
-static const struct help_section sections[] = {
+const struct help_section explain_page[] = {
     {"DESCRIPTION", description},
     {"OUTPUT", output},
     {"JSON OUTPUT", json},
@@ -156,14 +116,4 @@ static const struct help_section sections[] = {
     {"ENVIRONMENT", help_environment},
     {"EXAMPLES", examples},
     {NULL, NULL},
-};
-
-const struct help_topic help_explain = {
-    .name = "explain",
-    .chapter = '1',
-    .purpose = "show the few steps that led to a failure",
-    .run = cmd_explain,
-    .usage = "FAILURE | FILE",
-    .options = help_explain_options,
-    .sections = sections,
 };

@@ -1,8 +1,9 @@
 command_sources += files(
+  'cmd_help.c',
   'help_nodes.c',
-  'help_overview.c',
   'help_scenario.c',
   'help_schema.c',
   'help_situations.c',
   'help_template.c',
+  'topics.c',
 )

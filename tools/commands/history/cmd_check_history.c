@@ -5,11 +5,9 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/utf8.h"
-#include "tools/cli/amounts.h"
-#include "tools/cli/command.h"
 #include "tools/cli/help.h"
 #include "tools/cli/input.h"
-#include "tools/cli/options.h"
+#include "tools/cli/option_types.h"
 #include "tools/commands/history/number.h"
 #include "tools/commands/history/verdict.h"
 
@@ -39,7 +37,7 @@ static void announce(struct sim_linearizability_listener *base)
     print(&text);
 }
 
-static int code_of(const struct verdict *verdict)
+static enum exit_code code_of(const struct verdict *verdict)
 {
     if (verdict->operations.problem != NULL) {
         return EXIT_BAD_INPUT;
@@ -48,7 +46,8 @@ static int code_of(const struct verdict *verdict)
                                                       : EXIT_UNEXPECTED;
 }
 
-static int check(const char *path, struct verdict_options options, bool as_json)
+static enum exit_code check(const char *path, struct verdict_options options,
+                            bool as_json)
 {
     struct sim_text out = {0};
     size_t size = 0;
@@ -71,7 +70,7 @@ static int check(const char *path, struct verdict_options options, bool as_json)
         verdict_add_text(&out, &verdict, announcer.name);
     }
     print(&out);
-    int code = code_of(&verdict);
+    enum exit_code code = code_of(&verdict);
     verdict_free(&verdict);
     free(announcer.name);
     free(text);
@@ -79,19 +78,19 @@ static int check(const char *path, struct verdict_options options, bool as_json)
 }
 
 /* One value in JSON or EDN. The shell takes quotes away, so any other word is a
- * string. False after saying what is wrong. */
-static bool read_initial(const char *text, struct data_value *value)
+ * string. */
+static bool read_initial(const struct option_row *row, const char *text,
+                         void *field)
 {
+    struct data_value *value = field;
     size_t size = strlen(text);
     struct data_reader reader = {.at = text, .end = text + size};
     struct data_value more;
     if (!data_next(&reader, value) || data_next(&reader, &more) ||
         reader.problem != NULL) {
-        fputs(
-            "raftsim: --initial-value takes one value in JSON or EDN, such as "
-            "0, '\"two words\"' or '[1, 2]'\n",
-            stderr);
-        return false;
+        return options_refuse(row->name, text,
+                              "expected one value in JSON or EDN, such as 0, "
+                              "'\"two words\"' or '[1, 2]'");
     }
     char *spelling = sim_calloc(size + NUMBER_MORE_BYTES, 1);
     if (value->kind == DATA_WORD && number_spell(value, false, spelling) == 0 &&
@@ -102,49 +101,61 @@ static bool read_initial(const char *text, struct data_value *value)
     return true;
 }
 
-int cmd_check_history(const char *program, int argc, char **argv)
+static const struct option_type initial_value = {.read = read_initial};
+
+struct command {
+    struct verdict_options verdict;
+    bool json;
+};
+
+static const struct option_row options[] = {
+    {.name = "initial-value",
+     .value = "VALUE",
+     .type = &initial_value,
+     .offset = offsetof(struct command, verdict.initial),
+     .help = "Let every key have VALUE at first, written as in FILE: 0, "
+             "'\"text\"', '[1,2]' (default: no value)."},
+    {.name = "max-steps",
+     .value = "N",
+     .type = &option_count,
+     .offset = offsetof(struct command, verdict.max_steps),
+     .max = OPTION_JSON_MAX,
+     .help = "Stop the search for an order of a key's operations after N steps "
+             "(default: a million, and ten for each operation). The key is "
+             "then not evaluated. The search for the smallest contradiction "
+             "takes a few times as many at most."},
+    {.name = "json",
+     .letter = 'j',
+     .type = &option_flag,
+     .offset = offsetof(struct command, json),
+     .help = "Print a line of JSON for each FILE, and nothing else, on "
+             "standard output."},
+    {0},
+};
+
+static enum exit_code cmd_check_history(const struct command_line *line)
 {
-    struct options options = {"check-history", help_check_history_options, argc,
-                              argv};
-    struct verdict_options asked = {0};
-    const char *value;
-    bool as_json = false;
-    int key;
-    int count;
-    (void)program;
-    while ((key = options_next(&options, &value)) != OPTIONS_END) {
-        switch (key) {
-        case 'h':
-            return help_page("check-history", stdout) ? EXIT_AS_EXPECTED
-                                                      : EXIT_BROKEN;
-        case 'j':
-            as_json = true;
-            break;
-        case HELP_CHECK_HISTORY_MAX_STEPS:
-            if (!amounts_count("max-steps", value, 1, AMOUNTS_MAX,
-                               &asked.max_steps)) {
-                return EXIT_BAD_INPUT;
-            }
-            break;
-        case HELP_CHECK_HISTORY_INITIAL_VALUE:
-            if (!read_initial(value, &asked.initial)) {
-                return EXIT_BAD_INPUT;
-            }
-            break;
-        default:
-            return EXIT_BAD_INPUT;
-        }
-    }
-    char **files = options_operands(&options, &count);
-    if (count == 0) {
-        fputs("raftsim: check-history needs a file with a history\n", stderr);
-        options_hint("check-history");
-        return EXIT_BAD_INPUT;
-    }
-    int code = EXIT_AS_EXPECTED;
-    for (int i = 0; i < count; i++) {
-        int result = check(files[i], asked, as_json);
-        code = result > code ? result : code;
+    const struct command *command = line->values;
+    enum exit_code code = EXIT_AS_EXPECTED;
+    for (int i = 0; i < line->n_operands; i++) {
+        enum exit_code one =
+            check(line->operands[i], command->verdict, command->json);
+        code = one > code ? one : code;
     }
     return code;
 }
+
+extern const struct help_section check_history_page[];
+
+const struct help_topic help_check_history = {
+    .name = "check-history",
+    .chapter = '1',
+    .purpose = "check whether a recorded history is linearizable",
+    .run = cmd_check_history,
+    .usage = "FILE...",
+    .options = options,
+    .size = sizeof(struct command),
+    .operands = OPERANDS_FILES,
+    .needs = "a file with a history",
+    .sections = check_history_page,
+};

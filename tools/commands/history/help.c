@@ -1,23 +1,5 @@
-#include <stddef.h>
-
-#include "tools/cli/command.h"
+/* The page 'raftsim help check-history', but for its options. */
 #include "tools/cli/help.h"
-
-const struct options_spec help_check_history_options[] = {
-    {HELP_CHECK_HISTORY_INITIAL_VALUE, "initial-value", "VALUE",
-     "Let every key have VALUE at first, written as in FILE: 0, '\"text\"', "
-     "'[1,2]' (default: no value)."},
-    {HELP_CHECK_HISTORY_MAX_STEPS, "max-steps", "N",
-     "Stop the search for an order of a key's operations after N steps "
-     "(default: a million, and ten for each operation). The key is then not "
-     "evaluated. The search for the smallest contradiction takes a few times "
-     "as many at most."},
-    {'j', "json", NULL,
-     "Print a line of JSON for each FILE, and nothing else, on standard "
-     "output."},
-    {'h', "help", NULL, "Print this page."},
-    {0, NULL, NULL, NULL},
-};
 
 static const struct help_line description[] = {
     {NULL,
@@ -145,7 +127,7 @@ static const struct help_line examples[] = {
     {NULL, NULL},
 };
 
-static const struct help_section sections[] = {
+const struct help_section check_history_page[] = {
     {"DESCRIPTION", description},
     {"FORMATS", formats},
     {"VALUES", values},
@@ -153,14 +135,4 @@ static const struct help_section sections[] = {
     {"EXIT STATUS", exit_status},
     {"EXAMPLES", examples},
     {NULL, NULL},
-};
-
-const struct help_topic help_check_history = {
-    .name = "check-history",
-    .chapter = '1',
-    .purpose = "check whether a recorded history is linearizable",
-    .run = cmd_check_history,
-    .usage = "FILE...",
-    .options = help_check_history_options,
-    .sections = sections,
 };

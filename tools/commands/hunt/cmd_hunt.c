@@ -5,149 +5,137 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/base/memory.h"
-#include "tools/cli/amounts.h"
 #include "tools/cli/atomic_file.h"
-#include "tools/cli/command.h"
 #include "tools/cli/help.h"
-#include "tools/cli/input.h"
-#include "tools/cli/options.h"
 #include "tools/cli/output.h"
 #include "tools/cli/scenario_files.h"
 #include "tools/cli/self.h"
 #include "tools/cli/shipped.h"
 #include "tools/commands/hunt/hunt.h"
-#include "tools/process/pool.h"
-#include "tools/run/runner.h"
+#include "tools/process/jobs_option.h"
 
-static const char *const usual_scenarios[] = {"scenarios/swarm.json",
-                                              "scenarios/swarm-leases.json"};
+static const char *const usual_scenarios[] = {
+    "scenarios/swarm.json", "scenarios/swarm-leases.json", NULL};
 
 struct command {
     struct hunt_options hunt;
     const char *mutants, *build, *only, *output;
-    uint32_t share_percent;
-    char **scenarios;
-    size_t n_scenarios, capacity;
+    uint64_t starts, share_ppm;
+    struct arguments scenarios; /* as typed */
 };
 
-static void add_scenario(struct command *command, const char *path)
-{
-    command->scenarios =
-        sim_grow(command->scenarios, &command->capacity,
-                 command->n_scenarios + 1, sizeof *command->scenarios);
-    command->scenarios[command->n_scenarios++] = shipped_find(path);
-}
+static const struct option_row options[] = {
+    {.name = "mutants",
+     .letter = 'm',
+     .value = "DIR",
+     .type = &option_text,
+     .offset = offsetof(struct command, mutants),
+     .hint = HINT_DIRECTORY,
+     .help = "Directory of the mutants: a patch NAME.patch for each, with a "
+             "header that describes the defect. Required."},
+    {.name = "build",
+     .letter = 'b',
+     .value = "DIR",
+     .type = &option_text,
+     .offset = offsetof(struct command, build),
+     .hint = HINT_DIRECTORY,
+     .help = "Directory in which they were built, each as the command "
+             "raftsim-NAME. Required."},
+    {.name = "scenario",
+     .letter = 's',
+     .value = "FILE",
+     .type = &option_list,
+     .offset = offsetof(struct command, scenarios),
+     .hint = HINT_FILE,
+     .help = "Scenario to hunt all mutants with; may be given several times "
+             "(default: those that a mutant's header names, or else "
+             "scenarios/swarm.json and scenarios/swarm-leases.json)."},
+    {.group = jobs_option, .offset = offsetof(struct command, hunt.workers)},
+    {.name = "budget",
+     .value = "TIME",
+     .type = &option_duration,
+     .offset = offsetof(struct command, hunt.budget_us),
+     .preset = "60s",
+     .help = "Processor time for each trial: 500ms, 1.5s, 5m or 1h."},
+    {.name = "starts",
+     .value = "N",
+     .type = &option_count,
+     .offset = offsetof(struct command, starts),
+     .preset = "10",
+     .max = HUNT_MAX_STARTS,
+     .help = "Number of independent trials for each mutant, each with its own "
+             "seeds."},
+    {.name = "share",
+     .value = "PERCENT",
+     .type = &option_share,
+     .offset = offsetof(struct command, share_ppm),
+     .preset = "90%",
+     .help = "Share of the trials, and at least one, that must find a mutant."},
+    {.name = "once",
+     .type = &option_flag,
+     .offset = offsetof(struct command, hunt.once),
+     .help = "Find each mutant only once. Its next trial runs only if it "
+             "escaped the one before."},
+    {.group = run_request_rows,
+     .offset = offsetof(struct command, hunt.request)},
+    {.name = "only",
+     .value = "NAME,...",
+     .type = &option_text,
+     .offset = offsetof(struct command, only),
+     .help = "Hunt only these mutants."},
+    {.name = "control",
+     .value = "FILE",
+     .type = &option_text,
+     .offset = offsetof(struct command, hunt.control),
+     .hint = HINT_FILE,
+     .help = "Command to use as the control, instead of this one."},
+    {.name = "output",
+     .letter = 'o',
+     .value = "FILE",
+     .type = &option_text,
+     .offset = offsetof(struct command, output),
+     .hint = HINT_FILE,
+     .help = "Also write the tables to FILE, as Markdown."},
+    {0},
+};
 
-static void free_scenarios(struct command *command)
+/* Why the command line cannot be done; NULL if it can. */
+static const char *problem_of(const struct command_line *line)
 {
-    for (size_t i = 0; i < command->n_scenarios; i++) {
-        free(command->scenarios[i]);
-    }
-    free(command->scenarios);
-}
-
-static bool parse_count(const char *option, const char *text, uint64_t max,
-                        uint32_t *value)
-{
-    uint64_t number = 0;
-    bool good = amounts_count(option, text, 1, max, &number);
-    *value = (uint32_t)number;
-    return good;
-}
-
-/* True if the option is one, and good. */
-static bool take_option(struct command *command, int key, const char *value)
-{
-    switch (key) {
-    case 'm':
-        command->mutants = value;
-        return true;
-    case 'b':
-        command->build = value;
-        return true;
-    case 's':
-        if (scenario_files_is_stream(value)) {
-            fputs("raftsim: hunt reads each scenario many times, which a "
-                  "stream such as standard input does not allow; save it to a "
-                  "file first\n",
-                  stderr);
-            return false;
-        }
-        add_scenario(command, value);
-        return true;
-    case 'j':
-        return parse_count("jobs", value, POOL_MAX_WORKERS,
-                           &command->hunt.workers);
-    case HELP_HUNT_BUDGET:
-        return amounts_duration("budget", value, &command->hunt.budget_us);
-    case HELP_HUNT_STARTS:
-        return parse_count("starts", value, HUNT_MAX_STARTS,
-                           &command->hunt.starts);
-    case HELP_HUNT_SHARE:
-        return amounts_percent("share", value, &command->share_percent);
-    case HELP_HUNT_ONCE:
-        command->hunt.once = true;
-        return true;
-    case HELP_HUNT_GUIDED:
-        command->hunt.guided = true;
-        return true;
-    case HELP_HUNT_RULES:
-        input_expect_rules();
-        return true;
-    case HELP_HUNT_ONLY:
-        command->only = value;
-        return true;
-    case HELP_HUNT_CONTROL:
-        command->hunt.control = value;
-        return true;
-    case 'o':
-        command->output = value;
-        return true;
-    default:
-        return false;
-    }
-}
-
-static bool complain(const char *problem)
-{
-    fprintf(stderr, "raftsim: %s\n", problem);
-    options_hint("hunt");
-    return false;
-}
-
-/* True if the command line was good; else `*code` is what to exit with. */
-static bool parse_options(struct command *command,
-                          const struct options *options, int *code)
-{
-    const char *value;
-    int key, count;
-    *code = EXIT_BAD_INPUT;
-    while ((key = options_next(options, &value)) != OPTIONS_END) {
-        if (key == 'h') {
-            *code = help_page("hunt", stdout) ? EXIT_AS_EXPECTED : EXIT_BROKEN;
-            return false;
-        }
-        if (!take_option(command, key, value)) {
-            return false;
+    const struct command *command = line->values;
+    for (size_t i = 0; i < command->scenarios.count; i++) {
+        if (scenario_files_is_stream(command->scenarios.argv[i])) {
+            return "hunt reads each scenario many times, which a stream such "
+                   "as standard input does not allow; save it to a file first";
         }
     }
-    options_operands(options, &count);
-    if (count > 0) {
-        return complain("hunt takes options only; scenarios are given with "
-                        "--scenario FILE");
+    if (line->n_operands > 0) {
+        return "hunt takes options only; scenarios are given with --scenario "
+               "FILE";
     }
     if (command->mutants == NULL || command->build == NULL) {
-        return complain("hunt needs --mutants DIR and --build DIR");
+        return "hunt needs --mutants DIR and --build DIR";
     }
-    return true;
+    return NULL;
+}
+
+/* The paths of the general scenarios; to be freed. */
+static struct arguments find_scenarios(const struct arguments *given)
+{
+    struct arguments paths = {0};
+    const char *const *name = given->count > 0 ? given->argv : usual_scenarios;
+    for (; *name != NULL; name++) {
+        char *path = shipped_find(*name);
+        arguments_add(&paths, "%s", path);
+        free(path);
+    }
+    return paths;
 }
 
 /* So many starts have to find a mutant: once at least. */
 static uint32_t enough_starts(const struct command *command)
 {
-    uint64_t starts = command->hunt.starts;
-    uint64_t enough = (starts * command->share_percent + 99) / 100;
+    uint64_t enough = (command->starts * command->share_ppm + 999999) / 1000000;
     return enough < 1 || command->hunt.once ? 1 : (uint32_t)enough;
 }
 
@@ -172,7 +160,7 @@ static enum exit_code judge(const struct hunt *hunt, uint32_t enough)
 
 /* The file can be made again, and compared: nothing in it tells when. */
 static bool write_file(const struct command *command, const struct hunt *hunt,
-                       int argc, char **argv)
+                       char **words)
 {
     char *text = NULL;
     size_t size = 0;
@@ -180,8 +168,8 @@ static bool write_file(const struct command *command, const struct hunt *hunt,
     bool good = file != NULL;
     if (good) {
         fputs("# What the hunt found\n\n    raftsim", file);
-        for (int i = 0; i < argc; i++) {
-            fprintf(file, " %s", argv[i]);
+        for (; *words != NULL; words++) {
+            fprintf(file, " %s", *words);
         }
         fprintf(file, "\n\nraftsim %s%s\n\n", RAFTSIM_VERSION,
                 hunt->interrupted ? ", interrupted: incomplete"
@@ -207,8 +195,7 @@ static bool can_write(const struct command *command)
 }
 
 static enum exit_code go_hunting(struct command *command,
-                                 const struct corpus *corpus, int argc,
-                                 char **argv)
+                                 const struct corpus *corpus, char **words)
 {
     struct hunt hunt;
     enum exit_code code = EXIT_BAD_INPUT;
@@ -220,8 +207,8 @@ static enum exit_code go_hunting(struct command *command,
                    hunt.interrupted ? "INTERRUPTED" : "GIVEN UP");
         }
         hunt_print(&hunt, enough_starts(command), false, stdout);
-        if (command->output != NULL &&
-            !write_file(command, &hunt, argc, argv) && code < EXIT_BAD_INPUT) {
+        if (command->output != NULL && !write_file(command, &hunt, words) &&
+            code < EXIT_BAD_INPUT) {
             code = EXIT_BAD_INPUT;
         }
     }
@@ -229,40 +216,43 @@ static enum exit_code go_hunting(struct command *command,
     return code;
 }
 
-int cmd_hunt(const char *program, int argc, char **argv)
+static enum exit_code cmd_hunt(const struct command_line *line)
 {
-    struct options options = {"hunt", help_hunt_options, argc, argv};
-    struct command command = {
-        .hunt = {.starts = 10,
-                 .workers = pool_processors(),
-                 .budget_us = UINT64_C(60000000)},
-        .share_percent = 90,
-    };
+    struct command *command = line->values;
+    struct hunt_options *hunt = &command->hunt;
     struct corpus corpus = {0};
-    int code;
-    if (!parse_options(&command, &options, &code)) {
-        free_scenarios(&command);
+    enum exit_code code = EXIT_BAD_INPUT;
+    if (problem_of(line) != NULL) {
+        options_complain("hunt", problem_of(line));
         return code;
     }
-    command.hunt.only_general = command.n_scenarios > 0;
-    if (command.n_scenarios == 0) {
-        size_t n = sizeof usual_scenarios / sizeof *usual_scenarios;
-        for (size_t i = 0; i < n; i++) {
-            add_scenario(&command, usual_scenarios[i]);
-        }
+    struct arguments scenarios = find_scenarios(&command->scenarios);
+    char *self = self_path(line->program);
+    hunt->scenarios = scenarios.argv;
+    hunt->n_scenarios = (uint32_t)scenarios.count;
+    hunt->only_general = command->scenarios.count > 0;
+    hunt->starts = (uint32_t)command->starts;
+    if (hunt->control == NULL) {
+        hunt->control = self != NULL ? self : line->program;
     }
-    char *self = self_path(program);
-    command.hunt.scenarios = (const char *const *)command.scenarios;
-    command.hunt.n_scenarios = (uint32_t)command.n_scenarios;
-    if (command.hunt.control == NULL) {
-        command.hunt.control = self != NULL ? self : program;
-    }
-    code = EXIT_BAD_INPUT;
-    if (corpus_load(&corpus, command.mutants, command.build, command.only)) {
-        code = (int)go_hunting(&command, &corpus, argc, argv);
+    if (corpus_load(&corpus, command->mutants, command->build, command->only)) {
+        code = go_hunting(command, &corpus, line->words);
     }
     corpus_free(&corpus);
     free(self);
-    free_scenarios(&command);
+    arguments_free(&scenarios);
     return code;
 }
+
+extern const struct help_section hunt_page[];
+
+const struct help_topic help_hunt = {
+    .name = "hunt",
+    .chapter = '1',
+    .purpose = "measure how fast raftsim finds known defects (mutants)",
+    .run = cmd_hunt,
+    .usage = "--mutants DIR --build DIR",
+    .options = options,
+    .size = sizeof(struct command),
+    .sections = hunt_page,
+};

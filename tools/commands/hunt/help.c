@@ -1,46 +1,5 @@
-#include <stddef.h>
-
-#include "tools/cli/command.h"
+/* The page 'raftsim help hunt', but for its options. */
 #include "tools/cli/help.h"
-
-const struct options_spec help_hunt_options[] = {
-    {'m', "mutants", "DIR",
-     "Directory of the mutants: a patch NAME.patch for each, with a header "
-     "that "
-     "describes the defect. Required."},
-    {'b', "build", "DIR",
-     "Directory in which they were built, each as the command raftsim-NAME. "
-     "Required."},
-    {'s', "scenario", "FILE",
-     "Scenario to hunt all mutants with; may be given several times (default: "
-     "those that a mutant's header names, or else scenarios/swarm.json and "
-     "scenarios/swarm-leases.json)."},
-    {'j', "jobs", "N",
-     "Run N workers at the same time (default: one for each processor)."},
-    {HELP_HUNT_BUDGET, "budget", "TIME",
-     "Processor time for each trial: 500ms, 60s, 5m or 1h (default: 60s)."},
-    {HELP_HUNT_STARTS, "starts", "N",
-     "Number of independent trials for each mutant, each with its own seeds "
-     "(default: 10)."},
-    {HELP_HUNT_SHARE, "share", "PERCENT",
-     "Share of the trials, and at least one, that must find a mutant (default: "
-     "90%)."},
-    {HELP_HUNT_ONCE, "once", NULL,
-     "Find each mutant only once. Its next trial runs only if it escaped the "
-     "one before."},
-    {HELP_HUNT_GUIDED, "guided", NULL,
-     "Let the runs of a trial learn from each other, as 'raftsim help sweep' "
-     "describes. The seeds of its trials begin one later."},
-    {HELP_HUNT_RULES, "rules", NULL,
-     "Also find a mutant by a step that breaks a rule of the paper, as "
-     "'raftsim run' does. The hunt then calls it 'expectation'."},
-    {HELP_HUNT_ONLY, "only", "NAME,...", "Hunt only these mutants."},
-    {HELP_HUNT_CONTROL, "control", "FILE",
-     "Command to use as the control, instead of this one."},
-    {'o', "output", "FILE", "Also write the tables to FILE, as Markdown."},
-    {'h', "help", NULL, "Print this page."},
-    {0, NULL, NULL, NULL},
-};
 
 static const struct help_line description[] = {
     {NULL,
@@ -49,7 +8,7 @@ static const struct help_line description[] = {
      "runs all its scenarios with the first seed, then all with the next, and "
      "so on, until a run fails: the mutant is found. If the trial's budget "
      "ends first, the mutant has escaped. The seeds of trial K, from 1, begin "
-     "at K times 1000000000000."},
+     "at K times 1000000000000; with --guided, one later."},
     {NULL,
      "The control is the command without a mutant. When all mutants have had a "
      "trial, the control runs the same scenarios and seeds, for as much "
@@ -92,7 +51,8 @@ static const struct help_line output[] = {
     {"caught by",
      "how the run failed, the most frequent first: a property; crash (a signal "
      "or an assertion); hang (no output for 30 s, or for the last 3 s of the "
-     "budget); contract; expectation (of the scenario); garbage (unreadable "
+     "budget); contract; expectation (of the scenario, or of --rules); garbage "
+     "(unreadable "
      "output); not_repeatable; 'exit N'"},
     {"expected", "the properties that the header names, if another one was "
                  "violated first"},
@@ -138,7 +98,7 @@ static const struct help_line examples[] = {
     {NULL, NULL},
 };
 
-static const struct help_section sections[] = {
+const struct help_section hunt_page[] = {
     {"DESCRIPTION", description},
     {"MUTANTS", mutants},
     {"OUTPUT", output},
@@ -146,14 +106,4 @@ static const struct help_section sections[] = {
     {"ENVIRONMENT", help_environment},
     {"IN A CHECKOUT", examples},
     {NULL, NULL},
-};
-
-const struct help_topic help_hunt = {
-    .name = "hunt",
-    .chapter = '1',
-    .purpose = "measure how fast raftsim finds known defects (mutants)",
-    .run = cmd_hunt,
-    .usage = "--mutants DIR --build DIR",
-    .options = help_hunt_options,
-    .sections = sections,
 };

@@ -36,6 +36,7 @@
 #include "tools/jobs/run_line.h"
 
 #include "sim/scenario/scenario.h"
+#include "tools/run/request.h"
 
 #define HUNT_SEED_DISTANCE UINT64_C(1000000000000)
 
@@ -45,6 +46,7 @@
 #define HUNT_MAX_STARTS 1000u
 
 struct hunt_options {
+    struct run_request request;
     const char *control; /* path of the command with the unmutated library */
     const char *const *scenarios; /* paths of the general ones */
     uint32_t n_scenarios;
@@ -53,7 +55,6 @@ struct hunt_options {
     uint32_t workers;
     uint64_t budget_us; /* processor time of each start */
     bool once;          /* start k + 1 of a mutant only if start k escaped */
-    bool guided;        /* runs learn from each other (tools/run/guide.h) */
 };
 
 enum hunt_state {

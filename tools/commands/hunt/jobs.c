@@ -9,24 +9,21 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
-#include "tools/cli/input.h"
 #include "tools/jobs/workers.h"
 
 /* Ten times what a single run may take. */
 #define SINGLE_CPU_US UINT64_C(5000000)
 
-/* Words of a command line other than scenarios, and its end. */
-#define MAX_WORDS 11u
-
 static void submit(struct hunter *hunter, const struct task *task,
-                   const char *const *argv, uint64_t cpu_us)
+                   struct arguments words, uint64_t cpu_us)
 {
     struct pool_limits limits = {.cpu_us = cpu_us,
                                  .silence_us = WORKERS_SILENCE_US,
                                  .memory_bytes = WORKERS_MEMORY_BYTES};
     hunter->tasks = sim_grow(hunter->tasks, &hunter->capacity,
                              hunter->n_tasks + 1, sizeof *hunter->tasks);
-    uint32_t job = pool_submit(hunter->pool, argv, &limits);
+    uint32_t job = pool_submit(hunter->pool, words.argv, &limits);
+    arguments_free(&words);
     assert(job == hunter->n_tasks); /* tasks are found by job */
     hunter->tasks[hunter->n_tasks++] = *task;
 }
@@ -35,7 +32,8 @@ static void submit(struct hunter *hunter, const struct task *task,
  * one. */
 static uint64_t first_seed(const struct hunt *hunt, uint32_t start)
 {
-    return (start + 1) * HUNT_SEED_DISTANCE + (hunt->options.guided ? 1 : 0);
+    return (start + 1) * HUNT_SEED_DISTANCE +
+           (hunt->options.request.guided ? 1 : 0);
 }
 
 /* All seeds of a start, through all scenarios of the ground. */
@@ -44,30 +42,19 @@ static void submit_seeds(struct hunter *hunter, const struct task *task,
 {
     const struct hunt *hunt = hunter->hunt;
     const struct hunt_ground *ground = &hunt->grounds[task->ground];
-    char seeds[64];
+    struct run_request request = hunt->options.request;
+    struct arguments files = {0};
     uint64_t first = first_seed(hunt, task->start);
-    const char **argv =
-        sim_calloc(MAX_WORDS + ground->n_scenarios, sizeof *argv);
-    size_t n = 0;
-    snprintf(seeds, sizeof seeds, "--seeds=%" PRIu64 "..%" PRIu64, first,
-             first + HUNT_SEED_DISTANCE - 1);
-    argv[n++] = program;
-    argv[n++] = "run";
-    argv[n++] = "--json";
-    argv[n++] = "--until-failure";
-    argv[n++] = seeds;
-    if (hunt->options.guided) {
-        argv[n++] = "--guided";
-    }
-    if (input_expects_rules()) {
-        argv[n++] = "--rules";
-    }
-    argv[n++] = "--";
+    request.until_failure = true;
+    request.seeds = (struct option_seeds){
+        .given = true, .range = {first, first + HUNT_SEED_DISTANCE - 1}};
     for (uint32_t i = 0; i < ground->n_scenarios; i++) {
-        argv[n++] = hunt->scenarios[ground->scenarios[i]].path;
+        arguments_add(&files, "%s", hunt->scenarios[ground->scenarios[i]].path);
     }
-    submit(hunter, task, argv, cpu_us);
-    free(argv);
+    submit(hunter, task,
+           run_request_argv(&request, program, "run", files.argv, files.count),
+           cpu_us);
+    arguments_free(&files);
 }
 
 void hunt__submit_start(struct hunter *hunter, uint32_t mutant, uint32_t start)
@@ -117,29 +104,13 @@ static void submit_run(struct hunter *hunter, const struct task *task,
     struct hunt *hunt = hunter->hunt;
     const struct hunt_start *at =
         hunt_start_of(hunt, task->mutant, task->start);
-    const char *argv[MAX_WORDS + 1];
-    char seed[48];
-    size_t n = 0;
-    snprintf(seed, sizeof seed, "--seed=%" PRIu64, at->seed);
-    argv[n++] = program;
-    argv[n++] = "run";
-    argv[n++] = "--json";
-    argv[n++] = seed;
-    if (at->draws[0] != '\0') {
-        argv[n++] = "--draws";
-        argv[n++] = at->draws;
-    }
-    if (without != NULL) {
-        argv[n++] = "--without";
-        argv[n++] = without;
-    }
-    if (input_expects_rules()) {
-        argv[n++] = "--rules";
-    }
-    argv[n++] = "--";
-    argv[n++] = hunt->scenarios[at->scenario].path;
-    argv[n] = NULL;
-    submit(hunter, task, argv, SINGLE_CPU_US);
+    const char *path = hunt->scenarios[at->scenario].path;
+    struct run_request request =
+        run_request_single(&hunt->options.request, at->seed, false);
+    memcpy(request.draws, at->draws, DRAWS_SIZE);
+    request.without = without;
+    submit(hunter, task, run_request_argv(&request, program, "run", &path, 1),
+           SINGLE_CPU_US);
 }
 
 void hunt__submit_ablation(struct hunter *hunter, uint32_t mutant,

@@ -6,52 +6,33 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
-#include "tools/cli/command.h"
 #include "tools/cli/help.h"
 #include "tools/cli/input.h"
-#include "tools/cli/options.h"
 #include "tools/cli/output.h"
+#include "tools/cli/quoting.h"
 #include "tools/cli/scenario_files.h"
 #include "tools/failure/died.h"
 #include "tools/failure/replay.h"
-#include "tools/load/node.h"
 #include "tools/report/report.h"
+#include "tools/run/request.h"
 
 /* How many of the steps that led to a violation are told. */
 #define STORY_STEPS 20u
 
 struct replaying {
+    struct run_request request;
     const char *program;
-    const char *trace_path; /* NULL: no trace */
-    bool json;
-    const char *node; /* as typed; NULL: the one that failed */
     struct runner_options runner;
 };
 
-static bool take_option(struct replaying *replaying, int key, const char *value)
-{
-    switch (key) {
-    case 't':
-        replaying->trace_path = value;
-        return true;
-    case 'v':
-        replaying->runner.verbose = true;
-        return true;
-    case HELP_REPLAY_NODE:
-        replaying->node = value;
-        return true;
-    case 'j':
-        replaying->json = true;
-        replaying->runner.tells_death = false;
-        return true;
-    default:
-        return false;
-    }
-}
+static const struct option_row options[] = {
+    {.group = run_request_rows, .offset = offsetof(struct replaying, request)},
+    {0},
+};
 
 static bool open_trace(struct replaying *replaying)
 {
-    const char *path = replaying->trace_path;
+    const char *path = replaying->request.trace;
     if (path == NULL) {
         return true;
     }
@@ -75,7 +56,7 @@ static void tell(const struct replaying *replaying,
                  struct report *report)
 {
     report->replay = replay;
-    if (replaying->json) {
+    if (replaying->request.json) {
         report_print_json(report, stdout);
     } else {
         report_print(report, stdout);
@@ -91,7 +72,7 @@ static enum exit_code replay_artifact(struct replaying *replaying,
     struct runner_outcome outcome;
     struct replay replay;
     char words[FAILURE_TEXT_SIZE];
-    if (artifact->recording == NULL && !replaying->json) {
+    if (artifact->recording == NULL && !replaying->request.json) {
         printf("%s: no decisions are recorded (%s), so it is run again from "
                "its seed\n",
                path, failure_print(&artifact->failure, words));
@@ -99,13 +80,13 @@ static enum exit_code replay_artifact(struct replaying *replaying,
     }
     replay_run(artifact, &replaying->runner, &outcome, &replay);
     if (outcome.trace_error != 0) {
-        fprintf(stderr, "raftsim: cannot write %s: %s\n", replaying->trace_path,
-                strerror(outcome.trace_error));
+        fprintf(stderr, "raftsim: cannot write %s: %s\n",
+                replaying->request.trace, strerror(outcome.trace_error));
         replay_clear(&replay);
         return EXIT_BAD_INPUT;
     }
-    char *repeat = report_command(replaying->program, "replay", path);
-    char *explain = report_command(replaying->program, "explain", path);
+    char *repeat = quoting_command(replaying->program, "replay", path);
+    char *explain = quoting_command(replaying->program, "explain", path);
     struct report report = {.path = artifact->file,
                             .scenario = artifact->scenario,
                             .options = &replaying->runner,
@@ -169,8 +150,8 @@ static enum exit_code replay_death(struct replaying *replaying,
     replay.end = failure_equal(&replay.failure, &artifact->failure)
                      ? REPLAY_SAME
                      : REPLAY_OTHER;
-    if (replaying->json) {
-        char *repeat = report_command(replaying->program, "replay", path);
+    if (replaying->request.json) {
+        char *repeat = quoting_command(replaying->program, "replay", path);
         died_print_json(artifact, &replay.failure, true, artifact->file, repeat,
                         stdout);
         free(repeat);
@@ -181,14 +162,17 @@ static enum exit_code replay_death(struct replaying *replaying,
     return EXIT_BROKEN;
 }
 
-static enum exit_code replay_file(struct replaying *replaying, const char *path)
+static enum exit_code replay_file(const struct command_line *line,
+                                  const char *path)
 {
+    struct replaying *replaying = line->values;
+    struct run_request request = replaying->request;
     struct artifact artifact;
     enum exit_code code = EXIT_BAD_INPUT;
     if (artifact_read(path, &artifact)) {
-        replaying->runner.node = replaying->node;
-        code = node_set_from(&replaying->runner, artifact.node, path,
-                             replaying->program, "replay");
+        code = run_request_load(&request, artifact.node, path, line,
+                                &replaying->runner.simulation.node_type);
+        replaying->runner.node = request.node;
     }
     if (code == EXIT_AS_EXPECTED) {
         code = died_is_one(&artifact) || died_is_possible(&replaying->runner)
@@ -199,43 +183,43 @@ static enum exit_code replay_file(struct replaying *replaying, const char *path)
     return code;
 }
 
-int cmd_replay(const char *program, int argc, char **argv)
+static enum exit_code cmd_replay(const struct command_line *line)
 {
-    struct options options = {"replay", help_replay_options, argc, argv};
-    struct replaying replaying = {.program = program};
-    const char *value;
-    int key;
-    int count;
-    replaying.runner.simulation = (struct sim_options){.checks = true};
-    replaying.runner.tells_death = true;
-    while ((key = options_next(&options, &value)) != OPTIONS_END) {
-        if (key == 'h') {
-            return help_page("replay", stdout) ? EXIT_AS_EXPECTED : EXIT_BROKEN;
-        }
-        if (!take_option(&replaying, key, value)) {
-            return EXIT_BAD_INPUT;
-        }
-    }
-    char **files = options_operands(&options, &count);
-    if (count == 0) {
-        fputs("raftsim: replay needs a saved failure\n", stderr);
-        options_hint("replay");
-        return EXIT_BAD_INPUT;
-    }
-    if (!open_trace(&replaying)) {
+    struct replaying *replaying = line->values;
+    struct runner_options *runner = &replaying->runner;
+    replaying->program = line->program;
+    runner->simulation = run_request_simulation(&replaying->request);
+    runner->verbose = replaying->request.verbose;
+    runner->tells_death = !replaying->request.json;
+    if (!open_trace(replaying)) {
         return EXIT_BAD_INPUT;
     }
     runner_catch_interrupt();
     enum exit_code code = EXIT_AS_EXPECTED;
-    for (int i = 0; i < count && code != EXIT_INTERRUPTED; i++) {
-        enum exit_code one = replay_file(&replaying, files[i]);
+    for (int i = 0; i < line->n_operands && code != EXIT_INTERRUPTED; i++) {
+        enum exit_code one = replay_file(line, line->operands[i]);
         code = one > code ? one : code;
     }
-    if (replaying.runner.trace != NULL && replaying.runner.trace != stdout &&
-        fclose(replaying.runner.trace) != 0) {
-        fprintf(stderr, "raftsim: cannot write %s: %s\n", replaying.trace_path,
-                strerror(errno));
+    if (runner->trace != NULL && runner->trace != stdout &&
+        fclose(runner->trace) != 0) {
+        fprintf(stderr, "raftsim: cannot write %s: %s\n",
+                replaying->request.trace, strerror(errno));
         code = EXIT_BAD_INPUT;
     }
-    return (int)code;
+    return code;
 }
+
+extern const struct help_section replay_page[];
+
+const struct help_topic help_replay = {
+    .name = "replay",
+    .chapter = '1',
+    .purpose = "replay saved failures",
+    .run = cmd_replay,
+    .usage = "FILE...",
+    .options = options,
+    .size = sizeof(struct replaying),
+    .operands = OPERANDS_FILES,
+    .needs = "a saved failure",
+    .sections = replay_page,
+};

@@ -1,22 +1,5 @@
-#include <stddef.h>
-
-#include "tools/cli/command.h"
+/* The page 'raftsim help replay', but for its options. */
 #include "tools/cli/help.h"
-
-const struct options_spec help_replay_options[] = {
-    {'t', "trace", "FILE",
-     "Write the trace of the run to FILE; '-' is standard output."},
-    {'v', "verbose", NULL,
-     "Print the trace on standard error while the failure is replayed."},
-    {HELP_REPLAY_NODE, "node", "NAME|FILE.so",
-     "The Raft implementation to run, as for 'raftsim run' (default: the one "
-     "that failed)."},
-    {'j', "json", NULL,
-     "Print each run's summary as one line of JSON; its member \"replay\" says "
-     "what became of the failure."},
-    {'h', "help", NULL, "Print this page."},
-    {0, NULL, NULL, NULL},
-};
 
 static const struct help_line description[] = {
     {NULL,
@@ -30,7 +13,7 @@ static const struct help_line description[] = {
     {NULL,
      "The summary is that of 'raftsim run'. Then raftsim says what became of "
      "the failure: it still fails in the same way, it fails differently, or it "
-     "no longer fails."},
+     "no longer fails. With --json, the member \"replay\" says so."},
     {NULL,
      "It also says whether the run followed the recording to its end, or at "
      "which step it diverged: the first step in which a node received "
@@ -68,20 +51,10 @@ static const struct help_line examples[] = {
     {NULL, NULL},
 };
 
-static const struct help_section sections[] = {
+const struct help_section replay_page[] = {
     {"DESCRIPTION", description},
     {"EXIT STATUS", exit_status},
     {"ENVIRONMENT", help_environment},
     {"EXAMPLES", examples},
     {NULL, NULL},
-};
-
-const struct help_topic help_replay = {
-    .name = "replay",
-    .chapter = '1',
-    .purpose = "replay saved failures",
-    .run = cmd_replay,
-    .usage = "FILE...",
-    .options = help_replay_options,
-    .sections = sections,
 };

@@ -2,10 +2,10 @@
 
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
-#include "tools/cli/command.h"
 #include "tools/cli/help.h"
-#include "tools/cli/input.h"
+#include "tools/cli/quoting.h"
 #include "tools/cli/scenario_files.h"
 #include "tools/commands/run/run.h"
 #include "tools/load/node.h"
@@ -13,24 +13,117 @@
 /* The longest line of JSON that is written at once, in bytes. */
 #define LINE_ROOM (1u << 20)
 
+/* --- the command line ----------------------------------------------------- */
+
+static const char *const trace_formats[] = {
+    [SIM_TRACE_STORY] = "story",
+    [SIM_TRACE_JSONL] = "jsonl",
+    [SIM_TRACE_ETCD_TLA] = "etcd-tla",
+    NULL,
+};
+
+static const struct option_row options[] = {
+    {.group = run_request_rows, .offset = offsetof(struct run, request)},
+    {.name = "trace-format",
+     .value = "story|jsonl|etcd-tla",
+     .type = &option_choice,
+     .offset = offsetof(struct run, trace_format),
+     .choices = trace_formats,
+     .help = "Format of the trace: 'story' is text for people (default); "
+             "'jsonl' is JSON Lines with all that is needed to check the run "
+             "with another program; 'etcd-tla' is the input of the TLA+ trace "
+             "specification of etcd-io/raft, for one run only."},
+    {.name = "situations",
+     .type = &option_flag,
+     .offset = offsetof(struct run, runner.situations),
+     .help = "List every coverage point in the summary, with the number of "
+             "times the run reached it. See 'raftsim help situations'."},
+    {0},
+};
+
+/* Why the options do not mean anything together; NULL if they do. */
+static const char *conflict(const struct run *run)
+{
+    const struct run_request *request = &run->request;
+    bool is_partial = request->without != NULL || request->no_checks;
+    if (request->verbose && run->trace_format != SIM_TRACE_STORY) {
+        return "--verbose prints the trace in the format 'story' only; for "
+               "another --trace-format, use --trace FILE";
+    }
+    if (request->json && request->trace != NULL &&
+        strcmp(request->trace, "-") == 0) {
+        return "--json and --trace - both write to standard output; give "
+               "--trace a file";
+    }
+    if (request->failures != NULL && is_partial) {
+        return "--failures cannot be combined with --without or --no-checks, "
+               "because it saves checked runs of whole scenarios";
+    }
+    if (request->strict && is_partial) {
+        return "--strict cannot be combined with --without or --no-checks, "
+               "which leave out what it asks for";
+    }
+    if (request->guided && !run->many) {
+        return "--guided needs --seeds or --until-failure, because runs learn "
+               "from those before";
+    }
+    if (request->guided && is_partial) {
+        return "--guided cannot be combined with --without or --no-checks, "
+               "because it learns from checked runs of whole scenarios";
+    }
+    if (request->draws[0] != '\0' && run->many) {
+        return "--draws is for a single run; give one --seed, without --seeds "
+               "and --until-failure";
+    }
+    if (request->seeds.given && request->seed.given) {
+        return "--seed and --seeds cannot be combined; give one of them";
+    }
+    return NULL;
+}
+
+/* Whether they can be done with so many files. If not, that was said. */
+static bool check_files(const struct run *run, int n_files)
+{
+    const struct run_request *request = &run->request;
+    struct seeds seeds;
+    if (request->seeds.from_input &&
+        (n_files > 0 || !request->json || request->trace != NULL)) {
+        return seeds_parse("seeds", "-", &seeds); /* for people, it is none */
+    }
+    if (n_files == 0 && !request->seeds.from_input) {
+        return options_complain(
+            "run", "run needs a scenario file, or a folder of them");
+    }
+    if (run->trace_format == SIM_TRACE_ETCD_TLA && (run->many || n_files > 1)) {
+        return options_complain(
+            "run", "--trace-format etcd-tla is for a single run; give one "
+                   "FILE, without --seeds and --until-failure");
+    }
+    return true;
+}
+
+/* --- the runs ------------------------------------------------------------- */
+
 /* A file that could not be run, which was said. */
 static void note_bad_file(struct run *run, const char *path,
                           const char *problem)
 {
-    char *check = report_command(run->program, "check", path);
+    char *check = quoting_command(run->program, "check", path);
     ending_add(&run->ending, path, "", problem, check);
     free(check);
 }
 
 static enum exit_code run_file(struct run *run, char **files, int i)
 {
-    const uint64_t *seed = run->has_seed ? &run->seed : NULL;
+    const uint64_t *seed =
+        run->request.seed.given ? &run->request.seed.value : NULL;
     struct artifact_text text;
-    char *bytes = input_read(files[i], &text.size);
+    char *bytes = run_request_read(&run->request, files[i], &text.size);
     text.bytes = bytes;
     struct sim_scenario *scenario =
-        bytes == NULL ? NULL
-                      : draws_scenario(files[i], &text, seed, run->draws);
+        bytes == NULL
+            ? NULL
+            : draws_scenario(files[i], &text, seed, run->request.draws);
     if (scenario == NULL) {
         note_bad_file(run, files[i],
                       bytes == NULL ? "cannot be read" : "not valid");
@@ -38,14 +131,15 @@ static enum exit_code run_file(struct run *run, char **files, int i)
         return runner_is_interrupted() ? EXIT_INTERRUPTED : EXIT_BAD_INPUT;
     }
     enum exit_code code = EXIT_BAD_INPUT;
-    if (!without_apply(&run->without, scenario, files[i])) {
+    if (!without_apply(run->request.without, scenario, files[i])) {
         note_bad_file(run, files[i], "--without names a nemesis that it lacks");
     } else if (run_open_trace(run)) {
-        if (i > 0 && !run->json && !run->quiet) {
+        if (i > 0 && !run->request.json && !run->request.quiet) {
             putchar('\n');
         }
-        code = run_scenario_apart(run, files[i], &text, scenario,
-                                  run->has_seed ? run->seed : scenario->seed);
+        code = run_scenario_apart(
+            run, files[i], &text, scenario,
+            run->request.seed.given ? run->request.seed.value : scenario->seed);
     }
     sim_scenario_free(scenario);
     free(bytes);
@@ -63,55 +157,71 @@ static enum exit_code run_files(struct run *run, char **files, int count)
         code = one > code ? one : code;
         good += one == EXIT_AS_EXPECTED ? 1 : 0;
     }
-    if (!run->json && count > 1) {
+    if (!run->request.json && count > 1) {
         ending_print(&run->ending, stdout);
-        printf("%s%d of %d scenarios as expected\n", run->quiet ? "" : "\n",
-               good, count);
-    } else if (!run->json && run->quiet && good == 1) {
+        printf("%s%d of %d scenarios as expected\n",
+               run->request.quiet ? "" : "\n", good, count);
+    } else if (!run->request.json && run->request.quiet && good == 1) {
         puts("1 of 1 scenario as expected");
     }
     return code;
 }
 
 /* The scenarios, at least one, are told in the order given. */
-static int go(struct run *run, char **files, int count)
+static enum exit_code go(struct run *run, char **files, int count)
 {
-    run->many = run->has_seeds || run->until_failure;
-    run->runner.tells_death = !run->json;
-    int code = (int)(run_check_files(run, count) ? node_set(&run->runner)
-                                                 : EXIT_BAD_INPUT);
+    struct runner_options *runner = &run->runner;
+    runner->simulation = run_request_simulation(&run->request);
+    runner->simulation.trace_format = run->trace_format;
+    runner->node = run_request_node(&run->request);
+    runner->verbose = run->request.verbose;
+    runner->tells_death = !run->request.json;
+    enum exit_code code =
+        check_files(run, count)
+            ? node_load(runner->node, &runner->simulation.node_type)
+            : EXIT_BAD_INPUT;
     if (code != EXIT_AS_EXPECTED) {
         return code;
     }
-    if (run->json) {
+    if (run->request.json) {
         static char room[LINE_ROOM]; /* until the very end */
         setvbuf(stdout, room, _IOFBF, sizeof room);
     }
-    return (int)run_finish(run, run->batches ? run_batches(run)
-                                : run->many  ? run_seeds(run, files, count)
-                                             : run_files(run, files, count));
+    return run_finish(run, run->request.seeds.from_input ? run_batches(run)
+                           : run->many ? run_seeds(run, files, count)
+                                       : run_files(run, files, count));
 }
 
-int cmd_run(const char *program, int argc, char **argv)
+static enum exit_code cmd_run(const struct command_line *line)
 {
-    struct options options = {"run", help_run_options, argc, argv};
+    struct run *run = line->values;
     struct scenario_files files = {0};
-    struct run run = {.program = program, .max_alike = ALIKE_USUAL};
-    int count;
-    int code;
-    run.runner = (struct runner_options){
-        .simulation = {.checks = true, .max_steps = SIM_UNLIMITED},
-        .node = NODE_BUILTIN,
-    };
-    if (run_take_options(&run, &options, &code)) {
-        char **operands = options_operands(&options, &count);
-        code = scenario_files_add(&files, operands, count)
-                   ? go(&run, files.paths, (int)files.count)
-                   : EXIT_BAD_INPUT;
+    run->program = line->program;
+    run->many = run->request.seeds.given || run->request.until_failure;
+    if (conflict(run) != NULL) {
+        options_complain("run", conflict(run));
+        return EXIT_BAD_INPUT;
     }
-    alike_clear(&run.alike);
-    ending_clear(&run.ending);
+    enum exit_code code =
+        scenario_files_add(&files, line->operands, line->n_operands)
+            ? go(run, files.paths, (int)files.count)
+            : EXIT_BAD_INPUT;
+    alike_clear(&run->alike);
+    ending_clear(&run->ending);
     scenario_files_free(&files);
-    without_free(&run.without);
     return code;
 }
+
+extern const struct help_section run_page[];
+
+const struct help_topic help_run = {
+    .name = "run",
+    .chapter = '1',
+    .purpose = "run scenarios and report the results",
+    .run = cmd_run,
+    .usage = "FILE...",
+    .options = options,
+    .size = sizeof(struct run),
+    .operands = OPERANDS_SCENARIOS,
+    .sections = run_page,
+};

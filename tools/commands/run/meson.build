@@ -3,7 +3,6 @@ command_sources += files(
   'help.c',
   'run_apart.c',
   'run_batches.c',
-  'run_options.c',
   'run_scenario.c',
   'run_seeds.c',
 )

@@ -2,41 +2,25 @@
 #ifndef TOOLS_RUN_H
 #define TOOLS_RUN_H
 
-#include "tools/cli/options.h"
 #include "tools/cli/progress_bar.h"
-#include "tools/cli/seeds.h"
 #include "tools/failure/alike.h"
 #include "tools/failure/artifact.h"
 #include "tools/report/ending.h"
 #include "tools/report/remark_counts.h"
 #include "tools/report/report.h"
-#include "tools/run/draws.h"
 #include "tools/run/guide.h"
+#include "tools/run/request.h"
 #include "tools/run/without.h"
 
 struct run {
     const char *program;
-    bool has_seed;
-    uint64_t seed;
-    bool has_seeds;
-    struct seeds seeds;
-    bool batches; /* standard input says which seeds of which files */
-    bool until_failure;
+    struct run_request request; /* its draws are those of the present run */
+    enum sim_trace_format trace_format;
     bool many; /* seeds: a line for each that fails is all that is told */
-    uint64_t double_check; /* seeds that it divides run twice; 0: none does */
-    struct without without;
-    bool guided;            /* each run learns from those before */
-    char draws[DRAWS_SIZE]; /* of the present run; empty: those of its seed */
-    struct guide *guide;    /* learns from the present run; NULL: none does */
-    const char *trace_path; /* NULL: no trace */
-    FILE *trace;            /* opened with the first run */
-    bool json;
-    bool quiet;           /* nothing is told of a run that is as expected */
-    const char *failures; /* the directory that keeps failures; or NULL */
-    bool strict;          /* a part that tested nothing is a failure */
+    struct guide *guide; /* learns from the present run; NULL: none does */
+    FILE *trace;         /* opened with the first run */
     struct remark_counts *counts; /* of many: gets the remarks of each run of
                                      the present file */
-    uint64_t max_alike; /* of many, so many of a kind are told and kept */
     struct alike alike;
     struct ending ending;
     bool failed; /* the trace, or standard output, could not be written */
@@ -46,15 +30,6 @@ struct run {
     bool repeat_reads_stream;
     struct runner_options runner;
 };
-
-/* --- run_options.c -------------------------------------------------------- */
-
-/* True if the options are good; else `*code` is what to exit with. */
-bool run_take_options(struct run *run, const struct options *options,
-                      int *code);
-
-/* Whether they can be done with so many files. If not, that was said. */
-bool run_check_files(const struct run *run, int n_files);
 
 /* --- run_scenario.c ------------------------------------------------------- */
 

@@ -17,26 +17,24 @@ void run_tell_death(struct run *run, const char *path,
     struct sim_options *simulation = &run->runner.simulation;
     simulation->seed = seed;
     died_words(death, words);
-    if (run->failures != NULL) {
-        struct artifact_text made = draws_make(text, seed, run->draws);
+    if (run->request.failures != NULL) {
+        struct artifact_text made = draws_make(text, seed, run->request.draws);
         run->failed =
-            !artifact_keep_told(run->failures, path, &made, seed, &run->runner,
-                                &death->failure, words, "") ||
+            !artifact_keep_told(run->request.failures, path, &made, seed,
+                                &run->runner, &death->failure, words, "") ||
             run->failed;
         free((char *)made.bytes);
     }
-    bool twice = run->double_check > 0 && seed % run->double_check == 0;
-    char *repeat =
-        draws_add(report_repeat(run->program, path, simulation,
-                                run->without.text, twice, run->runner.node),
-                  run->draws);
+    struct run_request single = run_request_single(
+        &run->request, seed, run_request_is_twice(&run->request, seed));
+    char *repeat = run_request_command(&single, run->program, "run", path);
     snprintf(title, sizeof title, "seed %" PRIu64, seed);
-    if (run->json) {
+    if (run->request.json) {
         died_print_run_json(path, seed, death, repeat, stdout);
     } else {
         printf("%s, %s: %s\n", input_name(path), title, words);
-        if (run->failures != NULL && !run->failed) {
-            printf("The failure is saved in %s.\n", run->failures);
+        if (run->request.failures != NULL && !run->failed) {
+            printf("The failure is saved in %s.\n", run->request.failures);
         }
         printf("To see the steps before it: %s --trace -\n", repeat);
     }

@@ -17,7 +17,7 @@ static enum exit_code run_batch(const struct run *options, char *request)
         return EXIT_BAD_INPUT;
     }
     *file++ = '\0';
-    if (!seeds_parse("seeds", request, &run.seeds)) {
+    if (!seeds_parse("seeds", request, &run.request.seeds.range)) {
         return EXIT_BAD_INPUT;
     }
     enum exit_code code = run_seeds(&run, &file, 1);

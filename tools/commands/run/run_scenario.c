@@ -11,6 +11,7 @@
 #include "tools/cli/github.h"
 #include "tools/cli/input.h"
 #include "tools/cli/output.h"
+#include "tools/cli/quoting.h"
 #include "tools/cli/scenario_files.h"
 #include "tools/commands/run/run.h"
 
@@ -28,20 +29,20 @@ static void complain(struct run *run, const char *file, int error)
 
 bool run_open_trace(struct run *run)
 {
-    if (run->trace_path == NULL || run->trace != NULL) {
+    if (run->request.trace == NULL || run->trace != NULL) {
         return true;
     }
-    if (strcmp(run->trace_path, "-") == 0) {
+    if (strcmp(run->request.trace, "-") == 0) {
         run->trace = stdout;
         return true;
     }
-    if (!output_may_replace("--trace", run->trace_path, FILE_TRACE)) {
+    if (!output_may_replace("--trace", run->request.trace, FILE_TRACE)) {
         run->failed = true;
         return false;
     }
-    run->trace = output_open(run->trace_path);
+    run->trace = output_open(run->request.trace);
     if (run->trace == NULL) {
-        complain(run, run->trace_path, errno);
+        complain(run, run->request.trace, errno);
     }
     return run->trace != NULL;
 }
@@ -52,14 +53,14 @@ static void close_trace(struct run *run)
         return;
     }
     if (fclose(run->trace) != 0 && !run->failed) {
-        complain(run, run->trace_path, errno);
+        complain(run, run->request.trace, errno);
     }
 }
 
 enum exit_code run_finish(struct run *run, enum exit_code code)
 {
     close_trace(run);
-    if (!run->json) {
+    if (!run->request.json) {
         ending_tell_github(&run->ending, stdout);
     }
     return run->failed && code < EXIT_BAD_INPUT ? EXIT_BAD_INPUT : code;
@@ -71,14 +72,16 @@ enum exit_code run_finish(struct run *run, enum exit_code code)
 static void tell(struct run *run, const struct report *report, bool surplus)
 {
     bool good = report_exit_code(report) == EXIT_AS_EXPECTED;
-    if (!run->json && (surplus || (good && (run->many || run->quiet)))) {
+    if (!run->request.json &&
+        (surplus || (good && (run->many || run->request.quiet)))) {
         return; /* and the progress bar stays */
     }
     progress_bar_clear(&run->bar);
-    if (run->quiet && !run->json && !run->many && run->ending.count > 0) {
+    if (run->request.quiet && !run->request.json && !run->many &&
+        run->ending.count > 0) {
         putchar('\n');
     }
-    if (run->json) {
+    if (run->request.json) {
         report_print_json(report, stdout);
     } else if (run->many) {
         run_tell_short(run, report);
@@ -102,7 +105,7 @@ static bool is_surplus(struct run *run, const char *path,
     const char *kind = failure_exactly(&failure);
     uint64_t count = alike_add(&run->alike, path, failure.what, kind,
                                report->outcome->result.seed);
-    return run->many && (count > run->max_alike ||
+    return run->many && (count > run->request.max_alike ||
                          alike_is_enough(path, failure.what, kind));
 }
 
@@ -127,13 +130,13 @@ static char *keep(struct run *run, const char *path,
 {
     char *kept = NULL;
     enum exit_code code = report_exit_code(report);
-    if (run->failures == NULL || report_is_too_idle(report) ||
+    if (run->request.failures == NULL || report_is_too_idle(report) ||
         (code != EXIT_UNEXPECTED && code != EXIT_BROKEN)) {
         return NULL;
     }
     struct artifact_text made =
-        draws_make(text, run->runner.simulation.seed, run->draws);
-    if (!artifact_keep(run->failures, path, &made, &run->runner,
+        draws_make(text, run->runner.simulation.seed, run->request.draws);
+    if (!artifact_keep(run->request.failures, path, &made, &run->runner,
                        report->outcome, report->differs, &kept)) {
         run->failed = true;
     }
@@ -146,22 +149,20 @@ static char *keep(struct run *run, const char *path,
 static void tell_with_commands(struct run *run, struct report *report,
                                bool surplus)
 {
-    const struct sim_options *simulation = &run->runner.simulation;
-    const char *without = run->without.text;
-    const char *node = run->runner.node;
     bool is_stream = scenario_files_is_stream(report->path);
     char *repeat;
     char *explain;
-    if (is_stream && report->kept != NULL && !run->json) {
-        repeat = report_command(run->program, "replay", report->kept);
-        explain = report_command(run->program, "explain", report->kept);
+    if (is_stream && report->kept != NULL && !run->request.json) {
+        repeat = quoting_command(run->program, "replay", report->kept);
+        explain = quoting_command(run->program, "explain", report->kept);
     } else {
-        repeat = report_repeat(run->program, report->path, simulation, without,
-                               report->difference != NULL, node);
-        repeat = draws_add(repeat, run->draws);
-        explain = report_explain(run->program, report->path, simulation,
-                                 without, node);
-        explain = draws_add(explain, run->draws);
+        struct run_request single =
+            run_request_single(&run->request, run->runner.simulation.seed,
+                               report->difference != NULL);
+        repeat =
+            run_request_command(&single, run->program, "run", report->path);
+        explain =
+            run_request_command(&single, run->program, "explain", report->path);
         report->reads_stream = is_stream;
     }
     if (report_is_too_idle(report)) {
@@ -184,7 +185,7 @@ static void make_run(const struct run *run, struct report *report,
                      struct sim_difference *difference)
 {
     uint64_t seed = run->runner.simulation.seed;
-    report->twice = run->double_check > 0 && seed % run->double_check == 0;
+    report->twice = run_request_is_twice(&run->request, seed);
     if (!report->twice) {
         runner_run(report->scenario, &run->runner, bar, outcome);
     } else if (runner_run_twice(report->scenario, &run->runner, bar, outcome,
@@ -210,7 +211,7 @@ enum exit_code run_scenario(struct run *run, const char *path,
                 simulation->seed);
     }
     runner_catch_interrupt();
-    bool bar = !run->many && !run->runner.verbose && !run->quiet;
+    bool bar = !run->many && !run->runner.verbose && !run->request.quiet;
     if (bar) {
         progress_bar_start(&run->bar);
     }
@@ -219,10 +220,10 @@ enum exit_code run_scenario(struct run *run, const char *path,
                             .options = &run->runner,
                             .outcome = &outcome,
                             .remarks = &remarks,
-                            .strict = run->strict && !run->many};
+                            .strict = run->request.strict && !run->many};
     make_run(run, &report, bar ? &run->bar : NULL, &outcome, &difference);
     if (outcome.trace_error != 0) {
-        complain(run, run->trace_path, outcome.trace_error);
+        complain(run, run->request.trace, outcome.trace_error);
         sim_remarks_clear(&remarks);
         return EXIT_BAD_INPUT;
     }
@@ -234,14 +235,14 @@ enum exit_code run_scenario(struct run *run, const char *path,
     if (run->guide != NULL) {
         guide_learn(run->guide, &outcome.result);
     }
-    if ((run->json || !run->many) && !report.differs &&
+    if ((run->request.json || !run->many) && !report.differs &&
         !report_is_too_idle(&report) &&
         (code == EXIT_BROKEN ||
          (code == EXIT_UNEXPECTED && outcome.result.violated))) {
         story = runner_story(scenario, &run->runner, &outcome, STORY_STEPS,
                              &report.differs);
     }
-    if ((run->json || !run->many) && !report.differs) {
+    if ((run->request.json || !run->many) && !report.differs) {
         runner_find_obstacles(scenario, &run->runner, &outcome);
     }
     report.story = story;

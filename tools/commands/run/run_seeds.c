@@ -55,7 +55,8 @@ static void show_progress(struct tour *tour)
     }
     uint64_t last = tour->seeds.last - tour->seeds.first;
     uint64_t files = (uint64_t)tour->n_files;
-    bool known = tour->run->has_seeds && last < UINT64_MAX / files - files;
+    bool known =
+        tour->run->request.seeds.given && last < UINT64_MAX / files - files;
     snprintf(text, sizeof text,
              "%" PRIu64 " runs, %" PRIu64 "/s, %" PRIu64 " failed", tour->done,
              progress_bar_rate(&tour->run->bar, tour->done),
@@ -68,9 +69,9 @@ static void show_progress(struct tour *tour)
  * it. */
 static void tell_draws(const struct run *run, uint64_t seed)
 {
-    if (run->json) {
+    if (run->request.json) {
         printf("{\"seed\":\"%" PRIu64 "\",\"draws\":\"%s\"}\n", seed,
-               run->draws);
+               run->request.draws);
         fflush(stdout);
     }
 }
@@ -85,7 +86,7 @@ static void note_place(const struct tour *tour, int i, uint64_t seed)
     place->seed = seed;
     place->done = tour->done;
     place->good = tour->good;
-    memcpy(place->draws, tour->run->draws, DRAWS_SIZE);
+    memcpy(place->draws, tour->run->request.draws, DRAWS_SIZE);
     if (tour->run->first_repeat != NULL) {
         snprintf(place->first_repeat, sizeof place->first_repeat, "%s",
                  tour->run->first_repeat);
@@ -97,10 +98,10 @@ static struct sim_scenario *read_guided(struct tour *tour, int i, uint64_t seed)
 {
     struct run *run = tour->run;
     struct sim_draws draws;
-    run->draws[0] = '\0';
+    run->request.draws[0] = '\0';
     run->guide = tour->guides[i];
     if (guide_draw(run->guide, seed, &draws)) {
-        draws_print(&draws, run->draws);
+        draws_print(&draws, run->request.draws);
     }
     tell_draws(run, seed);
     return sim_scenario_text_read_drawn(tour->taken[i], &seed, &draws);
@@ -112,7 +113,7 @@ static void learn(struct tour *tour)
 {
     struct run *run = tour->run;
     uint64_t seed = guide_first(tour->seeds.first);
-    for (; run->guided && seed < tour->seeds.first; seed++) {
+    for (; run->request.guided && seed < tour->seeds.first; seed++) {
         for (int i = 0; i < tour->n_files && !runner_is_interrupted(); i++) {
             struct sim_scenario *scenario = read_guided(tour, i, seed);
             struct runner_options options = {.simulation =
@@ -134,8 +135,8 @@ static enum exit_code run_one(struct tour *tour, int i, uint64_t seed)
 {
     struct run *run = tour->run;
     struct sim_scenario *scenario =
-        run->guided ? read_guided(tour, i, seed)
-                    : sim_scenario_text_read(tour->taken[i], &seed);
+        run->request.guided ? read_guided(tour, i, seed)
+                            : sim_scenario_text_read(tour->taken[i], &seed);
     if (scenario == NULL) { /* it says why */
         scenario = input_parse(tour->files[i], tour->texts[i].bytes,
                                tour->texts[i].size, &seed, stderr);
@@ -144,15 +145,14 @@ static enum exit_code run_one(struct tour *tour, int i, uint64_t seed)
         return EXIT_BAD_INPUT;
     }
     enum exit_code code = EXIT_BAD_INPUT;
-    if (without_apply(&run->without, scenario, tour->files[i]) &&
+    if (without_apply(run->request.without, scenario, tour->files[i]) &&
         run_open_trace(run)) {
         run->counts = &tour->counts[i];
         note_place(tour, i, seed);
         code =
             run_scenario(run, tour->files[i], &tour->texts[i], scenario, seed);
         tour->done++;
-        tour->twice +=
-            run->double_check > 0 && seed % run->double_check == 0 ? 1 : 0;
+        tour->twice += run_request_is_twice(&run->request, seed) ? 1 : 0;
         tour->good += code == EXIT_AS_EXPECTED ? 1 : 0;
         show_progress(tour);
     }
@@ -167,7 +167,7 @@ static bool goes_on(const struct run *run, enum exit_code code)
         return !run->failed;
     case EXIT_UNEXPECTED:
     case EXIT_BROKEN:
-        return !run->failed && !run->until_failure;
+        return !run->failed && !run->request.until_failure;
     case EXIT_BAD_INPUT:
     case EXIT_INTERRUPTED:
         return false;
@@ -223,12 +223,12 @@ static uint64_t print_idle(const struct tour *tour, FILE *out)
 static void print_total(const struct tour *tour)
 {
     const struct run *run = tour->run;
-    alike_print_rest(&run->alike, run->max_alike,
-                     run->failures != NULL ? "listed or saved" : "listed",
-                     stdout);
+    alike_print_rest(
+        &run->alike, run->request.max_alike,
+        run->request.failures != NULL ? "listed or saved" : "listed", stdout);
     printf("%" PRIu64 " of %" PRIu64 " run%s as expected\n", tour->good,
            tour->done, tour->done == 1 ? "" : "s");
-    if (run->double_check > 0) {
+    if (run->request.double_check > 0) {
         printf("%" PRIu64 " of them run twice and compared step by step\n",
                tour->twice);
     }
@@ -252,13 +252,13 @@ static void print_total(const struct tour *tour)
 static enum exit_code print_end(const struct tour *tour, enum exit_code code)
 {
     const struct run *run = tour->run;
-    FILE *out = run->json ? stderr : stdout;
-    bool idle =
-        (!run->json || run->strict) && print_idle(tour, out) > 0 && run->strict;
-    if (!run->json && tour->done > 0) {
+    FILE *out = run->request.json ? stderr : stdout;
+    bool idle = (!run->request.json || run->request.strict) &&
+                print_idle(tour, out) > 0 && run->request.strict;
+    if (!run->request.json && tour->done > 0) {
         print_total(tour);
-    } else if (run->json && run->failures != NULL) {
-        alike_print_rest(&run->alike, run->max_alike, "saved", stderr);
+    } else if (run->request.json && run->request.failures != NULL) {
+        alike_print_rest(&run->alike, run->request.max_alike, "saved", stderr);
     }
     if (!idle) {
         return code;
@@ -272,7 +272,8 @@ static enum exit_code print_end(const struct tour *tour, enum exit_code code)
 static bool read_all(struct tour *tour)
 {
     for (int i = 0; i < tour->n_files; i++) {
-        tour->texts[i].bytes = input_read(tour->files[i], &tour->texts[i].size);
+        tour->texts[i].bytes = run_request_read(
+            &tour->run->request, tour->files[i], &tour->texts[i].size);
         if (tour->texts[i].bytes == NULL) {
             return false;
         }
@@ -310,10 +311,10 @@ static enum exit_code go_safely(struct tour *tour)
     tour->base.go = go_apart;
     tour->place = place;
     if (!died_run(&tour->base, &code, &death)) {
-        memcpy(run->draws, place->draws, DRAWS_SIZE);
+        memcpy(run->request.draws, place->draws, DRAWS_SIZE);
         run_tell_death(run, tour->files[place->file], &tour->texts[place->file],
                        place->seed, &death);
-        fprintf(run->json ? stderr : stdout,
+        fprintf(run->request.json ? stderr : stdout,
                 "%" PRIu64 " of %" PRIu64
                 " run%s as expected; later seeds were "
                 "not run, which 'raftsim sweep' does\n",
@@ -331,18 +332,21 @@ enum exit_code run_seeds(struct run *run, char **files, int count)
 {
     struct tour tour = {.run = run, .files = files, .n_files = count};
     enum exit_code code = EXIT_BAD_INPUT;
-    tour.seeds = run->has_seeds ? run->seeds
-                                : (struct seeds){run->has_seed ? run->seed : 1,
-                                                 UINT64_MAX};
+    tour.seeds =
+        run->request.seeds.given
+            ? run->request.seeds.range
+            : (struct seeds){run->request.seed.given ? run->request.seed.value
+                                                     : 1,
+                             UINT64_MAX};
     tour.texts = sim_calloc((size_t)count, sizeof *tour.texts);
     tour.taken = sim_calloc((size_t)count, sizeof(struct sim_scenario_text *));
     tour.counts = sim_calloc((size_t)count, sizeof *tour.counts);
     tour.guides = sim_calloc((size_t)count, sizeof(void *));
-    for (int i = 0; i < count && run->guided; i++) {
+    for (int i = 0; i < count && run->request.guided; i++) {
         tour.guides[i] = guide_new();
     }
     progress_bar_start(&run->bar);
-    run->bar.wanted = run->bar.wanted && !run->quiet;
+    run->bar.wanted = run->bar.wanted && !run->request.quiet;
     runner_catch_interrupt();
     if (read_all(&tour)) {
         code = died_is_possible(&run->runner) ? go_safely(&tour) : go(&tour);

@@ -8,12 +8,9 @@
 #include "sim/base/json_pretty.h"
 #include "sim/base/memory.h"
 #include "sim/scenario/expand.h"
-#include "tools/cli/amounts.h"
 #include "tools/cli/atomic_file.h"
-#include "tools/cli/command.h"
 #include "tools/cli/help.h"
 #include "tools/cli/input.h"
-#include "tools/cli/options.h"
 #include "tools/cli/output.h"
 #include "tools/cli/shipped.h"
 #include "tools/cli/wall_clock.h"
@@ -22,18 +19,15 @@
 #include "tools/commands/shrink/words.h"
 #include "tools/failure/artifact.h"
 #include "tools/load/node.h"
-#include "tools/process/pool.h"
-
-#define DEFAULT_LIMIT_US UINT64_C(60000000)
+#include "tools/process/jobs_option.h"
+#include "tools/run/request.h"
 
 struct shrinking {
-    const char *program;
+    struct run_request request;
+    const struct command_line *line;
     const char *output; /* NULL: standard output */
-    bool has_seed;
-    uint64_t seed;
+    uint64_t seed;      /* of the failure */
     uint64_t limit_us;
-    uint64_t workers;
-    const char *node;          /* as typed; NULL: that of the failure */
     const char *control;       /* as typed; NULL: the usual one */
     const char *file;          /* where the failure came from */
     struct trial_result first; /* the failure as it was */
@@ -42,30 +36,33 @@ struct shrinking {
     struct shrink shrink;
 };
 
-static bool take_option(struct shrinking *shrinking, int key, const char *value)
-{
-    switch (key) {
-    case 's':
-        shrinking->has_seed = true;
-        return options_take_number("seed", value, &shrinking->seed);
-    case 'o':
-        shrinking->output = value;
-        return true;
-    case 'j':
-        return amounts_count("jobs", value, 1, POOL_MAX_WORKERS,
-                             &shrinking->workers);
-    case HELP_SHRINK_NODE:
-        shrinking->node = value;
-        return true;
-    case HELP_SHRINK_CONTROL:
-        shrinking->control = value;
-        return true;
-    case HELP_SHRINK_TIME:
-        return amounts_duration("time", value, &shrinking->limit_us);
-    default:
-        return false;
-    }
-}
+static const struct option_row options[] = {
+    {.group = run_request_rows, .offset = offsetof(struct shrinking, request)},
+    {.name = "control",
+     .value = "NODE|COMMAND",
+     .type = &option_text,
+     .offset = offsetof(struct shrinking, control),
+     .hint = HINT_NODE,
+     .help = "A correct implementation, which has to pass the result: a node, "
+             "as for --node, or another raftsim command (default: 'builtin' if "
+             "the failure is that of an adapter, else none)."},
+    {.name = "output",
+     .letter = 'o',
+     .value = "FILE",
+     .type = &option_text,
+     .offset = offsetof(struct shrinking, output),
+     .hint = HINT_FILE,
+     .help = "Write the scenario to FILE (default: standard output)."},
+    {.group = jobs_option,
+     .offset = offsetof(struct shrinking, shrink.trials.workers)},
+    {.name = "time",
+     .value = "DURATION",
+     .type = &option_duration,
+     .offset = offsetof(struct shrinking, limit_us),
+     .preset = "60s",
+     .help = "Stop after this time, with the smallest scenario found so far."},
+    {0},
+};
 
 /* A failure that can be shrunk; false after saying why not. */
 static bool can_shrink(struct shrinking *shrinking, const char *path,
@@ -99,15 +96,16 @@ static void begin_with(struct shrinking *shrinking, const char *expanded,
 static enum exit_code choose_node(struct shrinking *shrinking, const char *node,
                                   const char *path)
 {
-    struct runner_options runner = {.node = shrinking->node};
     enum exit_code code =
-        node_set_from(&runner, node, path, shrinking->program, "shrink");
-    const char *control = shrinking->control != NULL     ? shrinking->control
-                          : node_is_builtin(runner.node) ? NULL
-                                                         : NODE_BUILTIN;
-    shrinking->shrink.trials.node_type = runner.simulation.node_type;
+        run_request_load(&shrinking->request, node, path, shrinking->line,
+                         &shrinking->shrink.trials.node_type);
+    const char *control = shrinking->control;
+    if (control == NULL && !node_is_builtin(shrinking->request.node)) {
+        control = NODE_BUILTIN;
+    }
     if (control != NULL) {
-        shrinking->shrink.control = control_of(control, shrinking->program);
+        shrinking->shrink.control =
+            control_of(control, shrinking->line->program);
     }
     return code;
 }
@@ -162,18 +160,18 @@ static enum exit_code find_failure(struct shrinking *shrinking,
                                    const char *path, const char *text,
                                    size_t size)
 {
-    struct sim_scenario *scenario =
-        input_parse(path, text, size,
-                    shrinking->has_seed ? &shrinking->seed : NULL, stderr);
+    const struct option_number *seed = &shrinking->request.seed;
+    struct sim_scenario *scenario = input_parse(
+        path, text, size, seed->given ? &seed->value : NULL, stderr);
     if (scenario == NULL) {
         return EXIT_BAD_INPUT;
     }
-    enum exit_code code = choose_node(shrinking, NODE_BUILTIN, path);
+    enum exit_code code = choose_node(shrinking, NULL, path);
     if (code != EXIT_AS_EXPECTED) {
         sim_scenario_free(scenario);
         return code;
     }
-    shrinking->seed = shrinking->has_seed ? shrinking->seed : scenario->seed;
+    shrinking->seed = seed->given ? seed->value : scenario->seed;
     struct trial_result found;
     struct failure failure;
     bool ended = trials_first(&shrinking->shrink.trials, scenario,
@@ -225,12 +223,9 @@ static enum exit_code read_input(struct shrinking *shrinking, const char *path)
     text.bytes = bytes;
     shrinking->file = input_name(path);
     if (!artifact_is_one(&text)) {
+        bytes = run_request_edit(&shrinking->request, bytes, &text.size);
         code = find_failure(shrinking, path, bytes, text.size);
-    } else if (shrinking->has_seed) {
-        fprintf(stderr,
-                "raftsim: %s contains the seed that failed; leave --seed out\n",
-                input_name(path));
-    } else {
+    } else if (run_request_fits_failure(&shrinking->request, path)) {
         code = take_artifact(shrinking, path, &text);
     }
     free(bytes);
@@ -327,7 +322,6 @@ static enum exit_code shrink_input(struct shrinking *shrinking,
     struct shrink *shrink = &shrinking->shrink;
     shrink->started_us = wall_clock_us();
     shrink->trials.deadline_us = shrink->started_us + shrinking->limit_us;
-    shrink->trials.workers = (uint32_t)shrinking->workers;
     progress_bar_start(&shrink->bar);
     enum exit_code code = check_output(shrinking, path)
                               ? read_input(shrinking, path)
@@ -350,36 +344,32 @@ static enum exit_code shrink_input(struct shrinking *shrinking,
     return runner_is_interrupted() ? EXIT_INTERRUPTED : EXIT_AS_EXPECTED;
 }
 
-int cmd_shrink(const char *program, int argc, char **argv)
+static enum exit_code cmd_shrink(const struct command_line *line)
 {
-    struct options options = {"shrink", help_shrink_options, argc, argv};
-    struct shrinking shrinking = {.program = program,
-                                  .limit_us = DEFAULT_LIMIT_US,
-                                  .workers = pool_processors()};
-    const char *value;
-    int key;
-    int count;
-    while ((key = options_next(&options, &value)) != OPTIONS_END) {
-        if (key == 'h') {
-            return help_page("shrink", stdout) ? EXIT_AS_EXPECTED : EXIT_BROKEN;
-        }
-        if (!take_option(&shrinking, key, value)) {
-            return EXIT_BAD_INPUT;
-        }
-    }
-    char **files = options_operands(&options, &count);
-    if (count != 1) {
-        fputs("raftsim: shrink needs exactly one failure or scenario file\n",
-              stderr);
-        options_hint("shrink");
-        return EXIT_BAD_INPUT;
-    }
+    struct shrinking *shrinking = line->values;
+    shrinking->line = line;
     runner_catch_interrupt();
-    char *path = shipped_find(files[0]);
-    enum exit_code code = shrink_input(&shrinking, path);
+    char *path = shipped_find(line->operands[0]);
+    enum exit_code code = shrink_input(shrinking, path);
     free(path);
-    cJSON_Delete(shrinking.shrink.best);
-    control_clear(&shrinking.shrink.control);
-    artifact_clear(&shrinking.artifact);
-    return (int)code;
+    cJSON_Delete(shrinking->shrink.best);
+    control_clear(&shrinking->shrink.control);
+    artifact_clear(&shrinking->artifact);
+    return code;
 }
+
+extern const struct help_section shrink_page[];
+
+const struct help_topic help_shrink = {
+    .name = "shrink",
+    .chapter = '1',
+    .purpose = "reduce a failure to a minimal scenario",
+    .run = cmd_shrink,
+    .usage = "FAILURE | FILE",
+    .options = options,
+    .size = sizeof(struct shrinking),
+    .operands = OPERANDS_SCENARIOS,
+    .needs = "exactly one failure or scenario file",
+    .needs_one = true,
+    .sections = shrink_page,
+};

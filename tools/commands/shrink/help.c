@@ -1,28 +1,5 @@
-#include <stddef.h>
-
-#include "tools/cli/command.h"
+/* The page 'raftsim help shrink', but for its options. */
 #include "tools/cli/help.h"
-
-const struct options_spec help_shrink_options[] = {
-    {'s', "seed", "N",
-     "The seed that makes the scenario FILE fail, instead of its own."},
-    {HELP_SHRINK_NODE, "node", "NAME|FILE.so",
-     "The Raft implementation to run, as for 'raftsim run' (default: that of "
-     "the failure)."},
-    {HELP_SHRINK_CONTROL, "control", "NODE|COMMAND",
-     "A correct implementation, which has to pass the result: a node, as for "
-     "--node, or another raftsim command (default: 'builtin' if the failure "
-     "is that of an adapter, else none)."},
-    {'o', "output", "FILE",
-     "Write the scenario to FILE (default: standard output)."},
-    {'j', "jobs", "N",
-     "Try N scenarios at the same time (default: one for each processor)."},
-    {HELP_SHRINK_TIME, "time", "DURATION",
-     "Stop after this time, with the smallest scenario found so far (default: "
-     "60s)."},
-    {'h', "help", NULL, "Print this page."},
-    {0, NULL, NULL, NULL},
-};
 
 static const struct help_line description[] = {
     {NULL,
@@ -86,20 +63,10 @@ static const struct help_line examples[] = {
     {NULL, NULL},
 };
 
-static const struct help_section sections[] = {
+const struct help_section shrink_page[] = {
     {"DESCRIPTION", description},
     {"EXIT STATUS", exit_status},
     {"ENVIRONMENT", help_environment},
     {"EXAMPLES", examples},
     {NULL, NULL},
-};
-
-const struct help_topic help_shrink = {
-    .name = "shrink",
-    .chapter = '1',
-    .purpose = "reduce a failure to a minimal scenario",
-    .run = cmd_shrink,
-    .usage = "FAILURE | FILE",
-    .options = help_shrink_options,
-    .sections = sections,
 };

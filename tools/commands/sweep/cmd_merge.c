@@ -1,43 +1,20 @@
 #include <stdio.h>
 
-#include "tools/cli/amounts.h"
-#include "tools/cli/command.h"
 #include "tools/cli/help.h"
-#include "tools/cli/options.h"
 #include "tools/commands/sweep/files.h"
 #include "tools/failure/alike.h"
+#include "tools/run/request.h"
 
-static bool parse_options(struct sweep_files *files, uint64_t *max_alike,
-                          const struct options *options, int *code)
-{
-    const char *value;
-    int key;
-    *code = EXIT_BAD_INPUT;
-    while ((key = options_next(options, &value)) != OPTIONS_END) {
-        switch (key) {
-        case 'h':
-            *code = help_page("merge", stdout) ? EXIT_AS_EXPECTED : EXIT_BROKEN;
-            return false;
-        case HELP_MERGE_JSON:
-            files->json = value;
-            break;
-        case HELP_MERGE_JUNIT:
-            files->junit = value;
-            break;
-        case HELP_MERGE_STRICT:
-            files->strict = true;
-            break;
-        case HELP_MERGE_MAX_ALIKE:
-            if (!amounts_count("max-alike", value, 1, UINT64_MAX, max_alike)) {
-                return false;
-            }
-            break;
-        default:
-            return false;
-        }
-    }
-    return true;
-}
+struct command {
+    struct sweep_files files;
+    struct run_request request;
+};
+
+static const struct option_row options[] = {
+    {.group = sweep_files_rows, .offset = offsetof(struct command, files)},
+    {.group = run_request_rows, .offset = offsetof(struct command, request)},
+    {0},
+};
 
 /* All of them, or nothing: a report that was left out would not be missed. */
 static enum exit_code join(struct sweep_report *all, char **paths, int count)
@@ -90,32 +67,32 @@ static enum exit_code tell(const struct sweep_report *all,
     return code;
 }
 
-int cmd_merge(const char *program, int argc, char **argv)
+static enum exit_code cmd_merge(const struct command_line *line)
 {
-    struct options options = {"merge", help_merge_options, argc, argv};
-    struct sweep_files files = {.strict = false};
+    struct command *command = line->values;
     struct sweep_report all = {0};
-    uint64_t max_alike = ALIKE_USUAL;
-    int count, code;
-    (void)program;
-    if (!parse_options(&files, &max_alike, &options, &code)) {
-        return code;
-    }
-    char **paths = options_operands(&options, &count);
-    if (count == 0) {
-        fputs("raftsim: merge needs reports that 'raftsim sweep --json' "
-              "wrote\n",
-              stderr);
-        options_hint("merge");
-        return EXIT_BAD_INPUT;
-    }
-    code = EXIT_BAD_INPUT;
-    if (sweep_files_check(&files)) {
-        code = (int)join(&all, paths, count);
-    }
+    command->files.strict = command->request.strict;
+    enum exit_code code = sweep_files_check(&command->files)
+                              ? join(&all, line->operands, line->n_operands)
+                              : EXIT_BAD_INPUT;
     if (code == EXIT_AS_EXPECTED) {
-        code = (int)tell(&all, &files, max_alike);
+        code = tell(&all, &command->files, command->request.max_alike);
     }
     sweep_report_clear(&all);
     return code;
 }
+
+extern const struct help_section merge_page[];
+
+const struct help_topic help_merge = {
+    .name = "merge",
+    .chapter = '1',
+    .purpose = "join the reports of sweeps",
+    .run = cmd_merge,
+    .usage = "REPORT...",
+    .options = options,
+    .size = sizeof(struct command),
+    .operands = OPERANDS_FILES,
+    .needs = "reports that 'raftsim sweep --json' wrote",
+    .sections = merge_page,
+};

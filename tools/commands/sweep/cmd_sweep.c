@@ -3,12 +3,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/simulation.h"
-#include "tools/cli/amounts.h"
-#include "tools/cli/command.h"
 #include "tools/cli/help.h"
-#include "tools/cli/input.h"
-#include "tools/cli/options.h"
+#include "tools/cli/quoting.h"
 #include "tools/cli/scenario_files.h"
 #include "tools/cli/self.h"
 #include "tools/commands/sweep/files.h"
@@ -16,20 +12,17 @@
 #include "tools/commands/sweep/start_from.h"
 #include "tools/commands/sweep/stream.h"
 #include "tools/commands/sweep/sweep.h"
-#include "tools/failure/alike.h"
 #include "tools/failure/artifact.h"
 #include "tools/jobs/workers.h"
 #include "tools/load/node.h"
 #include "tools/load/program.h"
-#include "tools/process/pool.h"
-#include "tools/report/report.h"
+#include "tools/process/jobs_option.h"
 #include "tools/run/batches.h"
 
 struct command {
     struct sweep_options sweep;
-    bool has_seeds, has_start;
-    uint64_t start;
-    bool has_failures;
+    struct option_seeds seeds;
+    struct option_number start;
     const char *corpus;  /* a directory; NULL: none */
     const char *command; /* of the workers, as typed; NULL: this one */
     struct scenario_files scenarios;
@@ -38,8 +31,10 @@ struct command {
 };
 
 /* "2/4" */
-static bool parse_shard(struct sweep_options *sweep, const char *text)
+static bool read_shard(const struct option_row *row, const char *text,
+                       void *field)
 {
+    struct sweep_options *sweep = field;
     unsigned shard = 0, shards = 0;
     int end = 0;
     if (strspn(text, "0123456789/") == strlen(text) && strlen(text) < 16 &&
@@ -50,118 +45,124 @@ static bool parse_shard(struct sweep_options *sweep, const char *text)
         sweep->shards = shards;
         return true;
     }
-    fprintf(stderr,
-            "raftsim: --shard '%s': expected I/N, such as 2/4, with I from 1 "
-            "to N, and N at most %u\n",
-            text, SHARDS_MAX);
-    return false;
+    return options_refuse(
+        row->name, text,
+        "expected I/N, such as 2/4, with I from 1 to N, and N at most %u",
+        SHARDS_MAX);
 }
 
-static bool parse_jobs(const char *text, uint32_t *workers)
-{
-    uint64_t count = 0;
-    bool good = amounts_count("jobs", text, 1, POOL_MAX_WORKERS, &count);
-    *workers = (uint32_t)count;
-    return good;
-}
+static const struct option_type shard_type = {.read = read_shard};
 
-/* True if the option is one, and good. */
-static bool take_option(struct command *command, int key, const char *value)
-{
-    struct sweep_options *sweep = &command->sweep;
-    switch (key) {
-    case HELP_SWEEP_SEEDS:
-        command->has_seeds = true;
-        return seeds_parse("seeds", value, &sweep->seeds);
-    case 't':
-        return amounts_duration("time", value, &sweep->time_us);
-    case 'j':
-        return parse_jobs(value, &sweep->workers);
-    case HELP_SWEEP_START_FROM:
-        command->has_start = true;
-        return start_from_parse(value, &command->start);
-    case HELP_SWEEP_SHARD:
-        return parse_shard(sweep, value);
-    case 'm':
-        return amounts_count("max-steps", value, 1, AMOUNTS_MAX,
-                             &sweep->max_steps);
-    case HELP_SWEEP_MAX_VIRTUAL_TIME:
-        return amounts_duration("max-virtual-time", value, &sweep->max_time_us);
-    case HELP_SWEEP_MAX_WALL_TIME:
-        return amounts_duration("max-wall-time", value, &sweep->silence_us);
-    case HELP_SWEEP_MAX_MEMORY:
-        return amounts_size("max-memory", value, &sweep->memory_bytes);
-    case HELP_SWEEP_DOUBLE_CHECK:
-        return amounts_count("double-check", value, 1, UINT64_MAX,
-                             &sweep->double_check);
-    case HELP_SWEEP_GUIDED:
-        sweep->guided = true;
-        return true;
-    case HELP_SWEEP_RULES:
-        input_expect_rules();
-        return true;
-    case HELP_SWEEP_NODE:
-        sweep->node = value;
-        return true;
-    case HELP_SWEEP_STOP_AFTER:
-        return amounts_count("stop-after", value, 1, UINT64_MAX,
-                             &sweep->stop_after);
-    case HELP_SWEEP_MAX_ALIKE:
-        return amounts_count("max-alike", value, 1, UINT64_MAX,
-                             &sweep->max_alike);
-    case 'q':
-        sweep->quiet = true;
-        return true;
-    case HELP_SWEEP_STRICT:
-        sweep->strict = true;
-        return true;
-    case HELP_SWEEP_COMMAND:
-        command->command = value;
-        return true;
-    case 'f':
-        command->has_failures = true;
-        sweep->failures = value;
-        return true;
-    case HELP_SWEEP_CORPUS:
-        command->corpus = value;
-        return true;
-    case HELP_SWEEP_JSON:
-        command->files.json = value;
-        return true;
-    case HELP_SWEEP_HTML:
-        command->pages = value;
-        return true;
-    case HELP_SWEEP_JUNIT:
-        command->files.junit = value;
-        return true;
-    default:
-        return false;
-    }
-}
+static const char *const starts[] = {"git", NULL};
+
+static const struct option_row options[] = {
+    {.name = "seeds",
+     .value = "A..B",
+     .type = &option_seeds,
+     .offset = offsetof(struct command, seeds),
+     .help = "Run the seeds from A to B, both included. With --start-from, "
+             "both count from there: '--start-from 1000 --seeds 1..50' runs "
+             "1000 to 1049."},
+    {.name = "time",
+     .letter = 't',
+     .value = "TIME",
+     .type = &option_duration,
+     .offset = offsetof(struct command, sweep.time_us),
+     .help = "Start no further batch after TIME of wall-clock time: 500ms, "
+             "1.5s, 5m or 1h. Without --seeds, run seeds without end, from 1 "
+             "or --start-from."},
+    {.group = jobs_option, .offset = offsetof(struct command, sweep.workers)},
+    {.name = "start-from",
+     .value = "git|SEED",
+     .type = &start_from_type,
+     .offset = offsetof(struct command, start),
+     .choices = starts,
+     .help = "First seed. 'git' derives it from the hash of the checked-out "
+             "commit: each commit tests different seeds, and always the same "
+             "ones."},
+    {.name = "shard",
+     .value = "I/N",
+     .type = &shard_type,
+     .offset = offsetof(struct command, sweep),
+     .preset = "1/1",
+     .help = "Run part I, from 1, of N: every Nth batch of seeds. The parts "
+             "run independently; 'raftsim merge' joins their reports."},
+    {.group = run_request_rows,
+     .offset = offsetof(struct command, sweep.request)},
+    {.name = "max-wall-time",
+     .value = "TIME",
+     .type = &option_duration,
+     .offset = offsetof(struct command, sweep.silence_us),
+     .help =
+         "Treat a run that takes longer than TIME of wall-clock time as hung, "
+         "and kill its worker (default: 30s; 10m if the node is a program)."},
+    {.name = "max-memory",
+     .value = "SIZE",
+     .type = &option_size,
+     .offset = offsetof(struct command, sweep.memory_bytes),
+     .help = "Limit the address space of each worker, such as 512MiB (default: "
+             "2GiB)."},
+    {.name = "stop-after",
+     .value = "N",
+     .type = &option_count,
+     .offset = offsetof(struct command, sweep.stop_after),
+     .help = "Stop after the batch that contains the Nth failure."},
+    {.name = "command",
+     .value = "FILE",
+     .type = &option_text,
+     .offset = offsetof(struct command, command),
+     .hint = HINT_FILE,
+     .help = "Command that the workers run instead of this one, such as a "
+             "build with another Raft library or a wrapper script."},
+    {.name = "failures",
+     .letter = 'f',
+     .value = "DIR",
+     .type = &option_text,
+     .offset = offsetof(struct command, sweep.request.failures),
+     .hint = HINT_DIRECTORY,
+     .help = "Save each failure in DIR as soon as it is found (default: "
+             "raftsim-failures)."},
+    {.name = "corpus",
+     .value = "DIR",
+     .type = &option_text,
+     .offset = offsetof(struct command, corpus),
+     .hint = HINT_DIRECTORY,
+     .help = "Save failures in DIR instead of that of --failures, and replay "
+             "those that are already there before the first seed."},
+    {.group = sweep_files_rows, .offset = offsetof(struct command, files)},
+    {.name = "html",
+     .value = "DIR",
+     .type = &option_text,
+     .offset = offsetof(struct command, pages),
+     .hint = HINT_DIRECTORY,
+     .help = "Leave a page for each saved failure in this directory, as "
+             "'raftsim view' makes it."},
+    {0},
+};
 
 static bool complain(const char *problem)
 {
-    fprintf(stderr, "raftsim: %s\n", problem);
-    options_hint("sweep");
-    return false;
+    return options_complain("sweep", problem);
 }
 
 /* Which seeds they are: where --start-from says, instead of from 1. */
 static bool place_seeds(struct command *command)
 {
     struct sweep_options *sweep = &command->sweep;
-    if (!command->has_seeds && sweep->time_us == 0) {
+    if (!command->seeds.given && sweep->time_us == 0) {
         return complain("a sweep needs --seeds A..B or --time TIME");
     }
-    sweep->by_time = !command->has_seeds;
+    sweep->by_time = !command->seeds.given;
+    sweep->seeds = command->seeds.range;
     if (sweep->by_time) {
-        sweep->seeds =
-            (struct seeds){command->has_start ? command->start : 1, UINT64_MAX};
-    } else if (command->has_start) {
+        sweep->seeds = (struct seeds){
+            command->start.given ? command->start.value : 1, UINT64_MAX};
+    } else if (command->start.given) {
         /* Seed 1 is the start: what is below 1 has to be above 0 then. */
-        uint64_t more = command->start - 1;
-        if ((command->start == 0 && sweep->seeds.first == 0) ||
-            (command->start > 0 && sweep->seeds.last > UINT64_MAX - more)) {
+        uint64_t more = command->start.value - 1;
+        if ((command->start.value == 0 && sweep->seeds.first == 0) ||
+            (command->start.value > 0 &&
+             sweep->seeds.last > UINT64_MAX - more)) {
             return complain("--start-from moves --seeds out of the range of "
                             "seeds, 0 to 18446744073709551615");
         }
@@ -182,9 +183,6 @@ static bool same_name(const char *a, const char *b)
 /* Workers read them again and again, and failures are called by their names. */
 static bool check_scenarios(const struct sweep_options *sweep)
 {
-    if (sweep->n_scenarios == 0) {
-        return complain("sweep needs a scenario file, or a folder of them");
-    }
     for (uint32_t i = 0; i < sweep->n_scenarios; i++) {
         for (uint32_t k = 0; k < i; k++) {
             if (same_name(sweep->scenarios[k], sweep->scenarios[i])) {
@@ -199,32 +197,24 @@ static bool check_scenarios(const struct sweep_options *sweep)
     return true;
 }
 
-/* True if the command line was good; else `*code` is what to exit with. */
-static bool parse_options(struct command *command,
-                          const struct options *options, int *code)
+/* False, after saying so on stderr, if the command line cannot be done. */
+static bool prepare(struct command *command, const struct command_line *line)
 {
-    const char *value;
-    int key, count;
-    *code = EXIT_BAD_INPUT;
-    while ((key = options_next(options, &value)) != OPTIONS_END) {
-        if (key == 'h') {
-            *code = help_page("sweep", stdout) ? EXIT_AS_EXPECTED : EXIT_BROKEN;
-            return false;
-        }
-        if (!take_option(command, key, value)) {
-            return false;
-        }
+    struct run_request *request = &command->sweep.request;
+    if (request->max_steps.given && request->max_steps.value == 0) {
+        return options_refuse("max-steps", "0", "expected a number from 1");
     }
-    if (command->corpus != NULL && command->has_failures) {
+    if (command->corpus != NULL && request->failures != NULL) {
         return complain("--corpus and --failures both say where failures are "
                         "saved; give one of them");
     }
-    if (command->corpus != NULL) {
-        command->sweep.failures = command->corpus;
-        command->sweep.corpus = true;
+    command->sweep.corpus = command->corpus != NULL;
+    if (request->failures == NULL) {
+        request->failures =
+            command->sweep.corpus ? command->corpus : "raftsim-failures";
     }
-    char **operands = options_operands(options, &count);
-    if (!scenario_files_add(&command->scenarios, operands, count)) {
+    if (!scenario_files_add(&command->scenarios, line->operands,
+                            line->n_operands)) {
         return false;
     }
     command->sweep.scenarios = (const char *const *)command->scenarios.paths;
@@ -260,7 +250,7 @@ static void print_command(const struct sweep *sweep, const char *word,
                 continue;
             }
             char *path = sweep_failure_path(sweep, i, failure);
-            char *command = report_command(sweep->options.program, word, path);
+            char *command = quoting_command(sweep->options.program, word, path);
             fprintf(out, "To %s the first failure: %s\n", word, command);
             free(command);
             free(path);
@@ -272,7 +262,8 @@ static void print_command(const struct sweep *sweep, const char *word,
 /* The next steps of whoever found something. */
 static void print_next_steps(const struct sweep *sweep, FILE *out)
 {
-    fprintf(out, "Failures are saved in %s.\n", sweep->options.failures);
+    fprintf(out, "Failures are saved in %s.\n",
+            sweep->options.request.failures);
     print_command(sweep, "explain", can_explain, out);
     print_command(sweep, "shrink", can_shrink, out);
 }
@@ -280,9 +271,10 @@ static void print_next_steps(const struct sweep *sweep, FILE *out)
 static void print_end(const struct sweep *sweep, FILE *out)
 {
     const struct sweep_report *report = &sweep->report;
-    const struct sweep_summary summary = {.max_alike = sweep->options.max_alike,
-                                          .saved = true,
-                                          .quiet = sweep->options.quiet};
+    const struct sweep_summary summary = {
+        .max_alike = sweep->options.request.max_alike,
+        .saved = true,
+        .quiet = sweep->options.request.quiet};
     if (sweep->interrupted || sweep->failed) {
         fprintf(out, "%s: these are the runs so far\n",
                 sweep->interrupted ? "INTERRUPTED" : "GIVEN UP");
@@ -303,13 +295,13 @@ static void print_end(const struct sweep *sweep, FILE *out)
     }
     if (sweep_corpus_count(&report->corpus, SWEEP_FIXED) > 0) {
         fprintf(out, "Fixed failures stay in %s until you remove them.\n",
-                sweep->options.failures);
+                sweep->options.request.failures);
     }
 }
 
 static enum exit_code judge_idle(const struct sweep *sweep, enum exit_code code)
 {
-    if (sweep->options.quiet) { /* else the summary has it */
+    if (sweep->options.request.quiet) { /* else the summary has it */
         sweep_print_idle(&sweep->report, sweep->options.out);
     }
     return sweep_judge_idle(&sweep->report, code, sweep->options.out);
@@ -341,12 +333,12 @@ static enum exit_code run_sweep(const struct command *command, bool *failed)
         print_end(&sweep, command->sweep.out);
         code = sweep_report_code(&sweep.report);
         *failed = sweep_report_failed(&sweep.report) > 0;
-        if (command->sweep.strict && !sweep.interrupted) {
+        if (command->sweep.request.strict && !sweep.interrupted) {
             code = judge_idle(&sweep, code);
         }
         bool drawn = draw_failures(&sweep, command->pages);
         struct sweep_files files = command->files;
-        files.strict = command->sweep.strict && !sweep.interrupted;
+        files.strict = command->sweep.request.strict && !sweep.interrupted;
         bool written = sweep_files_write(&files, &sweep.report);
         if ((sweep.failed || !written || !drawn) && code < EXIT_BAD_INPUT) {
             code = EXIT_BAD_INPUT;
@@ -363,50 +355,66 @@ static enum exit_code go(struct command *command)
     enum exit_code code = EXIT_BAD_INPUT;
     bool failed = false;
     if (sweep_streams_save(&streams, &command->scenarios,
-                           command->sweep.failures)) {
+                           &command->sweep.request)) {
         code = run_sweep(command, &failed);
     }
-    sweep_streams_end(&streams, command->sweep.failures, failed);
+    sweep_streams_end(&streams, command->sweep.request.failures, failed);
     return code;
 }
 
-int cmd_sweep(const char *program, int argc, char **argv)
+/* What follows from the node, and the defaults that do. */
+static enum exit_code load_node(struct command *command)
 {
-    struct options options = {"sweep", help_sweep_options, argc, argv};
-    struct command command = {
-        .sweep = {.shard = 1,
-                  .shards = 1,
-                  .workers = pool_processors(),
-                  .max_steps = SIM_UNLIMITED,
-                  .memory_bytes = WORKERS_MEMORY_BYTES,
-                  .node = NODE_BUILTIN,
-                  .max_alike = ALIKE_USUAL,
-                  .failures = "raftsim-failures"},
-    };
-    int code;
-    if (!parse_options(&command, &options, &code)) {
-        scenario_files_free(&command.scenarios);
-        return code;
-    }
-    struct runner_options runner = {.node = command.sweep.node};
-    code = (int)node_set(&runner); /* better said before than by each worker */
+    struct sweep_options *sweep = &command->sweep;
+    const struct sim_node_type *type = NULL;
+    sweep->request.node = run_request_node(&sweep->request);
+    /* Better said before than by each worker. */
+    enum exit_code code = node_load(sweep->request.node, &type);
     if (code != EXIT_AS_EXPECTED) {
-        scenario_files_free(&command.scenarios);
         return code;
     }
-    if (command.sweep.silence_us == 0) {
-        command.sweep.silence_us =
-            node_patience_us(runner.simulation.node_type);
+    if (sweep->silence_us == 0) {
+        sweep->silence_us = node_patience_us(type);
     }
-    command.sweep.single = program_is_type(runner.simulation.node_type);
-    command.sweep.program = command.command != NULL ? command.command : program;
-    char *path = self_path(command.sweep.program);
-    command.sweep.executable = path != NULL ? path : command.sweep.program;
-    command.sweep.reuses_workers =
-        command.command == NULL && node_is_builtin(command.sweep.node);
-    command.sweep.out = sweep_files_out(&command.files);
-    code = (int)go(&command);
-    free(path);
-    scenario_files_free(&command.scenarios);
+    sweep->single = program_is_type(type);
+    sweep->reuses_workers =
+        command->command == NULL && node_is_builtin(sweep->request.node);
     return code;
 }
+
+static enum exit_code cmd_sweep(const struct command_line *line)
+{
+    struct command *command = line->values;
+    struct sweep_options *sweep = &command->sweep;
+    enum exit_code code =
+        prepare(command, line) ? load_node(command) : EXIT_BAD_INPUT;
+    if (code == EXIT_AS_EXPECTED) {
+        if (sweep->memory_bytes == 0) {
+            sweep->memory_bytes = WORKERS_MEMORY_BYTES;
+        }
+        sweep->program =
+            command->command != NULL ? command->command : line->program;
+        char *path = self_path(sweep->program);
+        sweep->executable = path != NULL ? path : sweep->program;
+        sweep->out = sweep_files_out(&command->files);
+        code = go(command);
+        free(path);
+    }
+    scenario_files_free(&command->scenarios);
+    return code;
+}
+
+extern const struct help_section sweep_page[];
+
+const struct help_topic help_sweep = {
+    .name = "sweep",
+    .chapter = '1',
+    .purpose = "run many seeds in parallel, isolated from each other",
+    .run = cmd_sweep,
+    .usage = "FILE... --seeds A..B | --time TIME",
+    .options = options,
+    .size = sizeof(struct command),
+    .operands = OPERANDS_SCENARIOS,
+    .needs = "a scenario file, or a folder of them",
+    .sections = sweep_page,
+};

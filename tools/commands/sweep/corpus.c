@@ -14,6 +14,7 @@
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
 #include "tools/cli/input.h"
+#include "tools/cli/quoting.h"
 #include "tools/commands/sweep/internal.h"
 #include "tools/failure/artifact.h"
 #include "tools/jobs/workers.h"
@@ -46,7 +47,7 @@ static void add_name(struct sweep *sweep, const char *name)
 {
     struct sim_text path = {0};
     struct stat file;
-    sim_text_add(&path, "%s/%s", sweep->options.failures, name);
+    sim_text_add(&path, "%s/%s", sweep->options.request.failures, name);
     if (stat(path.bytes, &file) == 0 && !S_ISREG(file.st_mode)) {
         free(path.bytes);
         return;
@@ -66,7 +67,7 @@ static int compare_names(const void *a, const void *b)
 /* A directory that is not there is made with the first failure. */
 static bool list(struct sweep *sweep)
 {
-    const char *directory = sweep->options.failures;
+    const char *directory = sweep->options.request.failures;
     DIR *folder = opendir(directory);
     if (folder == NULL) {
         if (errno != ENOENT) {
@@ -92,8 +93,9 @@ static bool list(struct sweep *sweep)
 static bool may_replay(const struct sweep_options *options, const char *path,
                        const char *node)
 {
-    char *line = report_command(options->program, "replay", path);
-    bool may = !node_is_builtin(options->node) || consent_ask(node, path, line);
+    char *line = quoting_command(options->program, "replay", path);
+    bool may = !node_is_builtin(options->request.node) ||
+               consent_ask(node, path, line);
     free(line);
     return may;
 }
@@ -185,8 +187,8 @@ static void note(struct replayer *replayer, struct sweep_old_failure *old,
                 .kind = sim_strdup(line->kind),
                 .problem = sim_strdup(line->problem),
                 .detail = sim_strdup(line->detail),
-                .repeat = report_command(replayer->sweep->options.program,
-                                         "replay", old->path),
+                .repeat = quoting_command(replayer->sweep->options.program,
+                                          "replay", old->path),
                 .last_steps = sim_strdup("")}};
     memcpy(old->kept.run.what, line->what, sizeof line->what);
     memcpy(old->kept.run.hash, line->hash, sizeof line->hash);
@@ -246,21 +248,17 @@ static void tell(struct replayer *replayer)
 static void submit(struct replayer *replayer, size_t file)
 {
     const struct sweep_options *options = &replayer->sweep->options;
-    const char *argv[8] = {options->executable, "replay", "--json"};
-    size_t n = 3;
-    if (!node_is_builtin(options->node)) {
-        argv[n++] = "--node";
-        argv[n++] = options->node;
-    }
-    argv[n++] = "--";
-    argv[n++] = replayer->sweep->corpus[file].path;
+    const char *path = replayer->sweep->corpus[file].path;
+    struct arguments words = run_request_argv(
+        &options->request, options->executable, "replay", &path, 1);
     struct pool_limits limits = {.cpu_us = options->silence_us,
                                  .silence_us = options->silence_us,
                                  .memory_bytes = options->memory_bytes};
     replayer->files = sim_grow(replayer->files, &replayer->capacity,
                                replayer->n_jobs + 1, sizeof *replayer->files);
     replayer->files[replayer->n_jobs++] = file;
-    pool_submit(replayer->pool, argv, &limits);
+    pool_submit(replayer->pool, words.argv, &limits);
+    arguments_free(&words);
 }
 
 static void give_up(struct replayer *replayer, const char *problem)

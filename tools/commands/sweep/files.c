@@ -5,7 +5,27 @@
 
 #include "tools/cli/atomic_file.h"
 #include "tools/cli/input.h"
+#include "tools/cli/option_types.h"
 #include "tools/cli/output.h"
+
+const struct option_row sweep_files_rows[] = {
+    {.name = "json",
+     .value = "FILE",
+     .type = &option_text,
+     .offset = offsetof(struct sweep_files, json),
+     .hint = HINT_FILE,
+     .help = "Write the report as JSON, for programs and for 'raftsim merge'. "
+             "'-' is standard output; the text for people then goes to "
+             "standard error."},
+    {.name = "junit",
+     .value = "FILE",
+     .type = &option_text,
+     .offset = offsetof(struct sweep_files, junit),
+     .hint = HINT_FILE,
+     .help = "Write the report as JUnit XML, with a test case for each "
+             "scenario, and for each failure of the corpus."},
+    {0},
+};
 
 static bool is_stdout(const char *path)
 {

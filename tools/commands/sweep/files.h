@@ -3,6 +3,7 @@
 #ifndef TOOLS_SWEEP_FILES_H
 #define TOOLS_SWEEP_FILES_H
 
+#include "tools/cli/options.h"
 #include "tools/commands/sweep/report.h"
 
 /* Paths, or NULL; "-" is standard output. */
@@ -10,6 +11,9 @@ struct sweep_files {
     const char *json, *junit;
     bool strict; /* JUnit's test cases fail for what tested nothing, too */
 };
+
+/* The options for the two paths. */
+extern const struct option_row sweep_files_rows[];
 
 /* Whether they can be written, and overwrite nothing but earlier reports;
  * false, after saying so on stderr, if not. A sweep may take hours: better

@@ -1,83 +1,5 @@
-#include <stddef.h>
-
-#include "tools/cli/command.h"
+/* The page 'raftsim help sweep', but for its options. */
 #include "tools/cli/help.h"
-
-const struct options_spec help_sweep_options[] = {
-    {HELP_SWEEP_SEEDS, "seeds", "A..B",
-     "Run the seeds from A to B, both included. With --start-from, both count "
-     "from there: '--start-from 1000 --seeds 1..50' runs 1000 to 1049."},
-    {HELP_SWEEP_NODE, "node", "NAME|FILE.so",
-     "The Raft implementation to run: 'builtin' (default), an adapter's NAME, "
-     "the path of a shared object or a program, with a '/' in it, or a command "
-     "line, with a space in it: 'python3 my_raft.py'. See 'raftsim help "
-     "nodes'."},
-    {'t', "time", "TIME",
-     "Start no further batch after TIME of wall-clock time: 500ms, 60s, 5m or "
-     "1h. Without --seeds, run seeds without end, from 1 or --start-from."},
-    {'j', "jobs", "N",
-     "Run N workers at the same time (default: one for each processor)."},
-    {HELP_SWEEP_START_FROM, "start-from", "git|SEED",
-     "First seed. 'git' derives it from the hash of the checked-out commit: "
-     "each commit tests different seeds, and always the same ones."},
-    {HELP_SWEEP_SHARD, "shard", "I/N",
-     "Run part I, from 1, of N: every Nth batch of seeds. The parts run "
-     "independently; 'raftsim merge' joins their reports."},
-    {'m', "max-steps", "N",
-     "Stop each run after N steps. It is then undecided, and counts as "
-     "failed."},
-    {HELP_SWEEP_MAX_VIRTUAL_TIME, "max-virtual-time", "TIME",
-     "Stop each run before anything that happens later than TIME, in virtual "
-     "time. It is then undecided, and counts as failed."},
-    {HELP_SWEEP_MAX_WALL_TIME, "max-wall-time", "TIME",
-     "Treat a run that takes longer than TIME of wall-clock time as hung, and "
-     "kill its worker (default: 30s; 10m if the node is a program)."},
-    {HELP_SWEEP_MAX_MEMORY, "max-memory", "SIZE",
-     "Limit the address space of each worker, such as 512MiB (default: 2GiB)."},
-    {HELP_SWEEP_DOUBLE_CHECK, "double-check", "N",
-     "Run every Nth seed (those that N divides) twice, side by side, and "
-     "compare the two runs step by step, as 'raftsim run' does. -j and --shard "
-     "do not change which seeds these are."},
-    {HELP_SWEEP_STOP_AFTER, "stop-after", "N",
-     "Stop after the batch that contains the Nth failure."},
-    {HELP_SWEEP_COMMAND, "command", "FILE",
-     "Command that the workers run instead of this one, such as a build with "
-     "another Raft library or a wrapper script."},
-    {'f', "failures", "DIR",
-     "Save each failure in DIR as soon as it is found (default: "
-     "raftsim-failures)."},
-    {HELP_SWEEP_MAX_ALIKE, "max-alike", "N",
-     "List and save at most N failures of the same kind for each FILE. The "
-     "others are only counted, and are in the reports (default: 10)."},
-    {HELP_SWEEP_GUIDED, "guided", NULL,
-     "Let runs learn from each other which clusters and faults reach much in "
-     "few steps. See GUIDED SWEEPS."},
-    {HELP_SWEEP_RULES, "rules", NULL,
-     "Expect each FILE to keep the rules of the paper too, as 'raftsim run' "
-     "does. Defects are found in far fewer seeds, but an implementation that "
-     "follows other rules fails although it does no harm."},
-    {HELP_SWEEP_STRICT, "strict", NULL,
-     "Fail if a part of a scenario tested nothing, such as a crash of a node "
-     "that was down. Random faults fail only if no seed had them, so run some "
-     "hundred. For shards, give it to 'raftsim merge'."},
-    {'q', "quiet", NULL,
-     "Print only failures and the final verdict, and no progress."},
-    {HELP_SWEEP_CORPUS, "corpus", "DIR",
-     "Save failures in DIR instead of that of --failures, and replay those "
-     "that "
-     "are already there before the first seed."},
-    {HELP_SWEEP_JSON, "json", "FILE",
-     "Write the report as JSON, for programs and for 'raftsim merge'. '-' is "
-     "standard output; the text for people then goes to standard error."},
-    {HELP_SWEEP_JUNIT, "junit", "FILE",
-     "Write the report as JUnit XML, with a test case for each scenario, and "
-     "for each failure of the corpus."},
-    {HELP_SWEEP_HTML, "html", "DIR",
-     "Leave a page for each saved failure in this directory, as 'raftsim view' "
-     "makes it."},
-    {'h', "help", NULL, "Print this page."},
-    {0, NULL, NULL, NULL},
-};
 
 static const struct help_line description[] = {
     {NULL,
@@ -98,7 +20,8 @@ static const struct help_line description[] = {
      "Standard output and reports are ordered by seed and contain no timings, "
      "so they are byte-identical for any -j. Progress, speed and elapsed time "
      "go to standard error: as a bar on a terminal, otherwise as a line from "
-     "time to time."},
+     "time to time. -j and --shard do not change which seeds --double-check "
+     "runs twice."},
     {NULL,
      "Each failure is saved in DIR before it is printed, so killing the sweep "
      "loses no failure that was found. Ctrl-C ends the sweep in good order, "
@@ -217,7 +140,7 @@ static const struct help_line examples[] = {
     {NULL, NULL},
 };
 
-static const struct help_section sections[] = {
+const struct help_section sweep_page[] = {
     {"DESCRIPTION", description},
     {"CORPUS", corpus},
     {"GUIDED SWEEPS", guided},
@@ -227,14 +150,4 @@ static const struct help_section sections[] = {
     {"ENVIRONMENT", environment},
     {"EXAMPLES", examples},
     {NULL, NULL},
-};
-
-const struct help_topic help_sweep = {
-    .name = "sweep",
-    .chapter = '1',
-    .purpose = "run many seeds in parallel, isolated from each other",
-    .run = cmd_sweep,
-    .usage = "FILE... --seeds A..B | --time TIME",
-    .options = help_sweep_options,
-    .sections = sections,
 };

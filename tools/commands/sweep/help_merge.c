@@ -1,23 +1,5 @@
-#include <stddef.h>
-
-#include "tools/cli/command.h"
+/* The page 'raftsim help merge', but for its options. */
 #include "tools/cli/help.h"
-
-const struct options_spec help_merge_options[] = {
-    {HELP_MERGE_JSON, "json", "FILE",
-     "Write the joined report as JSON. '-' is standard output; the text for "
-     "people then goes to standard error."},
-    {HELP_MERGE_JUNIT, "junit", "FILE",
-     "Write the joined report as JUnit XML."},
-    {HELP_MERGE_MAX_ALIKE, "max-alike", "N",
-     "List at most N failures of the same kind for each scenario. The others "
-     "are only counted, and are in the joined report (default: 10)."},
-    {HELP_MERGE_STRICT, "strict", NULL,
-     "Fail if a part of a scenario tested nothing in the joined seeds. See "
-     "'raftsim help sweep'."},
-    {'h', "help", NULL, "Print this page."},
-    {0, NULL, NULL, NULL},
-};
 
 static const struct help_line description[] = {
     {NULL,
@@ -60,19 +42,9 @@ static const struct help_line examples[] = {
     {NULL, NULL},
 };
 
-static const struct help_section sections[] = {
+const struct help_section merge_page[] = {
     {"DESCRIPTION", description},
     {"EXIT STATUS", exit_status},
     {"EXAMPLES", examples},
     {NULL, NULL},
-};
-
-const struct help_topic help_merge = {
-    .name = "merge",
-    .chapter = '1',
-    .purpose = "join the reports of sweeps",
-    .run = cmd_merge,
-    .usage = "REPORT...",
-    .options = help_merge_options,
-    .sections = sections,
 };

@@ -14,7 +14,8 @@
 void sweep__progress_begin(struct sweeper *sweeper)
 {
     progress_bar_start(&sweeper->bar);
-    sweeper->bar.wanted = sweeper->bar.wanted && !sweeper->sweep->options.quiet;
+    sweeper->bar.wanted =
+        sweeper->bar.wanted && !sweeper->sweep->options.request.quiet;
     sweeper->next_line_us = FIRST_LINE_US;
 }
 
@@ -57,7 +58,7 @@ void sweep__progress(struct pool_client *self)
     struct sweeper *sweeper = (struct sweeper *)self;
     char text[128];
     uint64_t done, all;
-    if (sweeper->sweep->options.quiet) {
+    if (sweeper->sweep->options.request.quiet) {
         return;
     }
     if (!sweeper->bar.wanted && gone_us(sweeper) >= sweeper->next_line_us) {
@@ -82,7 +83,7 @@ void sweep__progress_end(struct sweeper *sweeper)
 {
     uint64_t took_us = gone_us(sweeper);
     progress_bar_clear(&sweeper->bar);
-    if (sweeper->sweep->options.quiet) {
+    if (sweeper->sweep->options.request.quiet) {
         return;
     }
     fprintf(stderr,

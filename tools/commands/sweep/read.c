@@ -9,6 +9,7 @@
 #include "tools/cli/file_kind.h"
 #include "tools/cli/input.h"
 #include "tools/cli/options.h"
+#include "tools/cli/quoting.h"
 #include "tools/cli/terminal.h"
 #include "tools/commands/sweep/report.h"
 #include "tools/load/node.h"
@@ -105,7 +106,7 @@ static bool read_run(struct sweep_failure *run, const cJSON *item, bool fails)
         (what != NULL) != fails ||
         (what != NULL && !is_word(what, sizeof run->what, NAME_LETTERS)) ||
         text_of(item, "repeat") == NULL ||
-        !report_is_repeat(text_of(item, "repeat")) ||
+        !quoting_is_repeat(text_of(item, "repeat")) ||
         (text_of(item, "problem") != NULL) != fails ||
         (hash != NULL && (!is_word(hash, sizeof run->hash, HASH_DIGITS) ||
                           !read_number(member(item, "steps"), &run->steps)))) {

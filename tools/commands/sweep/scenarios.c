@@ -15,7 +15,7 @@ static bool read_scenario(struct sweep *sweep, uint32_t i)
     struct sweep_scenario *told = &sweep->report.scenarios[i];
     struct sim_hash hash = {0};
     told->path = sim_strdup(path);
-    text->text = input_read(path, &text->size);
+    text->text = run_request_read(&sweep->options.request, path, &text->size);
     if (text->text == NULL) {
         return false;
     }
@@ -33,12 +33,12 @@ bool sweep_init(struct sweep *sweep, const struct sweep_options *options)
     struct sweep_report *report = &sweep->report;
     report->by_time = options->by_time;
     report->shards = options->shards;
-    report->max_steps = options->max_steps;
-    report->max_time_us = options->max_time_us;
-    report->double_check = options->double_check;
-    report->guided = options->guided;
+    report->max_steps = run_request_simulation(&options->request).max_steps;
+    report->max_time_us = options->request.max_time_us;
+    report->double_check = options->request.double_check;
+    report->guided = options->request.guided;
     report->single = options->single;
-    report->node = sim_strdup(options->node);
+    report->node = sim_strdup(options->request.node);
     report->n_scenarios = options->n_scenarios;
     report->scenarios =
         sim_calloc(options->n_scenarios, sizeof *report->scenarios);
@@ -51,8 +51,8 @@ bool sweep_init(struct sweep *sweep, const struct sweep_options *options)
             return false;
         }
     }
-    return artifact_probe(options->failures) && sweep__read_corpus(sweep) &&
-           workers_afford(options->workers);
+    return artifact_probe(options->request.failures) &&
+           sweep__read_corpus(sweep) && workers_afford(options->workers);
 }
 
 struct artifact_text sweep__text(const struct sweep *sweep, uint32_t scenario,
@@ -67,7 +67,7 @@ char *sweep_failure_path(const struct sweep *sweep, uint32_t scenario,
                          const struct sweep_failure *failure)
 {
     struct artifact_text text = sweep__text(sweep, scenario, failure);
-    char *path = artifact_path(sweep->options.failures,
+    char *path = artifact_path(sweep->options.request.failures,
                                sweep->options.scenarios[scenario], &text,
                                failure->seed, failure->what);
     free((char *)text.bytes);
@@ -79,7 +79,8 @@ void sweep__look_for_changes(struct sweep *sweep)
     for (uint32_t i = 0; i < sweep->options.n_scenarios; i++) {
         const struct sweep_text *before = &sweep->texts[i];
         size_t size = 0;
-        char *now = input_read(sweep->options.scenarios[i], &size);
+        char *now = run_request_read(&sweep->options.request,
+                                     sweep->options.scenarios[i], &size);
         if (now == NULL || size != before->size ||
             memcmp(now, before->text, size) != 0) {
             sweep->failed = true;

@@ -6,8 +6,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "tools/cli/options.h"
-
 /* Digits of a hash that are used; all that it has to have. */
 #define DIGITS 13u
 #define MIN_DIGITS 40u
@@ -41,17 +39,18 @@ static bool read_commit(uint64_t *start)
     return true;
 }
 
-bool start_from_parse(const char *text, uint64_t *start)
+static bool read_start(const struct option_row *row, const char *text,
+                       void *field)
 {
+    struct option_number *start = field;
+    start->given = true;
     if (strcmp(text, "git") == 0) {
-        return read_commit(start);
+        return read_commit(&start->value);
     }
-    if (options_number(text, start)) {
-        return true;
-    }
-    fprintf(stderr,
-            "raftsim: --start-from '%s': expected git, or a number from 0 to "
-            "%" PRIu64 "\n",
-            text, UINT64_MAX);
-    return false;
+    return options_number(text, &start->value) ||
+           options_refuse(row->name, text,
+                          "expected git, or a number from 0 to %" PRIu64,
+                          UINT64_MAX);
 }
+
+const struct option_type start_from_type = {.read = read_start};

@@ -40,10 +40,11 @@ static char *path_of(const char *folder, const char *bytes, size_t size)
 
 /* The path, to be freed; NULL if that failed. */
 static char *save(struct sweep_streams *streams, const char *name,
-                  const char *folder)
+                  const struct run_request *request)
 {
+    const char *folder = request->failures;
     size_t size = 0;
-    char *bytes = input_read(name, &size);
+    char *bytes = run_request_read(request, name, &size);
     struct sim_scenario *scenario =
         bytes != NULL ? input_parse(name, bytes, size, NULL, stderr) : NULL;
     char *path = NULL;
@@ -65,13 +66,14 @@ static char *save(struct sweep_streams *streams, const char *name,
 }
 
 bool sweep_streams_save(struct sweep_streams *streams,
-                        struct scenario_files *files, const char *folder)
+                        struct scenario_files *files,
+                        const struct run_request *request)
 {
     for (size_t i = 0; i < files->count; i++) {
         if (!scenario_files_is_stream(files->paths[i])) {
             continue;
         }
-        char *path = save(streams, files->paths[i], folder);
+        char *path = save(streams, files->paths[i], request);
         if (path == NULL) {
             return false;
         }

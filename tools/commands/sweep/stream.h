@@ -8,6 +8,7 @@
 #include <stdbool.h>
 
 #include "tools/cli/scenario_files.h"
+#include "tools/run/request.h"
 
 /* All zero: nothing was saved. */
 struct sweep_streams {
@@ -19,7 +20,8 @@ struct sweep_streams {
 /* Puts the path of a saved file in the place of each stream. False, after
  * saying so on stderr, if a scenario is not valid or cannot be saved. */
 bool sweep_streams_save(struct sweep_streams *streams,
-                        struct scenario_files *files, const char *folder);
+                        struct scenario_files *files,
+                        const struct run_request *request);
 
 /* Removes what was made, unless it is to be kept; and frees it. */
 void sweep_streams_end(struct sweep_streams *streams, const char *folder,

@@ -27,7 +27,7 @@ bool sweep__is_surplus(const struct sweeper *sweeper, const struct unit *unit,
                       ? 1
                       : 0;
     }
-    return before >= sweeper->sweep->options.max_alike ||
+    return before >= sweeper->sweep->options.request.max_alike ||
            alike_is_enough(sweeper->sweep->options.scenarios[unit->scenario],
                            failure->what, failure->kind);
 }
@@ -39,7 +39,7 @@ static int compare_names(const void *a, const void *b)
 
 void sweep__note_files(struct sweeper *sweeper)
 {
-    DIR *folder = opendir(sweeper->sweep->options.failures);
+    DIR *folder = opendir(sweeper->sweep->options.request.failures);
     if (folder == NULL) {
         return; /* it is made with the first failure */
     }
@@ -56,7 +56,7 @@ void sweep__note_files(struct sweeper *sweeper)
 void sweep__remove_file(const struct sweeper *sweeper, uint32_t scenario,
                         const struct sweep_failure *failure)
 {
-    const char *folder = sweeper->sweep->options.failures;
+    const char *folder = sweeper->sweep->options.request.failures;
     char *path = sweep_failure_path(sweeper->sweep, scenario, failure);
     const char *name = path + strlen(folder) + 1;
     if (sweeper->n_files == 0 ||

@@ -47,12 +47,11 @@ void sweep__keep(struct sweeper *sweeper, const struct unit *unit,
     struct artifact_text text =
         sweep__text(sweep, unit->scenario, failure);
     struct runner_options limits = {
-        .simulation = {.max_steps = sweep->options.max_steps,
-                       .max_time_us = sweep->options.max_time_us},
-        .node = sweep->options.node};
+        .simulation = run_request_simulation(&sweep->options.request),
+        .node = sweep->options.request.node};
     struct failure what;
     failure_from(&what, failure->what, failure->kind);
-    if (!artifact_keep_told(sweep->options.failures,
+    if (!artifact_keep_told(sweep->options.request.failures,
                             sweep->options.scenarios[unit->scenario], &text,
                             failure->seed, &limits, &what, failure->problem,
                             failure->last_steps)) {
@@ -146,11 +145,11 @@ static void tell_unit(struct sweeper *sweeper, struct unit *unit)
         const struct sweep_failure *failure = &unit->failures[i];
         uint64_t count = alike_add(&sweeper->alike, scenario->path,
                                    failure->what, failure->kind, failure->seed);
-        if (count == sweep->options.max_alike) {
+        if (count == sweep->options.request.max_alike) {
             alike_tell_enough(scenario->path, failure->what, failure->kind);
             sweeper->n_enough++;
         }
-        if (count > sweep->options.max_alike) {
+        if (count > sweep->options.request.max_alike) {
             sweep__remove_file(sweeper, unit->scenario, failure);
         } else {
             progress_bar_clear(&sweeper->bar);

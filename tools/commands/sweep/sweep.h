@@ -22,8 +22,11 @@
 #include <stdio.h>
 
 #include "tools/commands/sweep/report.h"
+#include "tools/run/request.h"
 
 struct sweep_options {
+    struct run_request
+        request;            /* it names a node, and a directory of failures */
     const char *program;    /* as typed: for the commands that repeat a run */
     const char *executable; /* its path: what the workers run */
     const char *const *scenarios; /* paths */
@@ -34,19 +37,10 @@ struct sweep_options {
     uint32_t shard, shards; /* this part, from 1, of so many */
     uint32_t workers;
     bool reuses_workers;   /* a process may run batch after batch */
-    uint64_t max_steps;    /* of a run; SIM_UNLIMITED */
-    uint64_t max_time_us;  /* virtual, of a run; 0: no limit */
     uint64_t silence_us;   /* wall time of a run */
     uint64_t memory_bytes; /* of a worker; 0: no limit */
-    uint64_t double_check; /* seeds that it divides run twice; 0: none does */
-    bool guided;           /* runs learn from each other (tools/run/guide.h) */
     bool single;           /* each seed is a batch, as a run takes seconds */
     uint64_t stop_after;   /* so many failures; 0: never */
-    uint64_t max_alike;    /* so many of a kind are told and kept */
-    bool strict;           /* a part that tested nothing is a failure */
-    bool quiet;            /* how far it is, and what went well, is not told */
-    const char *node;      /* whose Raft (tools/load/node.h) */
-    const char *failures;  /* the directory where each leaves a file */
     bool corpus;           /* those that are there are replayed first */
     FILE *out;             /* where failures are told */
 };

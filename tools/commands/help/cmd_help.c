@@ -1,18 +1,27 @@
-/* The pages about raftsim as a whole and about its help, and the sections that
- * several pages have. */
+/* raftsim without a command, and `raftsim help`. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "tools/cli/command.h"
-#include "tools/cli/help.h"
+#include "tools/cli/option_types.h"
 #include "tools/cli/self.h"
+#include "tools/commands/help/topics.h"
 
-const struct options_spec help_overview_options[] = {
-    {'V', "version", NULL, "Print the version."},
-    {'h', "help", NULL, "Print this page."},
-    {0, NULL, NULL, NULL},
+static const struct option_row overview_options[] = {
+    {.name = "version",
+     .letter = 'V',
+     .type = &option_flag,
+     .help = "Print the version."},
+    {0},
 };
+
+/* Only --version gets as far as this. */
+static enum exit_code print_version(const struct command_line *line)
+{
+    (void)line;
+    puts("raftsim " RAFTSIM_VERSION);
+    return EXIT_AS_EXPECTED;
+}
 
 static const struct help_line description[] = {
     {NULL,
@@ -30,36 +39,6 @@ static const struct help_line description[] = {
            "'raftsim COMMAND --help'."},
     {NULL, NULL},
 };
-
-const struct help_line help_run_exit[] = {
-    {"0", "Every run met the scenario's expectations. That includes an "
-          "expected violation."},
-    {"1",
-     "A property was violated, an expectation was not met, or a run was "
-     "stopped by --max-steps or --max-virtual-time; with --strict, also: a "
-     "part of a scenario tested nothing."},
-    {"2", "Wrong usage, a file that cannot be read or written, or an invalid "
-          "scenario."},
-    {"3", "A node or the simulator broke its contract, a node ended its "
-          "process, a run was not reproducible, or memory ran out."},
-    {"130", "Interrupted (Ctrl-C). The summary says how far the run came."},
-    {NULL, "With several files, the exit status is the highest of theirs."},
-    {NULL, NULL},
-};
-
-const struct help_line help_environment[] = {
-    {"NO_COLOR", "If set to anything, output is not coloured. Colour is used "
-                 "on terminals only, and not if TERM is 'dumb'."},
-    {"POSIXLY_CORRECT", "If set, options end at the first operand."},
-    {NULL, NULL},
-};
-
-const char help_failing_scenario[] =
-    "echo '{\"description\": \"A disk is lost.\", \"faults\": [{\"at\": "
-    "\"1s\",";
-const char help_failing_scenario_end[] =
-    "    \"crash\": \"a follower\", \"lost_writes\": \"all\", \"for\": "
-    "\"1s\"}]}' > lost.json";
 
 static const struct help_line examples[] = {
     {NULL, "Run a shipped scenario with seed 7:"},
@@ -126,23 +105,32 @@ const struct help_topic help_overview = {
     .chapter = '1',
     .purpose = "run real Raft code through simulated faults and check it",
     .usage = "COMMAND [ARGUMENT]... | --version",
-    .options = help_overview_options,
+    .run = print_version,
+    .options = overview_options,
+    .size = sizeof(bool),
     .sections = overview_sections,
     .more = print_overview_more,
 };
 
 /* --- raftsim help --------------------------------------------------------- */
 
-const struct options_spec help_help_options[] = {
-    {HELP_HELP_MAN, "man", NULL,
-     "Print the page as the source of a man page: raftsim help --man run | man "
-     "-l -"},
-    {HELP_HELP_COMPLETE, "complete", NULL,
-     "Print what can complete the last WORD of the command line 'raftsim "
-     "WORD...', one a line. The completions for bash, zsh and fish use this. "
-     "Write '--' before the first WORD."},
-    {'h', "help", NULL, "Print this page."},
-    {0, NULL, NULL, NULL},
+struct command {
+    bool man, complete;
+};
+
+static const struct option_row options[] = {
+    {.name = "man",
+     .type = &option_flag,
+     .offset = offsetof(struct command, man),
+     .help = "Print the page as the source of a man page: raftsim help --man "
+             "run | man -l -"},
+    {.name = "complete",
+     .type = &option_flag,
+     .offset = offsetof(struct command, complete),
+     .help = "Print what can complete the last WORD of the command line "
+             "'raftsim WORD...', one a line. The completions for bash, zsh and "
+             "fish use this. Write '--' before the first WORD."},
+    {0},
 };
 
 static const struct help_line help_description[] = {
@@ -165,12 +153,37 @@ static const struct help_section help_sections[] = {
     {NULL, NULL},
 };
 
+static enum exit_code cmd_help(const struct command_line *line)
+{
+    const struct command *command = line->values;
+    if (command->complete) {
+        help_complete(&help_overview, help_topics, line->n_operands,
+                      line->operands, stdout);
+        return EXIT_AS_EXPECTED;
+    }
+    if (line->n_operands > 1) {
+        options_complain(NULL, "help shows one page at a time");
+        return EXIT_BAD_INPUT;
+    }
+    const struct help_topic *topic =
+        line->n_operands > 0 ? help_find(help_topics, line->operands[0])
+                             : &help_overview;
+    if (topic == NULL) {
+        help_refuse(line->operands[0], false);
+        return EXIT_BAD_INPUT;
+    }
+    help_print(topic, command->man ? &help_as_man : &help_as_text, stdout);
+    return EXIT_AS_EXPECTED;
+}
+
 const struct help_topic help_help = {
     .name = "help",
     .chapter = '1',
     .purpose = "print a help page",
     .run = cmd_help,
     .usage = "[PAGE]",
-    .options = help_help_options,
+    .options = options,
+    .size = sizeof(struct command),
+    .operands = OPERANDS_TOPICS,
     .sections = help_sections,
 };

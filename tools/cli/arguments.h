@@ -1,0 +1,19 @@
+/* The words of a command line that is being built. */
+#ifndef TOOLS_ARGUMENTS_H
+#define TOOLS_ARGUMENTS_H
+
+#include <stddef.h>
+
+/* All zero: none yet. It owns the words; NULL follows the last one. */
+struct arguments {
+    const char **argv;
+    size_t count, capacity;
+};
+
+/* Appends one word: what printf() would print. */
+void arguments_add(struct arguments *arguments, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
+
+void arguments_free(struct arguments *arguments);
+
+#endif

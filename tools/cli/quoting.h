@@ -1,0 +1,18 @@
+/* Command lines that a person can paste into a shell. */
+#ifndef TOOLS_QUOTING_H
+#define TOOLS_QUOTING_H
+
+#include "sim/base/text.h"
+
+/* "raftsim replay f/swarm-7.json", to be freed. `path` may be NULL. */
+char *quoting_command(const char *program, const char *command,
+                      const char *path);
+
+/* Appends a space and the word, in single quotes if it needs them. */
+void quoting_add(struct sim_text *line, const char *word);
+
+/* Whether a command from a file has the form of those that repeat a run: one
+ * 'run' or 'replay', with nothing in it that a shell would act on. */
+bool quoting_is_repeat(const char *command);
+
+#endif

@@ -1,0 +1,260 @@
+#include "tools/run/request.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/json.h"
+#include "sim/base/text.h"
+#include "tools/cli/input.h"
+#include "tools/cli/quoting.h"
+#include "tools/load/node.h"
+#include "tools/run/without.h"
+
+/* --- the types of its options --------------------------------------------- */
+
+static bool read_node(const struct option_row *row, const char *text,
+                      void *field)
+{
+    return option_text.read(row, text, field);
+}
+
+static void write_node(const void *field, struct arguments *values)
+{
+    const char *node = *(const char *const *)field;
+    if (node != NULL && strcmp(node, NODE_BUILTIN) != 0) {
+        arguments_add(values, "%s", node);
+    }
+}
+
+const struct option_type request_node = {.read = read_node,
+                                         .write = write_node};
+
+static bool read_without(const struct option_row *row, const char *text,
+                         void *field)
+{
+    *(const char **)field = text;
+    return without_is_list(text) ||
+           options_refuse(row->name, text,
+                          "expected a list such as /nemeses/3,/nemeses/7");
+}
+
+const struct option_type request_without = {.read = read_without,
+                                            .write = option_write_text};
+
+static bool read_draws(const struct option_row *row, const char *text,
+                       void *field)
+{
+    struct sim_draws draws;
+    if (!draws_read(text, &draws)) {
+        return options_refuse(row->name, text,
+                              "expected %u seeds with commas between them, as "
+                              "guided runs print them",
+                              SIM_DRAWS);
+    }
+    draws_print(&draws, field);
+    return true;
+}
+
+static void write_draws(const void *field, struct arguments *values)
+{
+    const char *draws = field;
+    if (draws[0] != '\0') {
+        arguments_add(values, "%s", draws);
+    }
+}
+
+const struct option_type request_draws = {.read = read_draws,
+                                          .write = write_draws};
+
+static bool read_seeds(const struct option_row *row, const char *text,
+                       void *field)
+{
+    if (strcmp(text, "-") != 0) {
+        return option_seeds.read(row, text, field);
+    }
+    *(struct option_seeds *)field =
+        (struct option_seeds){.given = true, .from_input = true};
+    return true;
+}
+
+static void write_seeds(const void *field, struct arguments *values)
+{
+    const struct option_seeds *seeds = field;
+    if (seeds->from_input) {
+        arguments_add(values, "-");
+    } else if (seeds->given) {
+        arguments_add(values, "%" PRIu64 "..%" PRIu64, seeds->range.first,
+                      seeds->range.last);
+    }
+}
+
+const struct option_type request_seeds = {
+    .read = read_seeds, .write = write_seeds, .is_joined = true};
+
+/* --- what it asks for ----------------------------------------------------- */
+
+const char *run_request_node(const struct run_request *request)
+{
+    return request->node != NULL ? request->node : NODE_BUILTIN;
+}
+
+struct sim_options run_request_simulation(const struct run_request *request)
+{
+    return (struct sim_options){
+        .seed = request->seed.value,
+        .checks = !request->no_checks,
+        .max_steps =
+            request->max_steps.given ? request->max_steps.value : SIM_UNLIMITED,
+        .max_time_us = request->max_time_us,
+    };
+}
+
+enum exit_code run_request_load(struct run_request *request, const char *saved,
+                                const char *path,
+                                const struct command_line *line,
+                                const struct sim_node_type **type)
+{
+    if (request->node == NULL && saved != NULL) {
+        request->node = saved;
+        return node_load_saved(saved, path, line->program, line->command, type);
+    }
+    request->node = run_request_node(request);
+    return node_load(request->node, type);
+}
+
+bool run_request_is_twice(const struct run_request *request, uint64_t seed)
+{
+    return request->double_check > 0 && seed % request->double_check == 0;
+}
+
+struct run_request run_request_single(const struct run_request *request,
+                                      uint64_t seed, bool twice)
+{
+    struct run_request single = *request;
+    single.seed = (struct option_number){.given = true, .value = seed};
+    single.double_check = twice ? 1 : 0;
+    single.seeds = (struct option_seeds){.given = false};
+    single.until_failure = false;
+    single.guided = false;
+    return single;
+}
+
+/* --- the scenario's text -------------------------------------------------- */
+
+/* Puts `member` in place of `there`, or else at the end of `object`, so that
+ * every line and column before it stays for the places of errors. */
+static void set(struct sim_text *text, const char *bytes,
+                const struct sim_json_value *object,
+                const struct sim_json_value *there, const char *member)
+{
+    size_t from = there != NULL ? there->key : object->end - 1;
+    size_t to = there != NULL ? there->end : from;
+    sim_text_add(text, "%.*s%s%s%s", (int)from, bytes,
+                 there == NULL && object->n_values > 0 ? ", " : "", member,
+                 bytes + to);
+}
+
+static char *expect_rules(char *bytes, size_t *size)
+{
+    struct sim_json json = {0};
+    struct sim_scenario_problems problems = {0};
+    struct sim_text text = {0};
+    if (sim_json_open(&json, bytes, *size) &&
+        sim_json_top(&json)->kind == SIM_JSON_OBJECT) {
+        const struct sim_json_value *top = sim_json_top(&json);
+        const struct sim_json_value *expect =
+            sim_json_member(&json, top, "expect");
+        if (expect == NULL) {
+            set(&text, bytes, top, NULL, "\"expect\": {\"keeps_rules\": true}");
+        } else if (expect->kind == SIM_JSON_OBJECT) {
+            set(&text, bytes, expect,
+                sim_json_member(&json, expect, "keeps_rules"),
+                "\"keeps_rules\": true");
+        }
+    }
+    sim_json_close(&json, &problems);
+    sim_scenario_problems_free(&problems);
+    if (text.bytes == NULL) {
+        return bytes;
+    }
+    free(bytes);
+    *size = text.size;
+    return text.bytes;
+}
+
+char *run_request_edit(const struct run_request *request, char *bytes,
+                       size_t *size)
+{
+    return request->rules ? expect_rules(bytes, size) : bytes;
+}
+
+char *run_request_read(const struct run_request *request, const char *path,
+                       size_t *size)
+{
+    char *bytes = input_read(path, size);
+    return bytes != NULL ? run_request_edit(request, bytes, size) : NULL;
+}
+
+/* --- command lines -------------------------------------------------------- */
+
+static void add_options(const struct run_request *request, const char *command,
+                        enum option_reach reach, struct arguments *arguments)
+{
+    struct option_table table;
+    options_list(&table, run_request_rows, command);
+    options_write(&table, request, reach, arguments);
+}
+
+bool run_request_fits_failure(const struct run_request *request,
+                              const char *path)
+{
+    struct run_request rest = *request;
+    struct arguments options = {0};
+    rest.node = NULL;
+    add_options(&rest, "run", REACH_REPEATS, &options);
+    bool fits = options.count == 0;
+    if (!fits) {
+        fprintf(stderr,
+                "raftsim: %s is a saved failure, which already holds the seed, "
+                "what was left out and what was expected; leave %s out\n",
+                input_name(path), options.argv[0]);
+    }
+    arguments_free(&options);
+    return fits;
+}
+
+struct arguments run_request_argv(const struct run_request *request,
+                                  const char *executable, const char *command,
+                                  const char *const *files, size_t n_files)
+{
+    struct arguments arguments = {0};
+    arguments_add(&arguments, "%s", executable);
+    arguments_add(&arguments, "%s", command);
+    arguments_add(&arguments, "--json");
+    add_options(request, command, REACH_WORKERS, &arguments);
+    if (n_files > 0) {
+        arguments_add(&arguments, "--");
+    }
+    for (size_t i = 0; i < n_files; i++) {
+        arguments_add(&arguments, "%s", files[i]);
+    }
+    return arguments;
+}
+
+char *run_request_command(const struct run_request *request,
+                          const char *program, const char *command,
+                          const char *path)
+{
+    struct arguments options = {0};
+    struct sim_text line = {0};
+    char *start = quoting_command(program, command, path);
+    sim_text_put(&line, start);
+    free(start);
+    add_options(request, command, REACH_REPEATS, &options);
+    for (size_t i = 0; i < options.count; i++) {
+        quoting_add(&line, options.argv[i]);
+    }
+    arguments_free(&options);
+    return line.bytes;
+}

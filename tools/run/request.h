@@ -1,0 +1,267 @@
+/* What a user asks of the runs of a scenario, and the options that say it.
+ *
+ * A new option is a field and a row in this file. The commands that the row
+ * names then parse it, show it in their help, and pass it on to workers and to
+ * the commands that reproduce a run, as far as its reach says. The rows stand
+ * in this header so that the two cannot drift apart; only the few files that
+ * name run_request_rows get a copy of them.
+ */
+#ifndef TOOLS_REQUEST_H
+#define TOOLS_REQUEST_H
+
+#include "sim/simulation.h"
+#include "tools/cli/command.h"
+#include "tools/cli/option_types.h"
+#include "tools/run/draws.h"
+
+/* All zero: nothing is asked for. It owns no memory. To vary a request, copy it
+ * and change fields: what the code does not know of then stays. */
+struct run_request {
+    struct option_number seed; /* not given: the scenario's own */
+    const char *node;          /* NULL: builtin, or that of a saved failure */
+    bool rules;
+    struct option_number max_steps;
+    uint64_t max_time_us; /* virtual; 0: no limit */
+    const char *without;  /* see without.h; or NULL */
+    bool no_checks;
+    uint64_t double_check;  /* seeds that it divides run twice; 0: none does */
+    char draws[DRAWS_SIZE]; /* see draws.h; empty: those of the seed */
+    bool until_failure;
+    struct option_seeds seeds;
+    bool guided;          /* see guide.h */
+    const char *failures; /* a directory; NULL: none are saved */
+    uint64_t max_alike;
+    bool strict;
+    const char *trace; /* a path; or NULL */
+    bool verbose, json, quiet;
+};
+
+/* The types that only a request has, named after their fields. */
+extern const struct option_type request_node, request_without, request_draws,
+    request_seeds;
+
+/* Help pages and command lines have the options in this order. */
+static const struct option_row run_request_rows[] = {
+    {.name = "seed",
+     .letter = 's',
+     .value = "N",
+     .type = &option_number,
+     .offset = offsetof(struct run_request, seed),
+     .reach = REACH_REPEATS,
+     .commands = "run shrink explain view",
+     .help = "Run with this seed instead of the scenario's own: 0 to "
+             "18446744073709551615, decimal or 0x hexadecimal."},
+    {.name = "node",
+     .value = "NAME|FILE.so",
+     .type = &request_node,
+     .offset = offsetof(struct run_request, node),
+     .hint = HINT_NODE,
+     .reach = REACH_REPEATS,
+     .commands = "run sweep replay shrink explain view",
+     .help = "The Raft implementation to run: 'builtin', an adapter's NAME, "
+             "the path of a shared object or a program, with a '/' in it, or a "
+             "command line, with a space in it: 'python3 my_raft.py'. See "
+             "'raftsim help nodes' (default: 'builtin'; for a saved failure, "
+             "the one that failed)."},
+    {.name = "rules",
+     .type = &option_flag,
+     .offset = offsetof(struct run_request, rules),
+     .reach = REACH_REPEATS,
+     .commands = "run sweep shrink explain view compare hunt",
+     .help = "Expect each scenario to keep the rules of the paper too, as "
+             "\"keeps_rules\": true in its \"expect\" does: a run fails at the "
+             "first step that breaks one. Defects are found in far fewer "
+             "seeds, but an implementation that follows other rules fails "
+             "although it does no harm."},
+    {.name = "max-steps",
+     .letter = 'm',
+     .value = "N",
+     .type = &option_number,
+     .offset = offsetof(struct run_request, max_steps),
+     .max = OPTION_JSON_MAX,
+     .reach = REACH_REPEATS,
+     .commands = "run sweep",
+     .help = "Stop each run after N steps. It is then undecided, and counts as "
+             "failed: exit status 1."},
+    {.name = "max-virtual-time",
+     .value = "TIME",
+     .type = &option_duration,
+     .offset = offsetof(struct run_request, max_time_us),
+     .reach = REACH_REPEATS,
+     .commands = "run sweep",
+     .help = "Stop each run before anything that happens later than TIME, in "
+             "virtual time: 500ms, 1.5s, 5m or 1h. It is then undecided, and "
+             "counts as failed: exit status 1."},
+    {.name = "without",
+     .value = "LIST",
+     .type = &request_without,
+     .offset = offsetof(struct run_request, without),
+     .reach = REACH_REPEATS,
+     .commands = "run explain view",
+     .help = "Leave nemeses out, such as /nemeses/3,/nemeses/7 (counted from "
+             "0). They never act, and all other random choices stay the same."},
+    {.name = "no-checks",
+     .type = &option_flag,
+     .offset = offsetof(struct run_request, no_checks),
+     .reach = REACH_REPEATS,
+     .commands = "run",
+     .help = "Check no property and record no coverage, to measure what both "
+             "cost. The run and its hash stay the same."},
+    {.name = "double-check",
+     .value = "N",
+     .type = &option_count,
+     .offset = offsetof(struct run_request, double_check),
+     .reach = REACH_REPEATS,
+     .commands = "run sweep",
+     .help = "Run every Nth seed (those that N divides) twice, side by side, "
+             "and compare the two runs step by step; 1 is every seed. If they "
+             "differ, the run is not reproducible: raftsim prints both sides "
+             "of the first step that differs, and exits with 3."},
+    {.name = "draws",
+     .value = "SEEDS",
+     .type = &request_draws,
+     .offset = offsetof(struct run_request, draws),
+     .reach = REACH_REPEATS,
+     .commands = "run explain view",
+     .help = "Draw what the scenario leaves to the seed before the run (each "
+             "'one_of' and each 'chance' of a nemesis) from these 16 seeds "
+             "instead of --seed, each a part of it. Guided runs print them."},
+    {.name = "until-failure",
+     .type = &option_flag,
+     .offset = offsetof(struct run_request, until_failure),
+     .reach = REACH_WORKERS,
+     .commands = "run",
+     .help = "Stop at the first run that fails. Without --seeds, try seeds "
+             "without end, from --seed (default: 1)."},
+    {.name = "seeds",
+     .value = "A..B",
+     .type = &request_seeds,
+     .offset = offsetof(struct run_request, seeds),
+     .reach = REACH_WORKERS,
+     .commands = "run",
+     .help = "Run each FILE with the seeds from A to B, both included: all "
+             "files with one seed, then all with the next. Only runs that fail "
+             "are printed, one a line, and totals at the end; with --json, "
+             "every run."},
+    {.name = "guided",
+     .type = &option_flag,
+     .offset = offsetof(struct run_request, guided),
+     .reach = REACH_WORKERS,
+     .commands = "run sweep hunt",
+     .help = "Let the runs of many seeds learn from each other which clusters "
+             "and faults reach much in few steps. See GUIDED SWEEPS in "
+             "'raftsim help sweep'."},
+    {.name = "failures",
+     .value = "DIR",
+     .type = &option_text,
+     .offset = offsetof(struct run_request, failures),
+     .hint = HINT_DIRECTORY,
+     .reach = REACH_WORKERS,
+     .commands = "run",
+     .help = "Save each run that fails to a file in the directory DIR. The "
+             "file holds all that is needed to replay the run, even after the "
+             "code has changed. See 'raftsim help replay'."},
+    {.name = "max-alike",
+     .value = "N",
+     .type = &option_count,
+     .offset = offsetof(struct run_request, max_alike),
+     .preset = "10",
+     .reach = REACH_WORKERS,
+     .commands = "run sweep merge",
+     .help = "List and save at most N failures of the same kind for each "
+             "scenario that runs with many seeds. The others are only counted, "
+             "and are in the reports of a sweep."},
+    {.name = "strict",
+     .type = &option_flag,
+     .offset = offsetof(struct run_request, strict),
+     .commands = "run sweep merge",
+     .help = "Fail if a part of a scenario tested nothing, such as a crash of "
+             "a node that was down. Random faults fail only if no seed had "
+             "them, so run some hundred. For the shards of a sweep, give it to "
+             "'raftsim merge'."},
+    {.name = "trace",
+     .letter = 't',
+     .value = "FILE",
+     .type = &option_text,
+     .offset = offsetof(struct run_request, trace),
+     .hint = HINT_FILE,
+     .commands = "run replay",
+     .help = "Write the trace of the run to FILE, one record a step: when it "
+             "happened, at which node, what the node received and what it did. "
+             "'-' is standard output."},
+    {.name = "verbose",
+     .letter = 'v',
+     .type = &option_flag,
+     .offset = offsetof(struct run_request, verbose),
+     .reach = REACH_WORKERS,
+     .commands = "run replay",
+     .help = "Print the trace on standard error during the run."},
+    {.name = "json",
+     .letter = 'j',
+     .type = &option_flag,
+     .offset = offsetof(struct run_request, json),
+     .commands = "run replay",
+     .help = "Print each run's summary as one line of JSON, and nothing else, "
+             "on standard output. Seeds and hashes are strings."},
+    {.name = "quiet",
+     .letter = 'q',
+     .type = &option_flag,
+     .offset = offsetof(struct run_request, quiet),
+     .commands = "run sweep",
+     .help = "Print only failures and the final verdict, and no progress."},
+    {0},
+};
+
+/* The word for whose Raft runs a scenario (tools/load/node.h); never NULL. */
+const char *run_request_node(const struct run_request *request);
+
+/* The seed, the checks and the limits; all other options are zero. */
+struct sim_options run_request_simulation(const struct run_request *request);
+
+/* Loads the node that the request names, or else `saved`, which the file at
+ * `path` names (NULL: builtin), and puts its word into the request. As
+ * node_load() and node_load_saved(). */
+enum exit_code run_request_load(struct run_request *request, const char *saved,
+                                const char *path,
+                                const struct command_line *line,
+                                const struct sim_node_type **type);
+
+/* Whether the run of this seed is double-checked. */
+bool run_request_is_twice(const struct run_request *request, uint64_t seed);
+
+/* The request of one of its runs alone. `twice`: it takes a double check to see
+ * what is wrong. */
+struct run_request run_request_single(const struct run_request *request,
+                                      uint64_t seed, bool twice);
+
+/* A saved failure holds all that decides its run but the node. False, after
+ * saying so on stderr, if the request asks to change more of the one at `path`.
+ */
+bool run_request_fits_failure(const struct run_request *request,
+                              const char *path);
+
+/* Takes over the text of a scenario, and returns it as it is to be run. The
+ * request is written into the text, so that saved failures and the scenario's
+ * hash in a report carry it. A text that is not valid stays as it is. */
+char *run_request_edit(const struct run_request *request, char *bytes,
+                       size_t *size);
+
+/* input_read(), and then that. */
+char *run_request_read(const struct run_request *request, const char *path,
+                       size_t *size);
+
+/* The command line of a worker, to be freed: EXECUTABLE COMMAND --json, the
+ * options that `command` ("run", "replay") takes, and -- FILE... if there are
+ * files. */
+struct arguments run_request_argv(const struct run_request *request,
+                                  const char *executable, const char *command,
+                                  const char *const *files, size_t n_files);
+
+/* The command line for a person, quoted for a shell; to be freed: "raftsim
+ * explain f.json --seed 7 --rules". It has the options that `command` takes and
+ * that can change how a run ends. `path` may be NULL. */
+char *run_request_command(const struct run_request *request,
+                          const char *program, const char *command,
+                          const char *path);
+
+#endif
