@@ -1,6 +1,6 @@
-/* Whether a damage that took effect made a difference to any node: a cut of a
+/* Whether a fault that took effect made a difference to any node: a cut of a
  * node that is down does not, unless the node comes back before it ends. */
-#include "sim/faults/damage_internal.h"
+#include "sim/faults/injector_internal.h"
 
 #include "sim/base/memory.h"
 
@@ -10,10 +10,10 @@ static bool is_up(const struct sim_cluster *cluster, uint32_t node)
 }
 
 /* How often the nodes were started, and wrote in their latest lives. */
-static struct damage_use use_of(const struct sim_cluster *cluster,
-                                const struct sim_set *nodes)
+static struct fault_use use_of(const struct sim_cluster *cluster,
+                               const struct sim_set *nodes)
 {
-    struct damage_use use = {0, 0};
+    struct fault_use use = {0, 0};
     for (uint32_t node = sim_set_next(nodes, SIM_NONE); node != SIM_NONE;
          node = sim_set_next(nodes, node)) {
         use.lives += cluster->machines[node].lives;
@@ -35,31 +35,31 @@ static bool is_same(const struct sim_distribution *a,
 }
 
 static bool sets_usual_links(const struct sim_cluster *cluster,
-                             const struct damage *damage)
+                             const struct active_fault *fault)
 {
     const struct sim_link_settings *usual = &cluster->scenario->network;
-    const struct sim_weather *weather = &damage->action->weather;
+    const struct sim_weather *weather = &fault->action->weather;
     bool same =
-        damage->action->kind == SIM_ACTION_LINK &&
+        fault->action->kind == SIM_ACTION_LINK &&
         cluster->scenario->n_links == 0 &&
         (!weather->has_delay || is_same(&weather->delay, &usual->delay)) &&
         (!weather->has_drop || weather->drop_ppm == usual->drop_ppm) &&
         (!weather->has_duplicate ||
          weather->duplicate_ppm == usual->duplicate_ppm);
-    for (uint32_t i = 0; i < damage->reach.n_links; i++) {
-        struct sim_pair link = damage->reach.links[i];
+    for (uint32_t i = 0; i < fault->reach.n_links; i++) {
+        struct sim_pair link = fault->reach.links[i];
         same = same && sim_network_is_usual(cluster->network, link.a, link.b);
     }
     return same;
 }
 
-static bool sets_usual_disk(const struct sim_damages *damages,
-                            const struct damage *damage, uint32_t node)
+static bool sets_usual_disk(const struct sim_injector *injector,
+                            const struct active_fault *fault, uint32_t node)
 {
-    const struct sim_action *action = damage->action;
+    const struct sim_action *action = fault->action;
     struct sim_disk_of_node usual =
-        sim_scenario_disk(damages->cluster->scenario, node);
-    return damage__other(damages, damage, node) == NULL && !action->full &&
+        sim_scenario_disk(injector->cluster->scenario, node);
+    return injector__other(injector, fault, node) == NULL && !action->full &&
            !action->hangs &&
            (!action->has_write || is_same(&action->write, usual.write)) &&
            (!action->has_fsync || is_same(&action->fsync, usual.fsync)) &&
@@ -67,71 +67,71 @@ static bool sets_usual_disk(const struct sim_damages *damages,
             action->fsync_error_ppm == usual.fsync_error_ppm);
 }
 
-static bool sets_usual_clock(const struct sim_damages *damages,
-                             const struct damage *damage, uint32_t node)
+static bool sets_usual_clock(const struct sim_injector *injector,
+                             const struct active_fault *fault, uint32_t node)
 {
-    const struct damage *other = damage__other(damages, damage, node);
-    return damage->action->jump_us == 0 &&
-           damage->action->rate_ppm ==
+    const struct active_fault *other = injector__other(injector, fault, node);
+    return fault->action->jump_us == 0 &&
+           fault->action->rate_ppm ==
                (other != NULL
                     ? other->action->rate_ppm
-                    : damages->cluster->machines[node].usual_rate_ppm);
+                    : injector->cluster->machines[node].usual_rate_ppm);
 }
 
 /* --- why nothing feels it so far; NULL: something does -------------------- */
 
 static const char *look_at_links(const struct sim_cluster *cluster,
-                                 struct damage *damage)
+                                 struct active_fault *fault)
 {
-    if (sets_usual_links(cluster, damage)) {
+    if (sets_usual_links(cluster, fault)) {
         return SET_BEFORE;
     }
-    for (uint32_t i = 0; i < damage->reach.n_links; i++) {
-        struct sim_pair link = damage->reach.links[i];
+    for (uint32_t i = 0; i < fault->reach.n_links; i++) {
+        struct sim_pair link = fault->reach.links[i];
         if (is_up(cluster, link.a) && is_up(cluster, link.b)) {
             return NULL;
         }
         if (!is_up(cluster, link.a)) {
-            sim_set_add(&damage->awaited, link.a);
+            sim_set_add(&fault->awaited, link.a);
         }
         if (!is_up(cluster, link.b)) {
-            sim_set_add(&damage->awaited, link.b);
+            sim_set_add(&fault->awaited, link.b);
         }
     }
     return "each link that it selected led to or from a node that was down all "
            "the time";
 }
 
-static const char *look_at_disks(const struct sim_damages *damages,
-                                 struct damage *damage)
+static const char *look_at_disks(const struct sim_injector *injector,
+                                 struct active_fault *fault)
 {
     const char *idle = SET_BEFORE;
-    for (uint32_t i = 0; i < damage->reach.nodes.count; i++) {
-        uint32_t node = damage->reach.nodes.nodes[i];
-        if (sets_usual_disk(damages, damage, node)) {
+    for (uint32_t i = 0; i < fault->reach.nodes.count; i++) {
+        uint32_t node = fault->reach.nodes.nodes[i];
+        if (sets_usual_disk(injector, fault, node)) {
             continue;
         }
-        if (sim_disk_has_unfinished(damages->cluster->machines[node].disk)) {
+        if (sim_disk_has_unfinished(injector->cluster->machines[node].disk)) {
             return NULL;
         }
-        sim_set_add(&damage->awaited, node);
+        sim_set_add(&fault->awaited, node);
         idle = "no node that it selected wrote anything in that time";
     }
     return idle;
 }
 
-static const char *look_at_clocks(const struct sim_damages *damages,
-                                  struct damage *damage)
+static const char *look_at_clocks(const struct sim_injector *injector,
+                                  struct active_fault *fault)
 {
     const char *idle = "no node that it selected was up in that time";
-    for (uint32_t i = 0; i < damage->reach.nodes.count; i++) {
-        uint32_t node = damage->reach.nodes.nodes[i];
-        if (sets_usual_clock(damages, damage, node)) {
+    for (uint32_t i = 0; i < fault->reach.nodes.count; i++) {
+        uint32_t node = fault->reach.nodes.nodes[i];
+        if (sets_usual_clock(injector, fault, node)) {
             idle = SET_BEFORE;
-        } else if (is_up(damages->cluster, node)) {
+        } else if (is_up(injector->cluster, node)) {
             return NULL;
-        } else if (damage->action->has_rate) {
-            sim_set_add(&damage->awaited, node);
+        } else if (fault->action->has_rate) {
+            sim_set_add(&fault->awaited, node);
         }
     }
     return idle;
@@ -140,71 +140,72 @@ static const char *look_at_clocks(const struct sim_damages *damages,
 /* --- notes ---------------------------------------------------------------- */
 
 /* The place of its action among the steps and nemeses. */
-static struct damage_note *note_of(const struct sim_damages *damages,
-                                   const struct sim_action *action)
+static struct fault_note *note_of(const struct sim_injector *injector,
+                                  const struct sim_action *action)
 {
-    const struct sim_scenario *scenario = damages->cluster->scenario;
+    const struct sim_scenario *scenario = injector->cluster->scenario;
     size_t place = action->place;
     if (place < scenario->n_faults &&
         action == &scenario->faults[place].action) {
-        return &damages->notes[place];
+        return &injector->notes[place];
     }
     return place < scenario->n_nemeses &&
                    action == &scenario->nemeses[place].action
-               ? &damages->notes[scenario->n_faults + place]
+               ? &injector->notes[scenario->n_faults + place]
                : NULL;
 }
 
-void damage__begin_notes(struct sim_damages *damages)
+void injector__begin_notes(struct sim_injector *injector)
 {
-    const struct sim_scenario *scenario = damages->cluster->scenario;
-    damages->notes =
+    const struct sim_scenario *scenario = injector->cluster->scenario;
+    injector->notes =
         sim_calloc((size_t)scenario->n_faults + scenario->n_nemeses,
-                   sizeof *damages->notes);
+                   sizeof *injector->notes);
 }
 
-void damage__note(struct sim_damages *damages, struct damage *damage)
+void injector__note(struct sim_injector *injector, struct active_fault *fault)
 {
-    struct damage_note *note = note_of(damages, damage->action);
-    damage->awaited = (struct sim_set){{0}};
-    damage->idle = damage__is_about_links(damage)
-                       ? look_at_links(damages->cluster, damage)
-                   : damage->action->kind == SIM_ACTION_DISK
-                       ? look_at_disks(damages, damage)
-                   : damage->action->kind == SIM_ACTION_CLOCK
-                       ? look_at_clocks(damages, damage)
-                       : NULL;
-    damage->used = use_of(damages->cluster, &damage->awaited);
+    struct fault_note *note = note_of(injector, fault->action);
+    fault->awaited = (struct sim_set){{0}};
+    fault->idle = injector__is_about_links(fault)
+                      ? look_at_links(injector->cluster, fault)
+                  : fault->action->kind == SIM_ACTION_DISK
+                      ? look_at_disks(injector, fault)
+                  : fault->action->kind == SIM_ACTION_CLOCK
+                      ? look_at_clocks(injector, fault)
+                      : NULL;
+    fault->used = use_of(injector->cluster, &fault->awaited);
     if (note != NULL) {
-        note->felt = note->felt || damage->idle == NULL;
-        note->idle = damage->idle;
+        note->felt = note->felt || fault->idle == NULL;
+        note->idle = fault->idle;
     }
 }
 
-void damage__settle(const struct sim_damages *damages, struct damage *damage)
+void injector__settle(const struct sim_injector *injector,
+                      struct active_fault *fault)
 {
-    struct damage_note *note = note_of(damages, damage->action);
-    struct damage_use used = use_of(damages->cluster, &damage->awaited);
-    if (note != NULL && damage->idle != NULL) {
-        note->felt = note->felt || used.lives != damage->used.lives ||
-                     used.writes != damage->used.writes;
-        damage->idle = NULL; /* what comes later is not its doing */
+    struct fault_note *note = note_of(injector, fault->action);
+    struct fault_use used = use_of(injector->cluster, &fault->awaited);
+    if (note != NULL && fault->idle != NULL) {
+        note->felt = note->felt || used.lives != fault->used.lives ||
+                     used.writes != fault->used.writes;
+        fault->idle = NULL; /* what comes later is not its doing */
     }
 }
 
-void damage__settle_all(const struct sim_damages *damages)
+void injector__settle_all(const struct sim_injector *injector)
 {
-    for (uint32_t i = 0; i < damages->n_items; i++) {
-        if (damages->items[i].serial != 0) {
-            damage__settle(damages, &damages->items[i]);
+    for (uint32_t i = 0; i < injector->n_items; i++) {
+        if (injector->items[i].serial != 0) {
+            injector__settle(injector, &injector->items[i]);
         }
     }
 }
 
-const char *sim_damages_why_idle(const struct sim_damages *damages,
-                                 const struct sim_action *action)
+const char *sim_injector_why_idle(const struct sim_injector *injector,
+                                  const struct sim_action *action)
 {
-    damage__settle_all(damages);
-    const struct damage_note *note = note_of(damages, action);
+    injector__settle_all(injector);
+    const struct fault_note *note = note_of(injector, action);
     return note == NULL || note->felt ? NULL : note->idle;
 }

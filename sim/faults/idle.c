@@ -28,7 +28,7 @@ static const char *why_step_was_idle(const struct sim_faults *faults,
         return sim_action_type(action)->idle;
     }
     return step->idle != NULL ? step->idle
-                              : sim_damages_why_idle(faults->damages, action);
+                              : sim_injector_why_idle(faults->injector, action);
 }
 
 static void remark_step(struct sim_faults *faults, uint32_t i, bool whole,
@@ -60,9 +60,9 @@ static void remark_nemesis(const struct sim_faults *faults, uint32_t i,
     const struct sim_nemesis *nemesis = &faults->cluster->scenario->nemeses[i];
     const struct faults_nemesis *state = &faults->nemeses[i];
     const char *name = sim_action_name(nemesis->action.kind);
-    const char *idle =
-        state->struck ? sim_damages_why_idle(faults->damages, &nemesis->action)
-                      : state->idle;
+    const char *idle = state->struck ? sim_injector_why_idle(faults->injector,
+                                                             &nemesis->action)
+                                     : state->idle;
     char pointer[POINTER_SIZE];
     char event[SIM_TRIGGER_TEXT_SIZE];
     snprintf(pointer, sizeof pointer, "/nemeses/%u", (unsigned)i);

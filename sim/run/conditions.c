@@ -12,12 +12,12 @@ static int32_t rate_of(struct sim_clock clock, uint64_t now_us)
 }
 
 static void note(const struct sim_cluster *cluster,
-                 const struct sim_damages *damages)
+                 const struct sim_injector *injector)
 {
     struct rec_conditions now = {
-        .disks = sim_damages_nodes(damages, SIM_ACTION_DISK),
-        .clocks = sim_damages_nodes(damages, SIM_ACTION_CLOCK),
-        .links = sim_damages_has_links(damages)};
+        .disks = sim_injector_nodes(injector, SIM_ACTION_DISK),
+        .clocks = sim_injector_nodes(injector, SIM_ACTION_CLOCK),
+        .links = sim_injector_has_links(injector)};
     for (uint32_t node = 1; node <= cluster->n; node++) {
         const struct sim_machine *machine = &cluster->machines[node];
         if (!sim_cluster_is_up(cluster, node)) {
@@ -48,7 +48,7 @@ static void note(const struct sim_cluster *cluster,
 
 void sim_conditions_look(struct sim_conditions *seen,
                          const struct sim_cluster *cluster,
-                         const struct sim_damages *damages,
+                         const struct sim_injector *injector,
                          const struct sim_faults *faults, bool undone)
 {
     struct sim_conditions now = {.noted = true,
@@ -60,6 +60,6 @@ void sim_conditions_look(struct sim_conditions *seen,
         now.starts != seen->starts || now.crashes != seen->crashes ||
         now.n_running != seen->n_running) {
         *seen = now;
-        note(cluster, damages);
+        note(cluster, injector);
     }
 }

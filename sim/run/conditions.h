@@ -17,7 +17,7 @@ struct sim_conditions {
  * not. */
 void sim_conditions_look(struct sim_conditions *seen,
                          const struct sim_cluster *cluster,
-                         const struct sim_damages *damages,
+                         const struct sim_injector *injector,
                          const struct sim_faults *faults, bool undone);
 
 #endif

@@ -127,12 +127,12 @@ static struct sim_set find_usable(const struct sim_cluster *cluster,
 }
 
 bool sim_majority_works(const struct sim_cluster *cluster,
-                        const struct sim_damages *damages, bool leader_stays)
+                        const struct sim_injector *injector, bool leader_stays)
 {
     const struct sim_configuration *members = sim_cluster_members(cluster);
     const struct sim_node_options *raft = &cluster->scenario->raft;
-    struct sim_set disks = sim_damages_nodes(damages, SIM_ACTION_DISK);
-    struct sim_set clocks = sim_damages_nodes(damages, SIM_ACTION_CLOCK);
+    struct sim_set disks = sim_injector_nodes(injector, SIM_ACTION_DISK);
+    struct sim_set clocks = sim_injector_nodes(injector, SIM_ACTION_CLOCK);
     struct sim_set damaged = sim_set_union(&disks, &clocks);
     struct sim_set usable = find_usable(cluster, &members->voters, &damaged);
     struct sim_set core = find_core(cluster, &usable);

@@ -15,7 +15,7 @@
 #ifndef SIM_MAJORITY_H
 #define SIM_MAJORITY_H
 
-#include "sim/faults/damage.h"
+#include "sim/faults/injector.h"
 #include "sim/world/cluster.h"
 
 /* Whether, by the scenario, no heartbeat is lost, or so late that a follower
@@ -25,6 +25,6 @@ bool sim_majority_is_timely(const struct sim_cluster *cluster);
 /* Whether a majority works at this moment. `leader_stays`: and, once it has a
  * leader, nothing makes correct nodes elect another one. */
 bool sim_majority_works(const struct sim_cluster *cluster,
-                        const struct sim_damages *damages, bool leader_stays);
+                        const struct sim_injector *injector, bool leader_stays);
 
 #endif

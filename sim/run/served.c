@@ -14,7 +14,7 @@
 
 struct sim_served sim_served_new(struct sim_cluster *cluster,
                                  const struct sim_clients *clients,
-                                 const struct sim_damages *damages,
+                                 const struct sim_injector *injector,
                                  const struct sim_faults *faults,
                                  const struct sim_operator *op)
 {
@@ -27,7 +27,7 @@ struct sim_served sim_served_new(struct sim_cluster *cluster,
     return (struct sim_served){
         .cluster = cluster,
         .clients = clients,
-        .damages = damages,
+        .injector = injector,
         .faults = faults,
         .op = op,
         .on = expects_progress && cluster->checker != NULL &&
@@ -81,7 +81,7 @@ static void look_at_elections(struct sim_served *served)
     }
     uint64_t elections = cluster->elections - served->elections;
     if (elections > cluster->n &&
-        sim_majority_works(cluster, served->damages, true)) {
+        sim_majority_works(cluster, served->injector, true)) {
         snprintf(text, sizeof text,
                  "leaders do not stay: %" PRIu64 " were elected since %" PRIu64
                  ".%06" PRIu64 " s, although a majority works and nothing has "
@@ -106,7 +106,7 @@ static void look_at_clients(struct sim_served *served)
     if (cluster->now_us - served->since_us >= served->within_us &&
         sim_clients_find_unserved(
             served->clients, cluster->now_us - served->within_us, &unserved) &&
-        sim_majority_works(cluster, served->damages, false)) {
+        sim_majority_works(cluster, served->injector, false)) {
         snprintf(text, sizeof text,
                  "client %" PRIu32 " has been waiting for a %s since %" PRIu64
                  ".%06" PRIu64 " s, and no other client got one, although a "

@@ -26,7 +26,7 @@ struct sim_served_state {
 struct sim_served {
     struct sim_cluster *cluster;
     const struct sim_clients *clients;
-    const struct sim_damages *damages;
+    const struct sim_injector *injector;
     const struct sim_faults *faults;
     const struct sim_operator *op;
     bool on;
@@ -42,7 +42,7 @@ struct sim_served {
 /* All outlive it. */
 struct sim_served sim_served_new(struct sim_cluster *cluster,
                                  const struct sim_clients *clients,
-                                 const struct sim_damages *damages,
+                                 const struct sim_injector *injector,
                                  const struct sim_faults *faults,
                                  const struct sim_operator *op);
 

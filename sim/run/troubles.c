@@ -65,7 +65,7 @@ static uint32_t look_at_node(const struct sim_troubles *troubles, uint32_t node,
         bit(CLIENTS_CUT, machine->requests_cut + machine->answers_cut > 0) |
         bit(DISK, sim_set_has(disks, node)) |
         bit(LEADS, machine->node != NULL && machine->view.role == SIM_LEADER);
-    if (sim_damages_count(troubles->damages) > 0) {
+    if (sim_injector_count(troubles->injector) > 0) {
         state |=
             look_at_links(cluster, node, &sim_cluster_members(cluster)->voters);
         if (cluster->leader != SIM_NONE && cluster->leader != node) {
@@ -147,7 +147,7 @@ static void look_at_all(struct sim_troubles *troubles)
 {
     const struct sim_cluster *cluster = troubles->cluster;
     struct sim_set disks =
-        sim_damages_nodes(troubles->damages, SIM_ACTION_DISK);
+        sim_injector_nodes(troubles->injector, SIM_ACTION_DISK);
     note(troubles, SIM_NONE,
          bit(LEADERLESS, cluster->leader == SIM_NONE) |
              look_at_majority(cluster));
@@ -333,13 +333,13 @@ static void judge(struct sim_wait_judge *base, struct sim_wait *wait)
 
 void sim_troubles_init(struct sim_troubles *troubles,
                        const struct sim_cluster *cluster,
-                       const struct sim_damages *damages,
+                       const struct sim_injector *injector,
                        const struct sim_faults *faults)
 {
     *troubles = (struct sim_troubles){
         .base = {judge},
         .cluster = cluster,
-        .damages = damages,
+        .injector = injector,
         .faults = faults,
     };
 }

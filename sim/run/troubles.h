@@ -11,8 +11,8 @@
 #define SIM_TROUBLES_H
 
 #include "sim/clients/waits.h"
-#include "sim/faults/damage.h"
 #include "sim/faults/faults.h"
+#include "sim/faults/injector.h"
 #include "sim/world/cluster.h"
 
 struct sim_trouble_note {
@@ -24,7 +24,7 @@ struct sim_trouble_note {
 struct sim_troubles {
     struct sim_wait_judge base;
     const struct sim_cluster *cluster;
-    const struct sim_damages *damages;
+    const struct sim_injector *injector;
     const struct sim_faults *faults;
     uint64_t seen; /* faults and changes of roles, at the last look */
     struct sim_trouble_note *notes; /* oldest first */
@@ -36,7 +36,7 @@ struct sim_troubles {
 /* All outlive it. Sets up `*troubles`, whose address must stay. */
 void sim_troubles_init(struct sim_troubles *troubles,
                        const struct sim_cluster *cluster,
-                       const struct sim_damages *damages,
+                       const struct sim_injector *injector,
                        const struct sim_faults *faults);
 void sim_troubles_free(struct sim_troubles *troubles);
 

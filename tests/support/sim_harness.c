@@ -121,9 +121,9 @@ struct rig *rig_new(const char *text, uint64_t seed,
     rig->clients =
         sim_clients_new(&rig->scenario->workload, rig->scenario->nodes,
                         options.node_type->features, seed);
-    rig->damages = sim_damages_new(rig->cluster, rig->clients);
+    rig->injector = sim_injector_new(rig->cluster, rig->clients);
     rig->op = sim_operator_new(rig->cluster);
-    rig->faults = sim_faults_new(rig->cluster, rig->damages, rig->op, seed);
+    rig->faults = sim_faults_new(rig->cluster, rig->injector, rig->op, seed);
     for (uint32_t node = 1; node <= rig->scenario->nodes; node++) {
         sim_cluster_start(rig->cluster, node);
     }
@@ -139,7 +139,7 @@ void rig_free(struct rig *rig)
 {
     sim_faults_free(rig->faults);
     sim_operator_free(rig->op);
-    sim_damages_free(rig->damages);
+    sim_injector_free(rig->injector);
     sim_clients_free(rig->clients);
     sim_cluster_free(rig->cluster);
     sim_event_queue_free(rig->queue);
@@ -236,7 +236,7 @@ void rig_step(struct rig *rig)
         sim_faults_step_due(rig->faults, event.a);
         break;
     case SIM_QUEUE_UNDO:
-        sim_damage_undo(rig->damages, event.a, event.b);
+        sim_injector_undo(rig->injector, event.a, event.b);
         break;
     case SIM_QUEUE_NEMESIS:
         sim_faults_nemesis_due(rig->faults, event.a, (uint32_t)event.b);
@@ -288,8 +288,8 @@ bool rig_do(struct rig *rig, uint32_t place)
         free(reach.links);
         return found;
     }
-    return sim_damage_do(rig->damages, &fault->action, &rig->prng,
-                         fault->has_duration ? &fault->duration_us : NULL);
+    return sim_injector_apply(rig->injector, &fault->action, &rig->prng,
+                              fault->has_duration ? &fault->duration_us : NULL);
 }
 
 uint64_t rig_open_links(const struct rig *rig, uint32_t from)

@@ -12,11 +12,11 @@
 #ifndef TESTS_SIM_HARNESS_H
 #define TESTS_SIM_HARNESS_H
 
+#include "sim/builtin/raft_node.h"
+#include "sim/faults/faults.h"
+#include "sim/faults/injector.h"
 #include "sim/simulation.h"
 #include "sim/world/cluster.h"
-#include "sim/faults/damage.h"
-#include "sim/faults/faults.h"
-#include "sim/builtin/raft_node.h"
 
 /* Collects the text of a trace, with a NUL at its end. */
 struct harness_text {
@@ -58,7 +58,7 @@ struct rig {
     struct sim_event_queue *queue;
     struct sim_cluster *cluster;
     struct sim_clients *clients;
-    struct sim_damages *damages;
+    struct sim_injector *injector;
     struct sim_operator *op;
     struct sim_faults *faults;
     struct sim_prng prng; /* of the damage done by hand */

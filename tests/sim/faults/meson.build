@@ -1,6 +1,6 @@
 units += {'sim_faults': files(
   'test_asks.c',
-  'test_damage.c',
+  'test_injector.c',
   'test_faults.c',
   'test_nemeses.c',
   'test_operator.c',

@@ -242,10 +242,11 @@ Test(cluster_disks, enough_sound_disks_are_left)
         struct rig *rig = rig_new(list[i].text, 1, NULL);
         for (uint32_t step = 0; step < rig->scenario->n_faults; step++) {
             const struct sim_fault *fault = &rig->scenario->faults[step];
-            cr_expect_eq(
-                sim_damage_do(rig->damages, &fault->action, &rig->prng, NULL),
-                list[i].happens[step] ? SIM_DAMAGE_DONE : SIM_DAMAGE_NO_EFFECT,
-                "case %zu, step %u", i, step);
+            cr_expect_eq(sim_injector_apply(rig->injector, &fault->action,
+                                            &rig->prng, NULL),
+                         list[i].happens[step] ? SIM_FAULT_DONE
+                                               : SIM_FAULT_NO_EFFECT,
+                         "case %zu, step %u", i, step);
         }
         rig_free(rig);
     }

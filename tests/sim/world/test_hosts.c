@@ -74,14 +74,14 @@ Test(hosts, a_leader_hands_over_before_it_stops)
         uint64_t begun_us = rig->cluster->now_us;
         cr_assert(rig_do(rig, 0));
         cr_expect(sim_cluster_is_up(rig->cluster, leader));
-        cr_expect_eq(sim_damages_count(rig->damages), 1);
+        cr_expect_eq(sim_injector_count(rig->injector), 1);
         rig_run_until(rig, begun_us + 50 * MS);
         cr_expect_not(sim_cluster_is_up(rig->cluster, leader));
         cr_expect_neq(rig->cluster->leader, SIM_NONE);
         cr_expect_eq(rig->cluster->elections, 2);
         rig_run_until(rig, begun_us + 2001 * MS);
         cr_expect(sim_cluster_is_up(rig->cluster, leader));
-        cr_expect_eq(sim_damages_count(rig->damages), 0);
+        cr_expect_eq(sim_injector_count(rig->injector), 0);
         rig_free(rig);
     }
 }
@@ -112,7 +112,7 @@ Test(hosts, a_stop_that_ends_before_the_leader_handed_over_is_none)
     cr_assert(rig_do(rig, 2));
     cr_assert(rig_do(rig, 3));
     rig_run_until(rig, rig->cluster->now_us + 2 * MS);
-    cr_expect_eq(sim_damages_count(rig->damages), 0);
+    cr_expect_eq(sim_injector_count(rig->injector), 0);
     rig_run_until(rig, rig->cluster->now_us + 1000 * MS);
     cr_expect(sim_cluster_is_up(rig->cluster, leader));
     rig_free(rig);

@@ -39,7 +39,7 @@ static bool is_network_whole(const struct rig *rig)
 
 #define B(node) (UINT64_C(1) << (node))
 
-Test(damage, cuts_exactly_these_links)
+Test(injector, cuts_exactly_these_links)
 {
     static const struct {
         const char *text;
@@ -100,7 +100,7 @@ static void check_bridge(const struct rig *rig, uint32_t bridge,
     *halves |= half;
 }
 
-Test(damage, a_bridge_sees_two_halves)
+Test(injector, a_bridge_sees_two_halves)
 {
     static const char *const texts[] = {
         CLUSTER(3, STEP("'bridge': 2")), CLUSTER(4, STEP("'bridge': 1")),
@@ -120,7 +120,7 @@ Test(damage, a_bridge_sees_two_halves)
     }
 }
 
-Test(damage, a_clog_holds_and_does_not_block)
+Test(injector, a_clog_holds_and_does_not_block)
 {
     struct rig *rig = rig_new(
         CLUSTER(3, STEP("'clog': {'from': 1, 'to': 2}") "," STEP(
@@ -138,7 +138,7 @@ Test(damage, a_clog_holds_and_does_not_block)
     rig_free(rig);
 }
 
-Test(damage, does_nothing_without_its_target)
+Test(injector, does_nothing_without_its_target)
 {
     struct rig *rig = rig_new(
         CLUSTER(
@@ -157,11 +157,11 @@ Test(damage, does_nothing_without_its_target)
     }
     cr_expect(is_network_whole(rig));
     cr_expect(sim_cluster_is_whole(rig->cluster));
-    cr_expect_eq(sim_damages_count(rig->damages), 0);
+    cr_expect_eq(sim_injector_count(rig->injector), 0);
     rig_free(rig);
 }
 
-Test(damage, overlapping_cuts_are_undone_one_by_one)
+Test(injector, overlapping_cuts_are_undone_one_by_one)
 {
     struct rig *rig =
         rig_new(CLUSTER(3, STEP("'isolate': 1, 'for': '20ms'") "," STEP(
@@ -172,21 +172,21 @@ Test(damage, overlapping_cuts_are_undone_one_by_one)
     for (uint32_t i = 0; i < 3; i++) {
         cr_assert(rig_do(rig, i));
     }
-    cr_expect_eq(sim_damages_count(rig->damages), 3);
+    cr_expect_eq(sim_injector_count(rig->injector), 3);
     rig_run_until(rig, 20 * MS - 1);
     cr_expect_eq(rig_open_links(rig, 1), 0);
-    cr_expect_eq(sim_damages_count(rig->damages), 2);
+    cr_expect_eq(sim_injector_count(rig->injector), 2);
     rig_run_until(rig, 20 * MS);
     cr_expect_eq(rig_open_links(rig, 1), B(3));
     cr_expect_eq(rig_open_links(rig, 2), 0);
     rig_run_until(rig, 30 * MS);
     cr_expect(is_network_whole(rig));
-    cr_expect_eq(sim_damages_count(rig->damages), 0);
+    cr_expect_eq(sim_injector_count(rig->injector), 0);
     rig_free(rig);
 }
 
 /* Slots of damages are used again; an old undo must not hit the new tenant. */
-Test(damage, an_undo_after_healing_is_none)
+Test(injector, an_undo_after_healing_is_none)
 {
     struct rig *rig =
         rig_new(CLUSTER(3, STEP("'isolate': 1, 'for': '20ms'") "," STEP(
@@ -198,7 +198,7 @@ Test(damage, an_undo_after_healing_is_none)
     cr_assert(rig_do(rig, 2));
     rig_run_until(rig, 50 * MS);
     cr_expect_eq(rig_open_links(rig, 2), 0);
-    cr_expect_eq(sim_damages_count(rig->damages), 1);
+    cr_expect_eq(sim_injector_count(rig->injector), 1);
     rig_free(rig);
 }
 
@@ -213,7 +213,7 @@ static uint64_t heard(const struct rig *rig, uint32_t node, uint32_t from)
     return count;
 }
 
-Test(damage, other_weather_and_back)
+Test(injector, other_weather_and_back)
 {
     struct rig *rig = rig_new(
         CLUSTER(3, STEP("'link': {'from': 1, 'to': 2, 'drop': 1}, 'for': "
@@ -234,7 +234,7 @@ Test(damage, other_weather_and_back)
 
 /* --- clogs ---------------------------------------------------------------- */
 
-Test(damage, a_clog_lets_go_in_order)
+Test(injector, a_clog_lets_go_in_order)
 {
     struct rig *rig = rig_new(
         CLUSTER(3, STEP("'clog': {'from': [1, 3], 'to': 2}, 'for': '55ms'")), 1,
@@ -258,7 +258,7 @@ Test(damage, a_clog_lets_go_in_order)
     rig_free(rig);
 }
 
-Test(damage, overlapping_clogs_let_go_at_the_last_one)
+Test(injector, overlapping_clogs_let_go_at_the_last_one)
 {
     struct rig *rig = rig_new(
         CLUSTER(2, STEP("'clog': {'from': 1, 'to': 2}, 'for': '25ms'") "," STEP(
@@ -274,7 +274,7 @@ Test(damage, overlapping_clogs_let_go_at_the_last_one)
     rig_free(rig);
 }
 
-Test(damage, what_a_clog_lets_go_may_find_the_node_down)
+Test(injector, what_a_clog_lets_go_may_find_the_node_down)
 {
     struct rig *rig =
         rig_new(CLUSTER(2, STEP("'clog': {'from': 1, 'to': 2}") "," STEP(
@@ -294,7 +294,7 @@ Test(damage, what_a_clog_lets_go_may_find_the_node_down)
 
 /* Finished writes, timers, messages and commands, in the order in which they
  * came; nothing leaves meanwhile. */
-Test(damage, a_pause_piles_up_and_resumes_in_order)
+Test(injector, a_pause_piles_up_and_resumes_in_order)
 {
     static const struct {
         enum sim_input_kind kind;
@@ -333,7 +333,7 @@ Test(damage, a_pause_piles_up_and_resumes_in_order)
     rig_free(rig);
 }
 
-Test(damage, a_crash_ends_a_pause_and_loses_what_piled_up)
+Test(injector, a_crash_ends_a_pause_and_loses_what_piled_up)
 {
     struct rig *rig =
         rig_new(CLUSTER(2, STEP("'pause': 2, 'for': '50ms'") "," STEP(
@@ -355,7 +355,7 @@ Test(damage, a_crash_ends_a_pause_and_loses_what_piled_up)
     rig_free(rig);
 }
 
-Test(damage, nothing_happens_to_those_it_does_not_apply_to)
+Test(injector, nothing_happens_to_those_it_does_not_apply_to)
 {
     struct rig *rig = rig_new(
         CLUSTER(
@@ -387,7 +387,7 @@ Test(damage, nothing_happens_to_those_it_does_not_apply_to)
 
 /* --- crashes -------------------------------------------------------------- */
 
-Test(damage, a_crash_for_a_time_restarts)
+Test(injector, a_crash_for_a_time_restarts)
 {
     struct rig *rig = rig_new(
         CLUSTER(3,
@@ -405,7 +405,7 @@ Test(damage, a_crash_for_a_time_restarts)
     rig_free(rig);
 }
 
-Test(damage, unfinished_writes_are_lost_kept_or_left_to_chance)
+Test(injector, unfinished_writes_are_lost_kept_or_left_to_chance)
 {
     static const struct {
         const char *text;
@@ -441,7 +441,7 @@ Test(damage, unfinished_writes_are_lost_kept_or_left_to_chance)
 }
 
 /* A machine is brought back when the last damage that holds it ends. */
-Test(damage, overlapping_crashes_and_pauses_end_with_the_last)
+Test(injector, overlapping_crashes_and_pauses_end_with_the_last)
 {
     struct rig *rig = rig_new(
         CLUSTER(
@@ -467,8 +467,8 @@ Test(damage, overlapping_crashes_and_pauses_end_with_the_last)
     rig_free(rig);
 }
 
-/* Machines say themselves whether they are down (sim/faults/damage.h). */
-Test(damage, machines_are_not_counted)
+/* Machines say themselves whether they are down (sim/faults/injector.h). */
+Test(injector, machines_are_not_counted)
 {
     struct rig *rig = rig_new(
         CLUSTER(2, STEP("'crash': 1, 'for': '30ms'") "," STEP(
@@ -476,10 +476,10 @@ Test(damage, machines_are_not_counted)
         1, &echo_node_type);
     cr_assert(rig_do(rig, 0));
     cr_assert(rig_do(rig, 1));
-    cr_expect_eq(sim_damages_count(rig->damages), 0);
+    cr_expect_eq(sim_injector_count(rig->injector), 0);
     rig_run_until(rig, 30 * MS);
     cr_expect(sim_cluster_is_whole(rig->cluster));
-    cr_expect_eq(sim_damages_count(rig->damages), 0);
+    cr_expect_eq(sim_injector_count(rig->injector), 0);
     rig_free(rig);
 }
 
@@ -521,7 +521,7 @@ static uint64_t write_us(struct rig *rig, uint32_t propose)
             "ms'") "," STEP("'disk': {'nodes': 1, 'write': '1ms'}, 'for': "    \
                             "'50ms'") "," STEP("'heal': 'network'") "," STEP("'heal': 'all'"))
 
-Test(damage, a_slow_disk_is_restored_by_time_and_by_healing)
+Test(injector, a_slow_disk_is_restored_by_time_and_by_healing)
 {
     struct rig *rig = rig_new(DISKS, 1, &echo_node_type);
     cr_expect_eq(write_us(rig, 0), 2 * MS);
@@ -537,7 +537,7 @@ Test(damage, a_slow_disk_is_restored_by_time_and_by_healing)
     rig_free(rig);
 }
 
-Test(damage, overlapping_slow_disks_are_undone_one_by_one)
+Test(injector, overlapping_slow_disks_are_undone_one_by_one)
 {
     struct rig *rig = rig_new(DISKS, 1, &echo_node_type);
     cr_assert(rig_do(rig, 1));
@@ -555,7 +555,7 @@ Test(damage, overlapping_slow_disks_are_undone_one_by_one)
         STEP("'clock': {'nodes': 1, 'rate': '100%'}, 'for': '100ms'") "," STEP("'clock': {'nodes': 1, 'rate': '-50%'}, 'for': '50ms'") "," STEP( \
             "'clock': {'nodes': 1, 'jump': '7ms'}") "," STEP("'heal': 'all'"))
 
-Test(damage, a_fast_clock_ticks_faster_for_its_time)
+Test(injector, a_fast_clock_ticks_faster_for_its_time)
 {
     struct rig *rig = rig_new(CLOCKS, 1, &echo_node_type);
     cr_assert(rig_do(rig, 0));
@@ -571,7 +571,7 @@ Test(damage, a_fast_clock_ticks_faster_for_its_time)
 }
 
 /* Back to the rate of /clocks. */
-Test(damage, a_clock_goes_back_to_its_usual_rate)
+Test(injector, a_clock_goes_back_to_its_usual_rate)
 {
     struct rig *rig = rig_new(
         "{'description': 'x', 'nodes': 1, 'duration': '100s', 'clocks':"
@@ -587,7 +587,7 @@ Test(damage, a_clock_goes_back_to_its_usual_rate)
     rig_free(rig);
 }
 
-Test(damage, overlapping_clock_rates_are_undone_one_by_one)
+Test(injector, overlapping_clock_rates_are_undone_one_by_one)
 {
     struct rig *rig = rig_new(CLOCKS, 1, &echo_node_type);
     cr_assert(rig_do(rig, 0));
@@ -600,12 +600,12 @@ Test(damage, overlapping_clock_rates_are_undone_one_by_one)
 }
 
 /* A jump lasts no time: it counts as no damage and is never taken back. */
-Test(damage, a_clock_jumps_for_good)
+Test(injector, a_clock_jumps_for_good)
 {
     struct rig *rig = rig_new(CLOCKS, 1, &echo_node_type);
     rig_run_until(rig, 5 * MS);
     cr_assert(rig_do(rig, 2));
-    cr_expect_eq(sim_damages_count(rig->damages), 0);
+    cr_expect_eq(sim_injector_count(rig->injector), 0);
     rig_run_until(rig, 5 * MS);
     cr_expect_eq(rig_echo(rig, 1)->ticks, 1);
     cr_expect_eq(rig_echo(rig, 1)->inputs[1].now_us, 12 * MS);
@@ -626,7 +626,7 @@ Test(damage, a_clock_jumps_for_good)
                                                                                        "'-50%'}") "," STEP("'heal': "   \
                                                                                                            "'network'") "," STEP("'heal': 'all'")
 
-Test(damage, healing_the_network_leaves_machines_alone)
+Test(injector, healing_the_network_leaves_machines_alone)
 {
     struct rig *rig = rig_new(CLUSTER(3, SICK), 1, &echo_node_type);
     for (uint32_t i = 0; i < 7; i++) {
@@ -640,7 +640,7 @@ Test(damage, healing_the_network_leaves_machines_alone)
     rig_free(rig);
 }
 
-Test(damage, healing_all_brings_everything_back)
+Test(injector, healing_all_brings_everything_back)
 {
     struct rig *rig = rig_new(CLUSTER(3, SICK), 1, &echo_node_type);
     for (uint32_t i = 0; i < 6; i++) {
@@ -650,7 +650,7 @@ Test(damage, healing_all_brings_everything_back)
     cr_assert(rig_do(rig, 7));
     cr_expect(is_network_whole(rig));
     cr_expect(sim_cluster_is_whole(rig->cluster));
-    cr_expect_eq(sim_damages_count(rig->damages), 0);
+    cr_expect_eq(sim_injector_count(rig->injector), 0);
     uint64_t before = rig_echo(rig, 3)->ticks;
     rig_run_until(rig, 115 * MS);
     cr_expect_eq(rig_echo(rig, 3)->ticks, before + 10);
