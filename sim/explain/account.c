@@ -87,11 +87,6 @@ static void add_beginning(struct why_account *account)
     }
 }
 
-static bool begins_with(const char *words, const char *start)
-{
-    return strncmp(words, start, strlen(start)) == 0;
-}
-
 static void add_faults(struct why_account *account, uint64_t until_us)
 {
     const struct sim_recorder *rec = account->rec;
@@ -102,19 +97,19 @@ static void add_faults(struct why_account *account, uint64_t until_us)
             r->time_us > until_us) {
             continue;
         }
-        const char *words = rec->texts + r->text;
-        bool answer = begins_with(words, "an answer of ");
-        if (begins_with(words, "a client") ||
-            begins_with(words, "end of the run") || (answer && answer_lost)) {
+        enum sim_world_event_kind kind = r->event->kind;
+        bool answer = kind == SIM_WORLD_ANSWER_LOST;
+        bool ends =
+            kind == SIM_WORLD_FAULT_END || kind == SIM_WORLD_SCENARIO_END;
+        if (kind == SIM_WORLD_REQUEST_LOST || kind == SIM_WORLD_LAST_REQUEST ||
+            kind == SIM_WORLD_LAST_REQUESTS || (answer && answer_lost)) {
             continue;
         }
         answer_lost = answer_lost || answer;
         struct why_walk walk = {.rec = rec, .current = REC_NONE};
         struct why_fact fact = {.aspect = REC_OF_EVENT, .record = at};
         struct sim_text text = text_of(why__add_line(
-            account, at,
-            answer || begins_with(words, "end of") ? WHY_USEFUL
-                                                   : WHY_ESSENTIAL));
+            account, at, answer || ends ? WHY_USEFUL : WHY_ESSENTIAL));
         why__words(&walk, &fact, &text);
     }
 }

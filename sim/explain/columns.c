@@ -177,7 +177,10 @@ static void put_records(const struct part *part, struct sim_json_writer *json)
     sim_json_open_list(json, "events");
     for (uint32_t i = part->first; i < part->end; i++) {
         if (rec->records[i].kind == REC_EVENT) {
-            sim_json_put_text(json, NULL, rec->texts + rec->records[i].text);
+            char words[SIM_WHY_LINE_SIZE];
+            struct sim_text text = sim_text_in(words, sizeof words);
+            sim_world_event_describe(&text, rec->records[i].event);
+            sim_json_put_text(json, NULL, words);
         }
     }
     sim_json_close_list(json);

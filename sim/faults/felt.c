@@ -2,8 +2,6 @@
  * node that is down does not, unless the node comes back before it ends. */
 #include "sim/faults/injector_internal.h"
 
-#include "sim/base/memory.h"
-
 static bool is_up(const struct sim_cluster *cluster, uint32_t node)
 {
     return node == SIM_NONE || cluster->machines[node].node != NULL;
@@ -46,8 +44,8 @@ static bool sets_usual_links(const struct sim_cluster *cluster,
         (!weather->has_drop || weather->drop_ppm == usual->drop_ppm) &&
         (!weather->has_duplicate ||
          weather->duplicate_ppm == usual->duplicate_ppm);
-    for (uint32_t i = 0; i < fault->reach.n_links; i++) {
-        struct sim_pair link = fault->reach.links[i];
+    for (uint32_t i = 0; i < fault->event->n_links; i++) {
+        struct sim_pair link = fault->event->links[i];
         same = same && sim_network_is_usual(cluster->network, link.a, link.b);
     }
     return same;
@@ -59,23 +57,12 @@ static bool sets_usual_disk(const struct sim_injector *injector,
     const struct sim_action *action = fault->action;
     struct sim_disk_of_node usual =
         sim_scenario_disk(injector->cluster->scenario, node);
-    return injector__other(injector, fault, node) == NULL && !action->full &&
-           !action->hangs &&
+    return injector__holder(injector, SIM_ACTION_DISK, node) == NULL &&
+           !action->full && !action->hangs &&
            (!action->has_write || is_same(&action->write, usual.write)) &&
            (!action->has_fsync || is_same(&action->fsync, usual.fsync)) &&
            (!action->has_fsync_errors ||
             action->fsync_error_ppm == usual.fsync_error_ppm);
-}
-
-static bool sets_usual_clock(const struct sim_injector *injector,
-                             const struct active_fault *fault, uint32_t node)
-{
-    const struct active_fault *other = injector__other(injector, fault, node);
-    return fault->action->jump_us == 0 &&
-           fault->action->rate_ppm ==
-               (other != NULL
-                    ? other->action->rate_ppm
-                    : injector->cluster->machines[node].usual_rate_ppm);
 }
 
 /* --- why nothing feels it so far; NULL: something does -------------------- */
@@ -86,8 +73,8 @@ static const char *look_at_links(const struct sim_cluster *cluster,
     if (sets_usual_links(cluster, fault)) {
         return SET_BEFORE;
     }
-    for (uint32_t i = 0; i < fault->reach.n_links; i++) {
-        struct sim_pair link = fault->reach.links[i];
+    for (uint32_t i = 0; i < fault->event->n_links; i++) {
+        struct sim_pair link = fault->event->links[i];
         if (is_up(cluster, link.a) && is_up(cluster, link.b)) {
             return NULL;
         }
@@ -106,8 +93,8 @@ static const char *look_at_disks(const struct sim_injector *injector,
                                  struct active_fault *fault)
 {
     const char *idle = SET_BEFORE;
-    for (uint32_t i = 0; i < fault->reach.nodes.count; i++) {
-        uint32_t node = fault->reach.nodes.nodes[i];
+    for (uint32_t i = 0; i < fault->event->n_nodes; i++) {
+        uint32_t node = fault->event->nodes[i];
         if (sets_usual_disk(injector, fault, node)) {
             continue;
         }
@@ -124,9 +111,10 @@ static const char *look_at_clocks(const struct sim_injector *injector,
                                   struct active_fault *fault)
 {
     const char *idle = "no node that it selected was up in that time";
-    for (uint32_t i = 0; i < fault->reach.nodes.count; i++) {
-        uint32_t node = fault->reach.nodes.nodes[i];
-        if (sets_usual_clock(injector, fault, node)) {
+    for (uint32_t i = 0; i < fault->event->n_nodes; i++) {
+        uint32_t node = fault->event->nodes[i];
+        if (fault->action->jump_us == 0 &&
+            fault->action->rate_ppm == injector__clock_rate(injector, node)) {
             idle = SET_BEFORE;
         } else if (is_up(injector->cluster, node)) {
             return NULL;
@@ -155,19 +143,10 @@ static struct fault_note *note_of(const struct sim_injector *injector,
                : NULL;
 }
 
-void injector__begin_notes(struct sim_injector *injector)
-{
-    const struct sim_scenario *scenario = injector->cluster->scenario;
-    injector->notes =
-        sim_calloc((size_t)scenario->n_faults + scenario->n_nemeses,
-                   sizeof *injector->notes);
-}
-
 void injector__note(struct sim_injector *injector, struct active_fault *fault)
 {
     struct fault_note *note = note_of(injector, fault->action);
-    fault->awaited = (struct sim_set){{0}};
-    fault->idle = injector__is_about_links(fault)
+    fault->idle = sim_action_is_on_links(fault->action)
                       ? look_at_links(injector->cluster, fault)
                   : fault->action->kind == SIM_ACTION_DISK
                       ? look_at_disks(injector, fault)
@@ -196,7 +175,7 @@ void injector__settle(const struct sim_injector *injector,
 void injector__settle_all(const struct sim_injector *injector)
 {
     for (uint32_t i = 0; i < injector->n_items; i++) {
-        if (injector->items[i].serial != 0) {
+        if (injector->items[i].action != NULL) {
             injector__settle(injector, &injector->items[i]);
         }
     }

@@ -1,15 +1,105 @@
-/* How faults that last at once mix, and what is left when one ends. */
-#undef NDEBUG
-#include <assert.h>
-
+/* What each action does, and what is left when it ends: see the table at the
+ * end. Faults overlap freely, so an undo looks at those that remain. */
 #include "sim/faults/injector_internal.h"
+
+/* --- machines ------------------------------------------------------------- */
+
+static bool crash(struct sim_injector *injector,
+                  const struct sim_action *action, uint32_t node)
+{
+    return sim_cluster_crash_and_lose(
+        injector->cluster, node, action->unfinished_writes, action->lost_us);
+}
+
+static void start_again(struct sim_injector *injector, uint32_t node)
+{
+    if (injector__holder(injector, SIM_ACTION_CRASH, node) == NULL) {
+        injector__stay(injector, node);
+        sim_cluster_start(injector->cluster, node);
+    }
+}
+
+/* One that is up goes down first, as in a crash. */
+static bool restart(struct sim_injector *injector,
+                    const struct sim_action *action, uint32_t node)
+{
+    injector__release(injector, SIM_ACTION_CRASH, node);
+    injector__release(injector, SIM_ACTION_PAUSE, node);
+    injector__stay(injector, node);
+    bool was_up = crash(injector, action, node);
+    return sim_cluster_start(injector->cluster, node) || was_up;
+}
+
+static bool pause_node(struct sim_injector *injector,
+                       const struct sim_action *action, uint32_t node)
+{
+    (void)action;
+    return sim_cluster_pause(injector->cluster, node);
+}
+
+static void end_pause(struct sim_injector *injector, uint32_t node)
+{
+    if (injector__holder(injector, SIM_ACTION_PAUSE, node) == NULL) {
+        sim_cluster_resume(injector->cluster, node);
+    }
+}
+
+static bool resume(struct sim_injector *injector,
+                   const struct sim_action *action, uint32_t node)
+{
+    (void)action;
+    injector__release(injector, SIM_ACTION_PAUSE, node);
+    return sim_cluster_resume(injector->cluster, node);
+}
+
+static bool compact(struct sim_injector *injector,
+                    const struct sim_action *action, uint32_t node)
+{
+    return sim_cluster_compact(injector->cluster, node, action->keep);
+}
+
+/* --- clocks --------------------------------------------------------------- */
+
+static bool disturb_clock(struct sim_injector *injector,
+                          const struct sim_action *action, uint32_t node)
+{
+    if (action->has_rate) {
+        sim_cluster_set_clock_rate(injector->cluster, node, action->rate_ppm);
+    }
+    if (action->jump_us > 0) {
+        sim_cluster_jump_clock(injector->cluster, node,
+                               (uint64_t)action->jump_us);
+    }
+    return true;
+}
+
+static void mend_clock(struct sim_injector *injector, uint32_t node)
+{
+    sim_cluster_set_clock_rate(injector->cluster, node,
+                               injector__clock_rate(injector, node));
+}
+
+int32_t injector__clock_rate(const struct sim_injector *injector, uint32_t node)
+{
+    const struct sim_action *latest =
+        injector__holder(injector, SIM_ACTION_CLOCK, node);
+    return latest != NULL ? latest->rate_ppm
+                          : injector->cluster->machines[node].usual_rate_ppm;
+}
+
+static bool expire_timer(struct sim_injector *injector,
+                         const struct sim_action *action, uint32_t node)
+{
+    (void)action;
+    return sim_cluster_expire_timer(injector->cluster, node);
+}
 
 /* --- disks ---------------------------------------------------------------- */
 
 /* The node's disk gets each latency, and the chance of errors, from the latest
  * fault that says one, or from the scenario. It is full, or hangs, as long as
  * one fault says so. */
-void injector__mix_disk(struct sim_injector *injector, uint32_t node)
+static void mix_disk(struct sim_injector *injector, uint32_t node)
 {
     struct sim_cluster *cluster = injector->cluster;
     struct sim_disk_of_node usual = sim_scenario_disk(cluster->scenario, node);
@@ -23,8 +113,7 @@ void injector__mix_disk(struct sim_injector *injector, uint32_t node)
     uint64_t error_serial = 0;
     for (uint32_t i = 0; i < injector->n_items; i++) {
         const struct active_fault *fault = &injector->items[i];
-        if (fault->serial == 0 || fault->action->kind != SIM_ACTION_DISK ||
-            !sim_node_list_has(&fault->reach.nodes, node)) {
+        if (!injector__holds(fault, SIM_ACTION_DISK, node)) {
             continue;
         }
         if (fault->action->has_write && fault->serial > write_serial) {
@@ -53,205 +142,186 @@ void injector__mix_disk(struct sim_injector *injector, uint32_t node)
     }
 }
 
-/* --- slots ---------------------------------------------------------------- */
-
-void injector__free_slot(struct sim_injector *injector,
-                         struct active_fault *fault)
+static bool disturb_disk(struct sim_injector *injector,
+                         const struct sim_action *action, uint32_t node)
 {
-    injector__settle(injector, fault);
-    if (!injector__is_about_lives(fault)) {
-        injector->n_active--;
-    }
-    fault->serial = 0;
-}
-
-/* --- undoing -------------------------------------------------------------- */
-
-/* The latest fault of this kind that a node still has, or NULL. A crash and a
- * stop are of one kind. */
-static const struct active_fault *remaining(const struct sim_injector *injector,
-                                            enum sim_action_kind kind,
-                                            uint32_t node)
-{
-    const struct active_fault *latest = NULL;
-    for (uint32_t i = 0; i < injector->n_items; i++) {
-        const struct active_fault *fault = &injector->items[i];
-        if (fault->serial != 0 &&
-            (fault->action->kind == kind ||
-             (injector__is_down(kind) &&
-              injector__is_down(fault->action->kind))) &&
-            sim_node_list_has(&fault->reach.nodes, node) &&
-            (latest == NULL || fault->serial > latest->serial)) {
-            latest = fault;
-        }
-    }
-    return latest;
-}
-
-const struct active_fault *injector__other(const struct sim_injector *injector,
-                                           const struct active_fault *fault,
-                                           uint32_t node)
-{
-    const struct active_fault *latest = NULL;
-    for (uint32_t i = 0; i < injector->n_items; i++) {
-        const struct active_fault *other = &injector->items[i];
-        if (other->serial != 0 && other->serial != fault->serial &&
-            other->action->kind == fault->action->kind &&
-            sim_node_list_has(&other->reach.nodes, node) &&
-            (latest == NULL || other->serial > latest->serial)) {
-            latest = other;
-        }
-    }
-    return latest;
-}
-
-/* Whether another fault keeps the node down, or paused, for as long. */
-static bool is_held_as_long(const struct sim_injector *injector,
-                            const struct active_fault *fault, uint32_t node)
-{
-    for (uint32_t i = 0; i < injector->n_items; i++) {
-        const struct active_fault *other = &injector->items[i];
-        if (other->serial != 0 && other->serial != fault->serial &&
-            injector__is_about_lives(other) &&
-            injector__is_down(other->action->kind) ==
-                injector__is_down(fault->action->kind) &&
-            other->until_us >= fault->until_us &&
-            sim_node_list_has(&other->reach.nodes, node)) {
-            return true;
-        }
-    }
-    return false;
-}
-
-bool injector__prolongs(const struct sim_injector *injector,
-                        const struct active_fault *fault)
-{
-    bool pauses = fault->action->kind == SIM_ACTION_PAUSE;
-    for (uint32_t i = 0;
-         injector__is_about_lives(fault) && i < fault->reach.nodes.count; i++) {
-        uint32_t node = fault->reach.nodes.nodes[i];
-        if ((!pauses || injector->cluster->machines[node].paused) &&
-            !is_held_as_long(injector, fault, node)) {
-            return true;
-        }
-    }
-    return false;
-}
-
-/* Those that went down because a write failed start again when the trouble of
- * their disk is over, unless they are to be down for another reason. */
-static void bring_back(struct sim_injector *injector, uint32_t node)
-{
-    const struct sim_machine *machine = &injector->cluster->machines[node];
-    if (machine->node == NULL && machine->stopped &&
-        !sim_disk_is_full(machine->disk) &&
-        remaining(injector, SIM_ACTION_CRASH, node) == NULL) {
-        sim_cluster_start(injector->cluster, node);
-    }
-}
-
-/* The fault's slot is free already; others may still hold the node. */
-static void undo_at_node(struct sim_injector *injector,
-                         enum sim_action_kind kind, uint32_t node)
-{
-    struct sim_cluster *cluster = injector->cluster;
-    const struct active_fault *other = remaining(injector, kind, node);
-    if (injector__is_down(kind) && other == NULL) {
-        injector__stay(injector, node);
-        sim_cluster_start(cluster, node);
-    } else if (kind == SIM_ACTION_PAUSE && other == NULL) {
-        sim_cluster_resume(cluster, node);
-    } else if (kind == SIM_ACTION_DISK) {
-        injector__mix_disk(injector, node);
-        bring_back(injector, node);
-    } else if (kind == SIM_ACTION_CLOCK) {
-        sim_cluster_set_clock_rate(cluster, node,
-                                   other == NULL
-                                       ? cluster->machines[node].usual_rate_ppm
-                                       : other->action->rate_ppm);
-    }
-}
-
-static void open_link(struct sim_cluster *cluster, struct sim_pair link)
-{
-    if (link.a == SIM_NONE || link.b == SIM_NONE) {
-        sim_cluster_cut_clients(cluster, link.a, link.b, false);
-    } else {
-        sim_network_unblock(cluster->network, link.a, link.b);
-    }
-}
-
-static void undo(struct sim_injector *injector, struct active_fault *fault)
-{
-    struct sim_network *network = injector->cluster->network;
-    const struct sim_reach *reach = &fault->reach;
-    enum sim_action_kind kind = fault->action->kind;
-    injector__tell(injector, fault, "end of ");
-    uint32_t serial = (uint32_t)fault->serial;
-    injector__free_slot(injector, fault);
-    if (kind == SIM_ACTION_LINK) {
-        sim_network_remove_weather(network, serial);
-    } else if (kind == SIM_ACTION_CLOG) {
-        for (uint32_t i = 0; i < reach->n_links; i++) {
-            sim_network_unhold(network, reach->links[i].a, reach->links[i].b);
-        }
-        sim_cluster_forward_released(injector->cluster);
-    } else if (injector__is_about_links(fault)) {
-        for (uint32_t i = 0; i < reach->n_links; i++) {
-            open_link(injector->cluster, reach->links[i]);
-        }
-    } else {
-        for (uint32_t i = 0; i < reach->nodes.count; i++) {
-            undo_at_node(injector, kind, reach->nodes.nodes[i]);
-        }
-    }
-}
-
-bool sim_injector_undo(struct sim_injector *injector, uint32_t slot,
-                       uint64_t serial)
-{
-    assert(slot < injector->n_items);
-    struct active_fault *fault = &injector->items[slot];
-    struct sim_trace *trace = injector->cluster->trace;
-    if (fault->serial != serial) {
-        return false;
-    }
-    sim_trace_set_cause(trace, fault->action->list, fault->action->place);
-    undo(injector, fault);
-    sim_trace_set_cause(trace, NULL, 0);
+    (void)action;
+    mix_disk(injector, node);
     return true;
 }
 
-void injector__heal_network(struct sim_injector *injector)
+/* A node that went down because a write failed starts again when the trouble of
+ * its disk is over, unless it is to be down for another reason. */
+static void mend_disk(struct sim_injector *injector, uint32_t node)
 {
-    for (uint32_t i = 0; i < injector->n_items; i++) {
-        struct active_fault *fault = &injector->items[i];
-        if (fault->serial != 0 && injector__is_about_links(fault)) {
-            injector__free_slot(injector, fault);
+    const struct sim_machine *machine = &injector->cluster->machines[node];
+    mix_disk(injector, node);
+    if (machine->node == NULL && machine->stopped &&
+        !sim_disk_is_full(machine->disk) &&
+        injector__holder(injector, SIM_ACTION_CRASH, node) == NULL) {
+        sim_cluster_start(injector->cluster, node);
+    }
+}
+
+static bool corrupt(struct sim_injector *injector,
+                    const struct sim_action *action, uint32_t node)
+{
+    return sim_cluster_corrupt(injector->cluster, node, action->record,
+                               action->beyond);
+}
+
+/* --- links ---------------------------------------------------------------- */
+
+static bool cut(struct sim_injector *injector, const struct active_fault *fault)
+{
+    struct sim_cluster *cluster = injector->cluster;
+    for (uint32_t i = 0; i < fault->event->n_links; i++) {
+        struct sim_pair link = fault->event->links[i];
+        if (link.a == SIM_NONE || link.b == SIM_NONE) {
+            sim_cluster_cut_clients(cluster, link.a, link.b, true);
+        } else {
+            sim_network_block(cluster->network, link.a, link.b);
         }
     }
-    sim_network_heal(injector->cluster->network);
-    sim_cluster_reconnect_clients(injector->cluster);
+    return fault->event->n_links > 0;
+}
+
+static void end_cut(struct sim_injector *injector,
+                    const struct active_fault *fault)
+{
+    struct sim_cluster *cluster = injector->cluster;
+    for (uint32_t i = 0; i < fault->event->n_links; i++) {
+        struct sim_pair link = fault->event->links[i];
+        if (link.a == SIM_NONE || link.b == SIM_NONE) {
+            sim_cluster_cut_clients(cluster, link.a, link.b, false);
+        } else {
+            sim_network_unblock(cluster->network, link.a, link.b);
+        }
+    }
+}
+
+static bool hold(struct sim_injector *injector,
+                 const struct active_fault *fault)
+{
+    const struct sim_pair *links = fault->event->links;
+    for (uint32_t i = 0; i < fault->event->n_links; i++) {
+        sim_network_hold(injector->cluster->network, links[i].a, links[i].b);
+    }
+    return fault->event->n_links > 0;
+}
+
+static void end_hold(struct sim_injector *injector,
+                     const struct active_fault *fault)
+{
+    const struct sim_pair *links = fault->event->links;
+    for (uint32_t i = 0; i < fault->event->n_links; i++) {
+        sim_network_unhold(injector->cluster->network, links[i].a, links[i].b);
+    }
     sim_cluster_forward_released(injector->cluster);
 }
 
-static void heal_machines(struct sim_injector *injector)
+static bool disturb_links(struct sim_injector *injector,
+                          const struct active_fault *fault)
 {
-    for (uint32_t i = 0; i < injector->n_items; i++) {
-        if (injector->items[i].serial != 0) {
-            undo(injector, &injector->items[i]);
-        }
+    const struct sim_pair *links = fault->event->links;
+    for (uint32_t i = 0; i < fault->event->n_links; i++) {
+        sim_network_apply_weather(injector->cluster->network, links[i].a,
+                                  links[i].b, &fault->action->weather,
+                                  (uint32_t)fault->serial);
     }
-    for (uint32_t node = 1; node <= injector->cluster->n; node++) {
-        injector__stay(injector, node);
-        sim_cluster_start(injector->cluster, node);
-        sim_cluster_resume(injector->cluster, node);
-    }
+    return fault->event->n_links > 0;
 }
 
-void sim_injector_heal(struct sim_injector *injector)
+static void mend_links(struct sim_injector *injector,
+                       const struct active_fault *fault)
 {
-    injector__settle_all(injector);
-    injector__heal_network(injector);
-    heal_machines(injector);
+    sim_network_remove_weather(injector->cluster->network,
+                               (uint32_t)fault->serial);
+}
+
+static bool heal(struct sim_injector *injector,
+                 const struct active_fault *fault)
+{
+    if (fault->action->heal_all) {
+        sim_injector_heal(injector);
+    } else {
+        injector__heal_network(injector);
+    }
+    return true;
+}
+
+/* --- clients -------------------------------------------------------------- */
+
+static enum sim_operation operation_of(const struct sim_action *action)
+{
+    if (action->kind == SIM_ACTION_PROPOSE) {
+        return action->compare ? SIM_OPERATION_COMPARE_AND_SET
+                               : SIM_OPERATION_SET;
+    }
+    switch (action->by_way) {
+    case SIM_READ_BY_MAJORITY:
+        break;
+    case SIM_READ_BY_LEASE:
+        return SIM_OPERATION_READ_LEASE;
+    case SIM_READ_BY_LOG:
+        return SIM_OPERATION_READ_LOG;
+    }
+    return SIM_OPERATION_READ;
+}
+
+/* The script's step whose action it is, from 1 on; 0: it is of a nemesis. */
+static uint32_t step_of(const struct sim_scenario *scenario,
+                        const struct sim_action *action)
+{
+    bool is_step = action->place < scenario->n_faults &&
+                   action == &scenario->faults[action->place].action;
+    return is_step ? (uint32_t)action->place + 1 : 0;
+}
+
+static bool ask(struct sim_injector *injector, const struct sim_action *action,
+                uint32_t node)
+{
+    struct sim_client_action what;
+    struct sim_client_order order = {
+        .operation = operation_of(action),
+        .node = node,
+        .key = action->key,
+        .value = action->value,
+        .name = action->client,
+        .step = step_of(injector->cluster->scenario, action),
+    };
+    sim_clients_order(injector->clients, injector->cluster->now_us, &order,
+                      &what);
+    sim_cluster_carry_out(injector->cluster, &what);
+    return true;
+}
+
+/* --- the table ------------------------------------------------------------ */
+
+static const struct fault_handler handlers[SIM_ACTION_KIND_COUNT] = {
+    [SIM_ACTION_CRASH] = {crash, start_again, .is_silent = true},
+    [SIM_ACTION_STOP] = {injector__stop, start_again, .is_silent = true},
+    [SIM_ACTION_RESTART] = {restart, .is_silent = true},
+    [SIM_ACTION_PAUSE] = {pause_node, end_pause, .is_silent = true},
+    [SIM_ACTION_RESUME] = {resume, .is_silent = true},
+    [SIM_ACTION_COMPACT] = {.apply_at = compact},
+    [SIM_ACTION_CLOCK] = {.apply_at = disturb_clock, .undo_at = mend_clock},
+    [SIM_ACTION_EXPIRE] = {.apply_at = expire_timer},
+    [SIM_ACTION_DISK] = {.apply_at = disturb_disk, .undo_at = mend_disk},
+    [SIM_ACTION_CORRUPT] = {.apply_at = corrupt},
+    [SIM_ACTION_PARTITION] = {.apply = cut, .undo = end_cut},
+    [SIM_ACTION_ISOLATE] = {.apply = cut, .undo = end_cut},
+    [SIM_ACTION_CUT] = {.apply = cut, .undo = end_cut},
+    [SIM_ACTION_BRIDGE] = {.apply = cut, .undo = end_cut},
+    [SIM_ACTION_MESH] = {.apply = cut, .undo = end_cut},
+    [SIM_ACTION_CLOG] = {.apply = hold, .undo = end_hold},
+    [SIM_ACTION_LINK] = {.apply = disturb_links, .undo = mend_links},
+    [SIM_ACTION_HEAL] = {.apply = heal},
+    [SIM_ACTION_PROPOSE] = {.apply_at = ask},
+    [SIM_ACTION_READ] = {.apply_at = ask},
+};
+
+const struct fault_handler *injector__handler(const struct sim_action *action)
+{
+    return &handlers[action->kind];
 }

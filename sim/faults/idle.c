@@ -85,7 +85,8 @@ static void remark_nemesis(const struct sim_faults *faults, uint32_t i,
                         "but its \"odds\" or \"after\" left no turn",
                         name);
     } else {
-        sim_trigger_describe(&nemesis->trigger, event);
+        struct sim_text text = sim_text_in(event, sizeof event);
+        sim_trigger_describe(&text, &nemesis->trigger);
         sim_remarks_add(remarks, SIM_REMARK_NEVER_STRUCK, pointer,
                         "the nemesis \"%s\" never struck: %s never happened "
                         "in its time",

@@ -1,10 +1,10 @@
 /* What faults do to a cluster, and how it is undone.
  *
- * A fault is one action that took effect. Those that last (a cut, other
- * weather, a slow disk, a drifting clock, machines down or paused "for" a time)
- * are remembered until they are undone or healed. Faults overlap freely: a
- * link is open when nothing blocks it any more. What is wished about members
- * and leaders is no fault: see sim/faults/operator.h.
+ * A fault is one action that took effect. Those that last (a cut, other link
+ * conditions, a slow disk, a drifting clock, machines down or paused "for" a
+ * time) are remembered until they are undone or healed. Faults overlap freely:
+ * a link is open when nothing blocks it any more. A request for other members
+ * or another leader is no fault: see sim/faults/operator.h.
  */
 #ifndef SIM_INJECTOR_H
 #define SIM_INJECTOR_H
@@ -14,7 +14,7 @@
 
 struct sim_injector;
 
-/* `clients` get the script's proposals. Both outlive the faults. */
+/* `clients` get the script's proposals. Both outlive the injector. */
 struct sim_injector *sim_injector_new(struct sim_cluster *cluster,
                                       struct sim_clients *clients);
 void sim_injector_free(struct sim_injector *injector);

@@ -1,9 +1,9 @@
 /* The inside of the injector, shared by its files:
  *
- *   fault.c      what an action does, and what is remembered of it
- *   damage_mix.c  how faults that last mix, and what is left when one ends
- *   stop.c        machines that stop cleanly
- *   felt.c        whether a fault made a difference
+ *   injector.c  the life of a fault: it is applied, lasts, and is undone
+ *   handlers.c  what each action does, and what is left when it ends
+ *   stop.c      machines that stop cleanly
+ *   felt.c      whether a fault made a difference
  */
 #ifndef SIM_INJECTOR_INTERNAL_H
 #define SIM_INJECTOR_INTERNAL_H
@@ -24,10 +24,11 @@ struct fault_note {
 };
 
 struct active_fault {
-    uint64_t serial;   /* 0: the slot is free */
-    uint64_t until_us; /* SIM_UNLIMITED: until something heals it */
-    const struct sim_action *action;
-    struct sim_reach reach;
+    const struct sim_action *action; /* NULL: the slot is free */
+    struct sim_world_event *
+        event; /* its nodes and links; a slot owns it until it is taken again */
+    uint64_t serial;
+    uint64_t until_us;      /* SIM_UNLIMITED: until something heals it */
     const char *idle;       /* why it made no difference so far; NULL: it did */
     struct sim_set awaited; /* it makes one if these start, or write, */
     struct fault_use used;  /* and that is how far they were */
@@ -36,76 +37,70 @@ struct active_fault {
 struct sim_injector {
     struct sim_cluster *cluster;
     struct sim_clients *clients;
-    struct active_fault *items;
+    struct active_fault *items; /* the faults that last */
     size_t capacity;
     uint32_t n_items;
     uint32_t n_active;
     uint64_t last_serial;
-    struct active_fault fresh;           /* the one being made */
+    struct sim_reach reach;              /* of the fault being applied */
     uint64_t leaving[SIM_MAX_NODES + 1]; /* by node: when it goes down, even if
                                             it still leads; 0: it does not */
     uint32_t n_leaving;
     struct fault_note *notes; /* by step, then by nemesis */
 };
 
-/* Both hold a machine down. */
-static inline bool injector__is_down(enum sim_action_kind kind)
-{
-    return kind == SIM_ACTION_CRASH || kind == SIM_ACTION_STOP;
-}
+/* How an action is carried out: at each of its nodes, or as a whole. `apply`
+ * returns whether it changed something. In `undo` the fault has ended, and
+ * others may still hold the node. */
+struct fault_handler {
+    bool (*apply_at)(struct sim_injector *injector,
+                     const struct sim_action *action, uint32_t node);
+    void (*undo_at)(struct sim_injector *injector, uint32_t node);
+    bool (*apply)(struct sim_injector *injector,
+                  const struct active_fault *fault);
+    void (*undo)(struct sim_injector *injector,
+                 const struct active_fault *fault);
+    bool is_silent; /* the cluster reports an event of each node instead */
+};
 
-/* Machines that are down or paused say so themselves. */
-static inline bool injector__is_about_lives(const struct active_fault *fault)
-{
-    return injector__is_down(fault->action->kind) ||
-           fault->action->kind == SIM_ACTION_PAUSE;
-}
+/* Of an action that is not the operator's. */
+const struct fault_handler *injector__handler(const struct sim_action *action);
 
-static inline bool injector__is_about_links(const struct active_fault *fault)
-{
-    return fault->action->kind >= SIM_ACTION_PARTITION &&
-           fault->action->kind <= SIM_ACTION_LINK;
-}
+/* Whether the fault in this slot is of that kind and lasts at the node. A crash
+ * and a stop are of one kind. */
+bool injector__holds(const struct active_fault *fault,
+                     enum sim_action_kind kind, uint32_t node);
 
-/* A line for people: the action and whom it reaches. */
-void injector__tell(const struct sim_injector *injector,
-                    const struct active_fault *fault, const char *prefix);
+/* The action of the latest such fault; NULL if there is none. */
+const struct sim_action *injector__holder(const struct sim_injector *injector,
+                                          enum sim_action_kind kind,
+                                          uint32_t node);
 
-/* Whether a machine that is down or paused stays so for longer by this fault
- * than by all others. */
-bool injector__prolongs(const struct sim_injector *injector,
-                        const struct active_fault *fault);
+/* A node that is brought back is not held by such faults any more. */
+void injector__release(struct sim_injector *injector, enum sim_action_kind kind,
+                       uint32_t node);
 
-/* The node's disk becomes what all faults that last make of it. */
-void injector__mix_disk(struct sim_injector *injector, uint32_t node);
+/* What the faults that last, or else the scenario, make of the node's clock. */
+int32_t injector__clock_rate(const struct sim_injector *injector,
+                             uint32_t node);
+
+/* No link is blocked or held any more, or has other conditions. */
+void injector__heal_network(struct sim_injector *injector);
 
 /* The machine goes down, at once or when its node has handed over. True if it
  * was up. */
-bool injector__stop(struct sim_injector *injector, uint32_t node);
+bool injector__stop(struct sim_injector *injector,
+                    const struct sim_action *action, uint32_t node);
 
 /* It stays up after all, or is down. */
 void injector__stay(struct sim_injector *injector, uint32_t node);
 
-/* The latest other fault of its kind that lasts at this node, or NULL. */
-const struct active_fault *injector__other(const struct sim_injector *injector,
-                                           const struct active_fault *fault,
-                                           uint32_t node);
-
-void injector__begin_notes(struct sim_injector *injector);
-
-/* A fault begins, and has not changed anything yet. */
+/* A fault begins: it has no slot, and has not changed anything yet. */
 void injector__note(struct sim_injector *injector, struct active_fault *fault);
 
 /* It ends, and nothing is undone yet. The second: all. */
 void injector__settle(const struct sim_injector *injector,
                       struct active_fault *fault);
 void injector__settle_all(const struct sim_injector *injector);
-
-/* The fault is over: its slot may be taken. */
-void injector__free_slot(struct sim_injector *injector,
-                         struct active_fault *fault);
-
-/* No link is blocked or held any more, or has other weather. */
-void injector__heal_network(struct sim_injector *injector);
 
 #endif

@@ -22,9 +22,8 @@ struct sim_wish_targets sim_wish_targets(const struct sim_node_list *nodes,
 #define SIM_WISH_TEXT_SIZE 96u
 
 /* "add 3 as voter": the nodes by their numbers, cut after some with "...". */
-void sim_wish_describe(const struct sim_action *action,
-                       const struct sim_wish_targets *targets,
-                       char text[SIM_WISH_TEXT_SIZE]);
+void sim_wish_describe(struct sim_text *text, const struct sim_action *action,
+                       const struct sim_wish_targets *targets);
 
 /* The members that `action` (from SIM_ACTION_ADD to SIM_ACTION_MEMBERS) makes
  * of these, old voters left out. Who is what he shall be stays as he is, and so

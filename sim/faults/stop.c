@@ -19,8 +19,10 @@ static bool hands_over(struct sim_cluster *cluster, uint32_t node)
     return sim_cluster_order(cluster, node, &input).accepted;
 }
 
-bool injector__stop(struct sim_injector *injector, uint32_t node)
+bool injector__stop(struct sim_injector *injector,
+                    const struct sim_action *action, uint32_t node)
 {
+    (void)action;
     struct sim_cluster *cluster = injector->cluster;
     if (injector->leaving[node] > 0) {
         return false;
@@ -35,8 +37,7 @@ bool injector__stop(struct sim_injector *injector, uint32_t node)
     /* An event of its own, so that the limit is kept to the microsecond. */
     sim_event_queue_push(cluster->queue, injector->leaving[node],
                          SIM_QUEUE_STOP, node, 0);
-    sim_trace_event(cluster->trace, cluster->now_us,
-                    "stop: node %u transfers its leadership first", node);
+    sim_cluster_report_node(cluster, SIM_WORLD_STOP_PUT_OFF, node);
     return true;
 }
 

@@ -50,12 +50,10 @@ static size_t keep_text(struct sim_recorder *rec, const char *words,
     return place;
 }
 
-static void hear(struct sim_trace_sink *base, const char *words, size_t size)
+void sim_recorder_event(struct sim_recorder *rec,
+                        const struct sim_world_event *event)
 {
-    struct sim_recorder *rec = (struct sim_recorder *)base;
-    struct rec_record *record = add(rec, REC_EVENT, SIM_NONE);
-    record->text = keep_text(rec, words, size);
-    record->text_size = size;
+    add(rec, REC_EVENT, SIM_NONE)->event = sim_world_event_copy(event);
 }
 
 /* --- clients -------------------------------------------------------------- */
@@ -109,7 +107,6 @@ struct sim_recorder *sim_recorder_new(const struct sim_log_tree *tree,
     rec->memberships = memberships;
     rec->n = n_nodes;
     rec->leases = leases;
-    rec->hearer.line = hear;
     rec->failed = REC_NONE;
     rec->latest = sim_calloc((size_t)n_nodes + 1, sizeof *rec->latest);
     rec->stored = sim_calloc((size_t)n_nodes + 1, sizeof *rec->stored);
@@ -125,6 +122,9 @@ void sim_recorder_free(struct sim_recorder *rec)
 {
     if (rec == NULL) {
         return;
+    }
+    for (size_t i = 0; i < rec->n_records; i++) {
+        free(rec->records[i].event);
     }
     free(rec->latest);
     free(rec->stored);

@@ -17,7 +17,7 @@
 
 #include "sim/check/checker.h"
 #include "sim/clients/clients.h"
-#include "sim/trace/trace.h"
+#include "sim/trace/event.h"
 
 /* No record, or no message. */
 #define REC_NONE UINT32_MAX
@@ -43,7 +43,7 @@ struct rec_record {
     struct sim_hard_state disk; /* DURABLE; START: what it begins with */
     uint64_t first_index;       /* START: of the entries on its disk */
     bool by_write;              /* CRASH */
-    size_t text, text_size;     /* EVENT: in struct sim_recorder's `texts` */
+    struct sim_world_event *event; /* EVENT: its own; else NULL */
     /* STEP: */
     enum sim_input_kind input;
     uint64_t local_us;         /* the node's clock */
@@ -122,7 +122,6 @@ struct rec_conditions {
 };
 
 struct sim_recorder {
-    struct sim_trace_sink hearer; /* of events */
     const struct sim_log_tree *tree;
     struct sim_memberships *memberships;
     uint32_t n;
@@ -189,6 +188,10 @@ uint32_t sim_recorder_send(struct sim_recorder *rec, uint32_t node, uint32_t to,
 void sim_recorder_leaves(struct sim_recorder *rec, uint32_t number);
 void sim_recorder_lost(struct sim_recorder *rec, uint32_t number,
                        enum rec_fate fate);
+
+/* Keeps a copy. The actions that it points to outlive the recorder. */
+void sim_recorder_event(struct sim_recorder *rec,
+                        const struct sim_world_event *event);
 
 /* A client begins or ends an operation, if the action says so. */
 void sim_recorder_ask(struct sim_recorder *rec,

@@ -56,8 +56,9 @@ static void ask(struct sim_last_requests *last, enum sim_probe_request request)
         return;
     }
     struct sim_client_action action;
-    sim_trace_event(cluster->trace, cluster->now_us, "a client asks %s",
-                    sim_probe_request_name(request));
+    sim_cluster_report(cluster, &(struct sim_world_event){
+                                    .kind = SIM_WORLD_LAST_REQUEST,
+                                    .words = sim_probe_request_name(request)});
     sim_clients_probe_ask(last->clients, cluster->now_us, request, &action);
     sim_cluster_carry_out(cluster, &action);
     set_deadline(last);
@@ -71,8 +72,7 @@ void sim_last_requests_begin(struct sim_last_requests *last)
         !sim_faults_is_calm(last->faults)) {
         return;
     }
-    sim_trace_event(cluster->trace, cluster->now_us,
-                    "end of the run: every kind of request is tried once more");
+    sim_cluster_report_node(cluster, SIM_WORLD_LAST_REQUESTS, SIM_NONE);
     sim_clients_fall_silent(last->clients);
     ask(last, SIM_PROBE_SESSION);
 }

@@ -136,10 +136,9 @@ static void ask_for_step(const struct sim_simulation *simulation,
         ask_for_event(&step->trigger, question);
     } else if (sim_action_is_wish(&step->action) &&
                step->action.kind != SIM_ACTION_TRANSFER &&
-               strcmp(sim_faults_reason(
-                          simulation->faults,
-                          (uint32_t)(step - simulation->scenario->faults)),
-                      SIM_WISH_REPLACED_TEXT) != 0) {
+               !sim_faults_was_replaced(
+                   simulation->faults,
+                   (uint32_t)(step - simulation->scenario->faults))) {
         question->topic = SIM_WHY_MEMBERS;
     }
 }

@@ -2,6 +2,8 @@
 
 #include <inttypes.h>
 
+#include "sim/trace/internal.h"
+
 static const struct sim_history_operation *
 operation_of(const struct sim_clients *clients, uint32_t number)
 {
@@ -43,7 +45,8 @@ static void record_call(struct sim_trace *trace, struct sim_trace_moment at,
 }
 
 void sim_history_tell(struct sim_trace *trace, struct sim_trace_moment at,
-                      const struct sim_client_action *action)
+                      const struct sim_client_action *action,
+                      const struct sim_action *origin)
 {
     const struct sim_clients *clients = action->clients;
     char text[SIM_OPERATION_TEXT_SIZE];
@@ -52,17 +55,19 @@ void sim_history_tell(struct sim_trace *trace, struct sim_trace_moment at,
     }
     bool records = sim_trace_wants_records(trace);
     if (action->ended != SIM_NO_OPERATION) {
-        sim_trace_client_event(
-            trace, at.time_us, "%s",
-            sim_clients_describe(clients, action->ended, text));
+        trace__tell_world(trace, at.time_us, origin,
+                          sim_clients_describe(clients, action->ended, text));
         if (records) {
             record_answer(trace, at, clients, action->ended);
         }
     }
     if (action->begun != SIM_NO_OPERATION) {
-        sim_trace_client_event(
-            trace, at.time_us, "%s, node %" PRIu32 " first",
-            sim_clients_describe(clients, action->begun, text), action->node);
+        char words[TRACE_LINE_SIZE];
+        struct sim_text line = sim_text_in(words, sizeof words);
+        sim_text_add(&line, "%s, node %" PRIu32 " first",
+                     sim_clients_describe(clients, action->begun, text),
+                     action->node);
+        trace__tell_world(trace, at.time_us, origin, words);
         if (records) {
             record_call(trace, at, clients, action->begun);
         }

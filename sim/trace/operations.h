@@ -7,8 +7,10 @@
 
 /* Tells what a client was told, and what it asks for next, if this action is
  * the end or the beginning of an operation. The line of an end has the words
- * that the judge has for the operation. */
+ * that the judge has for the operation. `origin`: the step or nemesis that
+ * asks, or NULL. */
 void sim_history_tell(struct sim_trace *trace, struct sim_trace_moment at,
-                      const struct sim_client_action *action);
+                      const struct sim_client_action *action,
+                      const struct sim_action *origin);
 
 #endif

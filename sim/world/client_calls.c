@@ -95,8 +95,7 @@ bool cluster__is_reached(struct sim_cluster *cluster, uint32_t node)
     if (cluster->machines[node].requests_cut == 0) {
         return true;
     }
-    sim_trace_event(cluster->trace, cluster->now_us,
-                    "a client's request to node %u is lost", node);
+    sim_cluster_report_node(cluster, SIM_WORLD_REQUEST_LOST, node);
     return false;
 }
 
@@ -105,8 +104,7 @@ bool sim_cluster_is_heard(struct sim_cluster *cluster, uint32_t node)
     if (cluster->machines[node].answers_cut == 0) {
         return true;
     }
-    sim_trace_event(cluster->trace, cluster->now_us,
-                    "an answer of node %u to a client is lost", node);
+    sim_cluster_report_node(cluster, SIM_WORLD_ANSWER_LOST, node);
     return false;
 }
 
@@ -115,7 +113,8 @@ bool sim_cluster_is_heard(struct sim_cluster *cluster, uint32_t node)
 void sim_cluster_carry_out(struct sim_cluster *cluster,
                            const struct sim_client_action *action)
 {
-    sim_history_tell(cluster->trace, cluster__moment(cluster), action);
+    sim_history_tell(cluster->trace, cluster__moment(cluster), action,
+                     cluster->origin);
     if (cluster->recorder != NULL) {
         sim_recorder_ask(cluster->recorder, action);
     }

@@ -40,18 +40,13 @@ struct witness {
     uint64_t last_step; /* of the run; what comes after it is left out */
 };
 
-static bool is_of_fault(const char *line)
-{
-    return strstr(line, "] -- ") != NULL &&
-           (strstr(line, " (/faults/") != NULL || strstr(line, " (/nemeses/"));
-}
-
 static void witness_line(struct witness *witness, const char *line)
 {
     size_t place = witness->next++ % (sizeof witness->last / sizeof(char *));
     free(witness->last[place]);
     witness->last[place] = sim_strdup(line);
-    if (is_of_fault(line)) {
+    if (witness->simulation != NULL &&
+        sim_simulation_traces_fault(witness->simulation)) {
         sim_json_put_text(&witness->faults, NULL, line);
     }
 }

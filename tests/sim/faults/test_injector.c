@@ -2,6 +2,7 @@
 #include <criterion/criterion.h>
 #include <string.h>
 
+#include "sim/faults/injector_internal.h"
 #include "tests/support/sim_harness.h"
 
 /* `n` echo nodes, one millisecond apart, with disks of two milliseconds. The
@@ -658,4 +659,27 @@ Test(injector, healing_all_brings_everything_back)
     rig_run_until(rig, 2000 * MS); /* the pause's own end does no harm */
     cr_expect(sim_cluster_is_whole(rig->cluster));
     rig_free(rig);
+}
+
+Test(injector, each_action_has_its_words_and_a_handler)
+{
+    for (int kind = 0; kind < SIM_ACTION_KIND_COUNT; kind++) {
+        const struct sim_action action = {.kind = (enum sim_action_kind)kind};
+        const struct sim_action_type *type = sim_action_type(&action);
+        cr_expect_eq(sim_action_named(sim_action_name(action.kind)),
+                     action.kind);
+        cr_expect_not_null(type->idle, "%d", kind);
+        cr_expect_not_null(type->phrase.before, "%d", kind);
+        cr_expect_not_null(type->phrase.after, "%d", kind);
+        if (sim_action_is_wish(&action)) {
+            continue;
+        }
+        const struct fault_handler *handler = injector__handler(&action);
+        cr_expect_neq(handler->apply == NULL, handler->apply_at == NULL,
+                      "%s needs one way to be applied",
+                      sim_action_name(action.kind));
+        cr_expect_eq(
+            type->lasts, handler->undo != NULL || handler->undo_at != NULL,
+            "%s lasts if it can be undone", sim_action_name(action.kind));
+    }
 }

@@ -211,7 +211,8 @@ static void expect_words(struct sim_action action, const char *nodes,
                                        .by = set_of(by)};
     char text[SIM_WISH_TEXT_SIZE];
     targets.first = *nodes != '\0' ? 1 : SIM_NONE;
-    sim_wish_describe(&action, &targets, text);
+    struct sim_text words = sim_text_in(text, sizeof text);
+    sim_wish_describe(&words, &action, &targets);
     cr_expect_str_eq(text, wanted);
 }
 
@@ -235,7 +236,8 @@ Test(operator, a_wish_in_words)
         sim_set_add(&targets.nodes, node);
         sim_set_add(&targets.by, node);
     }
-    sim_wish_describe(&all, &targets, text);
+    struct sim_text words = sim_text_in(text, sizeof text);
+    sim_wish_describe(&words, &all, &targets);
     cr_expect_str_eq(text, "replace 1 2 3 4 5 6 7 8 9 10 11 12 13 ... by 1 2 3 "
                            "4 5 6 7 8 9 10 11 12 13 14 ...");
 }

@@ -38,7 +38,8 @@ Test(trigger, is_described_as_a_scenario_writes_it)
                  events[i]);
         struct sim_scenario *scenario = harness_parse(text, 1);
         char found[SIM_TRIGGER_TEXT_SIZE];
-        sim_trigger_describe(&scenario->faults[0].trigger, found);
+        struct sim_text words = sim_text_in(found, sizeof found);
+        sim_trigger_describe(&words, &scenario->faults[0].trigger);
         for (char *at = found; *at != '\0'; at++) {
             *at = *at == '"' ? '\'' : *at;
         }

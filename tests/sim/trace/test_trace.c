@@ -699,7 +699,7 @@ Test(trace, a_long_line_is_cut_and_a_long_record_is_parted)
     struct sim_trace *trace = sim_trace_new(&plain_type, &book.base, 0);
     sim_trace_event(trace, 0, "%s and more", longest);
     cr_assert_eq(book.size, 1280);
-    cr_assert_eq(book.text[1278], 'x');
+    cr_assert_eq(strncmp(book.text + 1275, "x...", 4), 0);
     cr_assert_eq(book.text[1279], '\n');
     sim_trace_event(trace, 0, "%.1263s", longest); /* one byte of room left */
     cr_assert_eq(book.size, 1280 + 1280);
