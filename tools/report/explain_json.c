@@ -1,8 +1,5 @@
 #include "tools/report/explain_json.h"
 
-#include <inttypes.h>
-#include <stdio.h>
-
 #include "tools/report/result_json.h"
 
 static void put_text_or_null(struct sim_json_writer *json, const char *name,
@@ -89,11 +86,9 @@ void explain_put_json(struct sim_json_writer *json, const char *name,
                       const struct decided *decided, const char *repeat)
 {
     const struct sim_result *result = &outcome->result;
-    char seed[32];
     sim_json_open_object(json, name);
     sim_json_put_text(json, "file", path);
-    snprintf(seed, sizeof seed, "%" PRIu64, result->seed);
-    sim_json_put_text(json, "seed", seed);
+    sim_json_put_seed(json, "seed", result->seed);
     sim_json_put_text(json, "verdict", result_json_verdict(result));
     sim_json_put_number(json, "run_steps", result->steps);
     sim_json_put_number(json, "run_time_us", result->time_us);

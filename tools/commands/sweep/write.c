@@ -1,30 +1,11 @@
 /* The report of a sweep as JSON. */
-#include <inttypes.h>
 #include <stdlib.h>
 
 #include "sim/base/json_write.h"
-#include "sim/base/memory.h"
 #include "sim/simulation.h"
 #include "tools/commands/sweep/report.h"
 #include "tools/load/node.h"
 #include "tools/run/batches.h"
-
-/* Seeds and hashes are strings: readers of JSON lose digits of such numbers. */
-static void put_seed(struct sim_json_writer *writer, const char *name,
-                     uint64_t seed)
-{
-    char text[24];
-    snprintf(text, sizeof text, "%" PRIu64, seed);
-    sim_json_put_text(writer, name, text);
-}
-
-static void put_hash(struct sim_json_writer *writer, const char *name,
-                     uint64_t hash)
-{
-    char text[24];
-    snprintf(text, sizeof text, "%016" PRIx64, hash);
-    sim_json_put_text(writer, name, text);
-}
 
 static void put_ranges(struct sim_json_writer *writer, const char *name,
                        const struct ranges *ranges)
@@ -32,8 +13,8 @@ static void put_ranges(struct sim_json_writer *writer, const char *name,
     sim_json_open_list(writer, name);
     for (size_t i = 0; i < ranges->count; i++) {
         sim_json_open_list(writer, NULL);
-        put_seed(writer, NULL, ranges->items[i].first);
-        put_seed(writer, NULL, ranges->items[i].last);
+        sim_json_put_seed(writer, NULL, ranges->items[i].first);
+        sim_json_put_seed(writer, NULL, ranges->items[i].last);
         sim_json_close_list(writer);
     }
     sim_json_close_list(writer);
@@ -72,7 +53,7 @@ static void put_limits(struct sim_json_writer *writer,
 static void put_run(struct sim_json_writer *writer,
                     const struct sweep_failure *failure)
 {
-    put_seed(writer, "seed", failure->seed);
+    sim_json_put_seed(writer, "seed", failure->seed);
     if (failure->what[0] != '\0') {
         sim_json_put_text(writer, "what", failure->what);
         sim_json_put_text(writer, "problem", failure->problem);
@@ -106,7 +87,7 @@ static void put_kept(struct sim_json_writer *writer,
 {
     sim_json_open_object(writer, NULL);
     sim_json_put_text(writer, "file", kept->file);
-    put_hash(writer, "content", kept->content);
+    sim_json_put_hash(writer, "content", kept->content);
     sim_json_put_text(writer, "state", sweep_kept_word(sweep_kept_state(kept)));
     sim_json_put_text(writer, "end", replay_word(kept->end));
     if (kept->parted) {
@@ -140,7 +121,7 @@ static void put_remarks(struct sim_json_writer *writer,
         sim_json_put_text(writer, "id", sim_remark_name(remark->kind));
         sim_json_put_text(writer, "pointer", remark->pointer);
         sim_json_put_number(writer, "seeds", remark->seeds);
-        put_seed(writer, "first", remark->first);
+        sim_json_put_seed(writer, "first", remark->first);
         sim_json_put_text(writer, "text", remark->text);
         sim_json_close_object(writer);
     }
@@ -153,7 +134,7 @@ static void put_scenario(struct sim_json_writer *writer,
 {
     sim_json_open_object(writer, NULL);
     sim_json_put_text(writer, "path", scenario->path);
-    put_hash(writer, "hash", scenario->hash);
+    sim_json_put_hash(writer, "hash", scenario->hash);
     sim_json_put_number(writer, "runs", ranges_size(&scenario->done));
     sim_json_put_number(writer, "failed", scenario->n_failures);
     put_ranges(writer, "done", &scenario->done);
@@ -165,9 +146,9 @@ static void put_scenario(struct sim_json_writer *writer,
     sim_json_open_list(writer, "batches");
     for (size_t i = 0; i < scenario->n_digests; i++) {
         sim_json_open_list(writer, NULL);
-        put_seed(writer, NULL,
-                 batch_seeds(scenario->digests[i].batch, size).first);
-        put_hash(writer, NULL, scenario->digests[i].value);
+        sim_json_put_seed(writer, NULL,
+                          batch_seeds(scenario->digests[i].batch, size).first);
+        sim_json_put_hash(writer, NULL, scenario->digests[i].value);
         sim_json_close_list(writer);
     }
     sim_json_close_list(writer);
@@ -190,7 +171,7 @@ char *sweep_report_json(const struct sweep_report *report)
         sim_json_put_text(&writer, "node", report->node);
     }
     if (report->double_check > 0) {
-        put_seed(&writer, "double_check", report->double_check);
+        sim_json_put_seed(&writer, "double_check", report->double_check);
     }
     if (report->guided) {
         sim_json_put_bool(&writer, "guided", true);
@@ -210,8 +191,6 @@ char *sweep_report_json(const struct sweep_report *report)
     sim_json_close_list(&writer);
     sim_json_close_object(&writer);
     sim_json_end_line(&writer);
-    /* The writer leaves the zero to others. */
-    char *text = sim_grow(writer.text, &writer.capacity, writer.size + 1, 1);
-    text[writer.size] = '\0';
-    return text;
+    sim_json_put_end(&writer);
+    return writer.text;
 }
