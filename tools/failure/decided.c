@@ -3,6 +3,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "sim/base/text.h"
 #include "tools/failure/failure.h"
 
 /* At first so many moments, evenly over the run; the others go where the rate
@@ -198,9 +199,8 @@ void decided_print(const struct decided *decided, FILE *out)
             continue;
         }
         told = failed;
-        fprintf(out, "    %4" PRIu64 ".%06" PRIu64 " s %4" PRIu32 "%%  %.*s\n",
-                time_us / 1000000u, time_us % 1000000u,
-                failed * 100u / decided->tries,
+        fprintf(out, "    %13s %4" PRIu32 "%%  %.*s\n",
+                sim_seconds(time_us).text, failed * 100u / decided->tries,
                 (int)(failed * BAR_WIDTH / decided->tries), bar);
     }
 }

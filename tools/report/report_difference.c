@@ -17,8 +17,7 @@ static void add_heading(struct sim_text *text,
                      ? "All steps are identical, up to step %" PRIu64 " at "
                      : "The first step that differs is step %" PRIu64 " at ",
                  difference->step);
-    sim_text_add(text, "%" PRIu64 ".%06" PRIu64 " s", time_us / 1000000u,
-                 time_us % 1000000u);
+    sim_text_put(text, sim_seconds(time_us).text);
     if (difference->at_end) {
         sim_text_put(text, ", but the results differ");
     } else if (sim_difference_parts(difference, parts)[0] != '\0') {

@@ -2,6 +2,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "sim/base/text.h"
 #include "sim/faults/asks.h"
 #include "tools/failure/failure.h"
 #include "tools/report/report.h"
@@ -50,8 +51,7 @@ static void print_counts(FILE *out, const char *label, size_t count,
 
 static void print_time(FILE *out, uint64_t time_us)
 {
-    fprintf(out, "%" PRIu64 ".%06" PRIu64 " s", time_us / 1000000u,
-            time_us % 1000000u);
+    fputs(sim_seconds(time_us).text, out);
 }
 
 static void print_speed(FILE *out, const struct runner_outcome *outcome)
@@ -226,7 +226,7 @@ static void print_hash(FILE *out, const struct report *report)
     print_label(out, "hash");
     fprintf(out, "%016" PRIx64 "\n", result->hash);
     /* A node that gave up may have done so in another step. */
-    if (report->twice && !failure_is_of_node(result)) {
+    if (report->twice && !runner_is_ended_by_node(result)) {
         print_label(out, "double check");
         fputs(report->differs ? "run twice: the two runs differ\n"
               : result->verdict == SIM_VERDICT_RUNNING

@@ -1,6 +1,7 @@
 /* What is wrong with a run, in a line. */
 #include <inttypes.h>
 
+#include "sim/base/text.h"
 #include "tools/cli/input.h"
 #include "tools/report/report.h"
 
@@ -18,8 +19,8 @@ void report_problem(const struct report *report, char text[REPORT_PROBLEM_SIZE])
         uint64_t time_us = difference->sides[0].time_us;
         snprintf(text, room,
                  "not reproducible: run twice, it differed in step %" PRIu64
-                 " at %" PRIu64 ".%06" PRIu64 " s",
-                 difference->step, time_us / 1000000u, time_us % 1000000u);
+                 " at %s",
+                 difference->step, sim_seconds(time_us).text);
     } else if (report->differs) {
         snprintf(text, room, "not reproducible");
     } else if (result->verdict == SIM_VERDICT_CONTRACT) {

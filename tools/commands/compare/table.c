@@ -2,6 +2,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "sim/base/text.h"
 #include "tools/cli/grid.h"
 #include "tools/cli/input.h"
 #include "tools/cli/terminal.h"
@@ -32,10 +33,7 @@ static void add_ratio(struct grid *grid, uint64_t a, uint64_t b)
 
 static void add_seconds(struct grid *grid, bool known, uint64_t time_us)
 {
-    char text[64];
-    snprintf(text, sizeof text, known ? "%" PRIu64 ".%03" PRIu64 " s" : "-",
-             time_us / 1000000u, time_us / 1000u % 1000u);
-    grid_add(grid, text);
+    grid_add(grid, known ? sim_seconds_cut(time_us, 3).text : "-");
 }
 
 /* A grid whose first column is named, and that has one more for each node. */
@@ -271,10 +269,8 @@ static void add_figure(struct grid *grid, enum figure figure,
         if (all->unrecovered > 0 &&
             all->unrecovered_us >= all->longest_recovery_us) {
             char text[64];
-            snprintf(text, sizeof text,
-                     "not recovered after %" PRIu64 ".%03" PRIu64 " s",
-                     all->unrecovered_us / 1000000,
-                     all->unrecovered_us % 1000000 / 1000);
+            snprintf(text, sizeof text, "not recovered after %s",
+                     sim_seconds_cut(all->unrecovered_us, 3).text);
             grid_add(grid, text);
         } else {
             add_seconds(grid, count > 0, all->longest_recovery_us);

@@ -3,6 +3,8 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "sim/base/text.h"
+
 /* A note is broken at the first space from here on: at one node, and over all.
  */
 #define COLUMNS_OF_ONE 36u
@@ -78,8 +80,8 @@ static void print_line(const struct sim_why_line *line,
                        const struct sim_set *nodes, FILE *out)
 {
     char text[SIM_WHY_LINE_SIZE + 32];
-    snprintf(text, sizeof text, "%" PRIu64 ".%06" PRIu64 " s: %s",
-             line->time_us / 1000000, line->time_us % 1000000, line->text);
+    snprintf(text, sizeof text, "%s: %s", sim_seconds(line->time_us).text,
+             line->text);
     if (line->breach) {
         fputs("    rect rgba(255, 0, 0, 0.15)\n", out);
     }

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/text.h"
 
 bool hunt__is_found(const struct hunt_start *start)
 {
@@ -108,8 +109,7 @@ void hunt__print_figure(uint64_t number, enum hunt_figure figure, char *cell)
     if (number == NEVER) {
         snprintf(cell, HUNT_CELL_SIZE, "-");
     } else if (figure == FIGURE_TIME) {
-        snprintf(cell, HUNT_CELL_SIZE, "%" PRIu64 ".%03" PRIu64 " s",
-                 number / 1000000u, number / 1000u % 1000u);
+        snprintf(cell, HUNT_CELL_SIZE, "%s", sim_seconds_cut(number, 3).text);
     } else {
         snprintf(cell, HUNT_CELL_SIZE, "%" PRIu64, number);
     }

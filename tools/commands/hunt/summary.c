@@ -5,6 +5,7 @@
 #include <stdlib.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/text.h"
 #include "tools/cli/terminal.h"
 
 static void print_control(const struct hunt *hunt, FILE *out)
@@ -28,10 +29,9 @@ static void print_control(const struct hunt *hunt, FILE *out)
         fputs("Control", out);
     }
     fprintf(out,
-            ": %" PRIu64 " runs, %" PRIu64 " steps, %" PRIu64 ".%" PRIu64
-            " s of a core, %" PRIu32 " of %" PRIu32 " trials.\n",
-            runs, steps, cpu_us / 1000000u, cpu_us / 100000u % 10u, over,
-            begun);
+            ": %" PRIu64 " runs, %" PRIu64 " steps, %s of a core, %" PRIu32
+            " of %" PRIu32 " trials.\n",
+            runs, steps, sim_seconds_cut(cpu_us, 1).text, over, begun);
     if (hunt__count_shared(hunt) > 0) {
         terminal_print(out, TERMINAL_BAD, "FALSE ALARM");
         fprintf(out,
