@@ -34,7 +34,7 @@ static void replay(struct artifact *artifact)
 
 int LLVMFuzzerTestOneInput(const uint8_t *bytes, size_t size)
 {
-    struct artifact_text text = {(const char *)bytes, size};
+    struct input_text text = {(const char *)bytes, size};
     struct artifact artifact;
     if (artifact_parse("fuzzed", &text, &artifact)) {
         replay(&artifact);

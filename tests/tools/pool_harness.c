@@ -39,7 +39,7 @@ static void take_line(struct pool_client *self, uint32_t job, const char *line,
 }
 
 static void take_end(struct pool_client *self, uint32_t job,
-                     const struct pool_end *end)
+                     const struct child_end *end)
 {
     struct pool_recorder *recorder = (struct pool_recorder *)self;
     char text[32];

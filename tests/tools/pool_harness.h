@@ -24,7 +24,7 @@ struct pool_recorder {
     uint32_t stop;
     const char *more; /* submitted when the first job ends */
     bool ended[POOL_TEST_JOBS];
-    struct pool_end ends[POOL_TEST_JOBS];
+    struct child_end ends[POOL_TEST_JOBS];
     char complaint[POOL_COMPLAINT_SIZE + 1]; /* of the latest end */
     size_t longest;                          /* line */
 };

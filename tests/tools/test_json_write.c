@@ -1,8 +1,10 @@
 /* JSON as text that grows. */
+#include "sim/base/json_write.h"
 #include "tools/cli/json_tree.h"
 
 #include <cjson/cJSON.h>
 #include <criterion/criterion.h>
+#include <stdlib.h>
 #include <string.h>
 
 static void expect(const struct sim_json_writer *writer, const char *text)
@@ -58,10 +60,9 @@ Test(json_write, a_tree_comes_back_with_each_of_its_numbers)
         "{\"numbers\":[0,-7,9007199254740981,-9007199254740991,0.1,1e+300,"
         "0.30000000000000004],\"others\":[true,false,null,\"\\\"a\\\"\",{},[]]"
         "}";
-    struct sim_json_writer writer = {.text = NULL};
     cJSON *tree = cJSON_Parse(text);
-    json_put_tree(&writer, NULL, tree);
-    expect(&writer, text);
+    char *printed = json_print(tree);
+    cr_expect_str_eq(printed, text);
     cJSON_Delete(tree);
-    sim_json_writer_clear(&writer);
+    free(printed);
 }

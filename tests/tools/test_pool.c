@@ -32,29 +32,29 @@ Test(pool, tells_how_a_worker_ended)
     static const struct {
         const char *script;
         struct pool_limits limits;
-        enum pool_end_kind kind;
+        enum child_end_kind kind;
         int code;
     } list[] = {
-        {"exit 0", {0}, POOL_EXITED, 0},
-        {"exit 7", {0}, POOL_EXITED, 7},
-        {"kill -SEGV $$", {0}, POOL_KILLED, SIGSEGV},
-        {"kill -ABRT $$", {0}, POOL_KILLED, SIGABRT},
-        {"kill -KILL $$", {0}, POOL_KILLED, SIGKILL},
-        {"while :; do :; done", {.cpu_us = 100000}, POOL_CPU_LIMIT, 0},
-        {"exec sleep 1000", {.silence_us = 100000}, POOL_SILENT, 0},
+        {"exit 0", {0}, CHILD_EXITED, 0},
+        {"exit 7", {0}, CHILD_EXITED, 7},
+        {"kill -SEGV $$", {0}, CHILD_KILLED, SIGSEGV},
+        {"kill -ABRT $$", {0}, CHILD_KILLED, SIGABRT},
+        {"kill -KILL $$", {0}, CHILD_KILLED, SIGKILL},
+        {"while :; do :; done", {.cpu_us = 100000}, CHILD_CPU_LIMIT, 0},
+        {"exec sleep 1000", {.silence_us = 100000}, CHILD_SILENT, 0},
         {"trap '' INT TERM; while :; do sleep 1000; done",
          {.silence_us = 100000},
-         POOL_SILENT,
+         CHILD_SILENT,
          0},
         {"exec >&- 2>&-; exec sleep 1000",
          {.silence_us = 100000},
-         POOL_SILENT,
+         CHILD_SILENT,
          0},
-        {"exec cat /dev/zero", {0}, POOL_LONG_LINE, 0},
+        {"exec cat /dev/zero", {0}, CHILD_LONG_LINE, 0},
         /* It reports: neither its sleep nor its little work counts. */
         {"for i in 1 2 3 4; do sleep 0.2; echo; done",
          {.cpu_us = 10000000, .silence_us = 700000},
-         POOL_EXITED,
+         CHILD_EXITED,
          0},
     };
     struct pool_recorder recorder;
@@ -85,8 +85,6 @@ Test(pool, measures_time)
     cr_expect_geq(recorder.ends[0].wall_us, 300000);
     cr_expect_lt(recorder.ends[0].cpu_us, 150000);
     cr_expect_geq(recorder.ends[1].cpu_us, 200000);
-    cr_expect_eq(pool_wall_us(recorder.pool, 0), recorder.ends[0].wall_us);
-    cr_expect_eq(pool_cpu_us(recorder.pool, 1), recorder.ends[1].cpu_us);
     pool_free(recorder.pool);
 }
 
@@ -101,9 +99,9 @@ Test(pool, says_why_a_program_does_not_start)
     pool_submit(recorder.pool, directory, &none);
     recorder_submit(&recorder, "echo still here", NULL);
     cr_assert(pool_run(recorder.pool));
-    cr_expect_eq(recorder.ends[0].kind, POOL_NOT_STARTED);
+    cr_expect_eq(recorder.ends[0].kind, CHILD_NOT_STARTED);
     cr_expect_eq(recorder.ends[0].code, ENOENT);
-    cr_expect_eq(recorder.ends[1].kind, POOL_NOT_STARTED);
+    cr_expect_eq(recorder.ends[1].kind, CHILD_NOT_STARTED);
     cr_expect_eq(recorder.ends[1].code, EACCES);
     cr_expect_str_eq(recorder.transcript, "0.\n1.\n2:still here\n2.\n");
     pool_free(recorder.pool);
@@ -214,8 +212,8 @@ Test(pool, stops_jobs_that_run_and_that_wait)
     cr_assert(pool_run(recorder.pool));
     cr_expect_str_eq(recorder.transcript, "0:x\n0:x\n0:x\n0.\n1.\n", "%s",
                      recorder.transcript);
-    cr_expect_eq(recorder.ends[0].kind, POOL_STOPPED);
-    cr_expect_eq(recorder.ends[1].kind, POOL_STOPPED);
+    cr_expect_eq(recorder.ends[0].kind, CHILD_STOPPED);
+    cr_expect_eq(recorder.ends[1].kind, CHILD_STOPPED);
     pool_stop(recorder.pool, 0);
     pool_free(recorder.pool);
     expect_nobody_left();
@@ -252,7 +250,7 @@ static void answer(struct pool_client *self, uint32_t job, const char *line,
 }
 
 static void note_code(struct pool_client *self, uint32_t job,
-                      const struct pool_end *end)
+                      const struct child_end *end)
 {
     struct teller *teller = (struct teller *)self;
     char text[16];
@@ -322,7 +320,7 @@ Test(pool, does_not_wait_for_who_left_the_group, .timeout = 60)
         recorder.silent = true;
         recorder_submit(&recorder, scripts[i], NULL);
         cr_assert(pool_run(recorder.pool));
-        cr_expect_eq(recorder.ends[0].kind, POOL_EXITED);
+        cr_expect_eq(recorder.ends[0].kind, CHILD_EXITED);
         cr_expect_lt(recorder.ends[0].wall_us, 4000000, "%s", scripts[i]);
         pool_free(recorder.pool);
         expect_nobody_left();
@@ -357,8 +355,8 @@ Test(pool, ends_all_when_interrupted)
     cr_assert_not(pool_run(recorder.pool));
     cr_expect_str_eq(recorder.transcript, "0:a\n0.\n1:b\n1.\n", "%s",
                      recorder.transcript);
-    cr_expect_eq(recorder.ends[0].kind, POOL_INTERRUPTED);
-    cr_expect_eq(recorder.ends[1].kind, POOL_INTERRUPTED);
+    cr_expect_eq(recorder.ends[0].kind, CHILD_INTERRUPTED);
+    cr_expect_eq(recorder.ends[1].kind, CHILD_INTERRUPTED);
     cr_expect_not(recorder.ended[2]);
     pool_free(recorder.pool);
     expect_nobody_left();

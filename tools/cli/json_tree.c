@@ -1,15 +1,40 @@
 #include "tools/cli/json_tree.h"
 
-#include <cjson/cJSON.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
-#include <string.h>
+
+#include "sim/base/memory.h"
+
+const cJSON *json_member(const cJSON *object, const char *name)
+{
+    return cJSON_GetObjectItemCaseSensitive(object, name);
+}
+
+const char *json_text(const cJSON *object, const char *name)
+{
+    return cJSON_GetStringValue(json_member(object, name));
+}
+
+const char *json_text_or_empty(const cJSON *object, const char *name)
+{
+    const char *text = json_text(object, name);
+    return text != NULL ? text : "";
+}
+
+bool json_number(const cJSON *item, uint64_t *number)
+{
+    if (!cJSON_IsNumber(item) || item->valuedouble < 0 ||
+        item->valuedouble > 0x1p53) {
+        return false;
+    }
+    *number = (uint64_t)item->valuedouble;
+    return true;
+}
 
 /* Without an exponent up to 2^53, and with no more digits than it takes to read
  * the same number again. */
-static void put_double(struct sim_json_writer *writer, const char *name,
-                       double number)
+static char *digits_of(double number)
 {
     char digits[40];
     int precision = 15;
@@ -24,30 +49,26 @@ static void put_double(struct sim_json_writer *writer, const char *name,
             again = strtod(digits, NULL);
         } while ((again < number || again > number) && precision++ < 17);
     }
-    sim_json_put_raw(writer, name, digits, strlen(digits));
+    return sim_strdup(digits);
 }
 
 /* NOLINTNEXTLINE(misc-no-recursion): JSON is nested. */
-void json_put_tree(struct sim_json_writer *writer, const char *name,
-                   const struct cJSON *tree)
+static void spell_numbers(cJSON *item)
 {
-    if (cJSON_IsObject(tree) || cJSON_IsArray(tree)) {
-        bool is_list = cJSON_IsArray(tree) != 0;
-        (is_list ? sim_json_open_list : sim_json_open_object)(writer, name);
-        for (const cJSON *each = tree->child; each != NULL; each = each->next) {
-            json_put_tree(writer, is_list ? NULL : each->string, each);
+    for (; item != NULL; item = item->next) {
+        if (cJSON_IsNumber(item)) {
+            item->type += cJSON_Raw - cJSON_Number; /* its flags stay */
+            item->valuestring = digits_of(item->valuedouble);
         }
-        (is_list ? sim_json_close_list : sim_json_close_object)(writer);
-    } else if (cJSON_IsNumber(tree)) {
-        put_double(writer, name, tree->valuedouble);
-    } else if (cJSON_IsString(tree)) {
-        sim_json_put_text(writer, name, tree->valuestring);
-    } else if (cJSON_IsRaw(tree)) {
-        sim_json_put_raw(writer, name, tree->valuestring,
-                         strlen(tree->valuestring));
-    } else if (cJSON_IsBool(tree)) {
-        sim_json_put_bool(writer, name, cJSON_IsTrue(tree) != 0);
-    } else {
-        sim_json_put_null(writer, name);
+        spell_numbers(item->child);
     }
+}
+
+char *json_print(const cJSON *tree)
+{
+    cJSON *copy = cJSON_Duplicate(tree, 1);
+    spell_numbers(copy);
+    char *text = cJSON_PrintUnformatted(copy);
+    cJSON_Delete(copy);
+    return text;
 }

@@ -1,14 +1,26 @@
-/* What cJSON has read, or made, as text. */
+/* What the commands need beside cJSON: members of a known type, and text in
+ * which no number is rounded. */
 #ifndef TOOLS_JSON_TREE_H
 #define TOOLS_JSON_TREE_H
 
-#include "sim/base/json_write.h"
+#include <cjson/cJSON.h>
+#include <stdbool.h>
+#include <stdint.h>
 
-struct cJSON;
+/* NULL if there is no such member, or no object. */
+const cJSON *json_member(const cJSON *object, const char *name);
 
-/* Each number keeps its value: cJSON's own printer rounds whole numbers of 16
- * digits. `name` as for all of the writer's functions. */
-void json_put_tree(struct sim_json_writer *writer, const char *name,
-                   const struct cJSON *tree);
+/* NULL if that is not a string. */
+const char *json_text(const cJSON *object, const char *name);
+
+/* The same, with "" in place of NULL. */
+const char *json_text_or_empty(const cJSON *object, const char *name);
+
+/* False unless it is a number from 0 to 2^53, above which digits are lost. */
+bool json_number(const cJSON *item, uint64_t *number);
+
+/* Without spaces; to be freed. Each number keeps its value: cJSON's own printer
+ * rounds whole numbers of 16 digits. */
+char *json_print(const cJSON *tree);
 
 #endif

@@ -1,22 +1,19 @@
 #include "tools/failure/artifact.h"
 
-#include <cjson/cJSON.h>
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/base/json_write.h"
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
 #include "sim/run/recording_json.h"
 #include "tools/cli/file_kind.h"
 #include "tools/cli/input.h"
-#include "tools/cli/json_tree.h"
 #include "tools/cli/options.h"
 #include "tools/cli/terminal.h"
 #include "tools/load/node.h"
 
-static bool is_one(struct sim_json *json, const struct artifact_text *text)
+static bool is_one(struct sim_json *json, const struct input_text *text)
 {
     return sim_json_open_large(json, text->bytes, text->size,
                                ARTIFACT_MAX_BYTES) &&
@@ -31,7 +28,7 @@ static void close_quietly(struct sim_json *json)
     sim_scenario_problems_free(&problems);
 }
 
-bool artifact_is_one(const struct artifact_text *text)
+bool artifact_is_one(const struct input_text *text)
 {
     struct sim_json json;
     bool is = is_one(&json, text);
@@ -47,29 +44,28 @@ static bool says(struct sim_json *json, const struct sim_json_value *object,
     return said != NULL && strcmp(said, text) == 0;
 }
 
-/* Whether two values are written alike but for the space in them. */
+/* Whether a value is `expanded`, which has no space between its tokens, in
+ * whatever layout. */
 static bool holds(const struct sim_json *json,
                   const struct sim_json_value *value, const char *expanded)
 {
-    struct sim_json_writer there = {.text = NULL};
-    struct sim_json_writer wanted = {.text = NULL};
-    cJSON *kept = value == NULL
-                      ? NULL
-                      : cJSON_ParseWithLength(json->text + value->begin,
-                                              value->end - value->begin);
-    cJSON *tree = cJSON_Parse(expanded);
-    json_put_tree(&there, NULL, kept);
-    json_put_tree(&wanted, NULL, tree);
-    bool same = there.size == wanted.size &&
-                memcmp(there.text, wanted.text, there.size) == 0;
-    sim_json_writer_clear(&there);
-    sim_json_writer_clear(&wanted);
-    cJSON_Delete(kept);
-    cJSON_Delete(tree);
-    return same;
+    if (value == NULL) {
+        return false;
+    }
+    bool in_string = false;
+    bool escaped = false;
+    for (size_t i = value->begin; i < value->end; i++) {
+        char byte = json->text[i];
+        if ((in_string || byte > ' ') && byte != *expanded++) {
+            return false;
+        }
+        in_string = in_string != (byte == '"' && !escaped);
+        escaped = byte == '\\' && !escaped;
+    }
+    return *expanded == '\0';
 }
 
-bool artifact_is_of(const struct artifact_text *text, const char *file,
+bool artifact_is_of(const struct input_text *text, const char *file,
                     const char *expanded, const char *what)
 {
     struct sim_json json;
@@ -139,12 +135,7 @@ static void read_failure(struct sim_json *json, struct artifact *artifact)
             ? ""
             : text_of(json, failure, "check");
     if (what != NULL && kind != NULL && text != NULL && check != NULL) {
-        snprintf(artifact->failure.what, sizeof artifact->failure.what, "%s",
-                 what);
-        snprintf(artifact->failure.kind, sizeof artifact->failure.kind, "%s",
-                 kind);
-        snprintf(artifact->failure.check, sizeof artifact->failure.check, "%s",
-                 check);
+        failure_read(&artifact->failure, what, check, kind);
         terminal_make_plain(artifact->failure.what, TERMINAL_ONE_LINE);
         artifact->text = plain_copy(text, TERMINAL_LINES);
     }
@@ -220,7 +211,7 @@ static void read_scenario(struct sim_json *json, const char *path,
     size_t size = value->end - value->begin;
     char *text = sim_calloc(size + 1, 1);
     memcpy(text, json->text + value->begin, size);
-    artifact->expanded = (struct artifact_text){text, size};
+    artifact->expanded = (struct input_text){text, size};
     artifact->scenario = input_parse(path, text, size, &artifact->seed, stderr);
     if (artifact->scenario == NULL) {
         sim_json_refuse(json, value, "this scenario is not valid");
@@ -252,7 +243,7 @@ char *artifact_input(const char *path, size_t *size)
     return input_read_any(path, ARTIFACT_MAX_BYTES, "failure", size);
 }
 
-bool artifact_parse(const char *path, const struct artifact_text *text,
+bool artifact_parse(const char *path, const struct input_text *text,
                     struct artifact *artifact)
 {
     struct sim_json json;
@@ -277,7 +268,7 @@ bool artifact_parse(const char *path, const struct artifact_text *text,
 
 bool artifact_read(const char *path, struct artifact *artifact)
 {
-    struct artifact_text text;
+    struct input_text text;
     *artifact = (struct artifact){.text = NULL};
     char *bytes = artifact_input(path, &text.size);
     if (bytes == NULL) {
@@ -294,8 +285,8 @@ const char *artifact_words(const struct artifact *artifact, char *room)
     /* Of what a scenario expected, the places say more than one of the texts.
      */
     bool told = artifact->text[0] != '\0' &&
-                strcmp(artifact->failure.what, "expectation") != 0 &&
-                strcmp(artifact->failure.what, "died") != 0;
+                artifact->failure.type != FAILURE_EXPECTATION &&
+                artifact->failure.type != FAILURE_DIED;
     return told ? artifact->text : failure_print(&artifact->failure, room);
 }
 

@@ -24,6 +24,7 @@
 #define TOOLS_ARTIFACT_H
 
 #include "sim/random/recording.h"
+#include "tools/cli/input.h"
 #include "tools/failure/failure.h"
 #include "tools/run/runner.h"
 
@@ -31,12 +32,6 @@
 
 /* A run of a million steps takes some 70 MiB. */
 #define ARTIFACT_MAX_BYTES ((size_t)256 << 20)
-
-/* The text of a scenario file. */
-struct artifact_text {
-    const char *bytes;
-    size_t size;
-};
 
 /* A failure read back. */
 struct artifact {
@@ -50,7 +45,7 @@ struct artifact {
     uint64_t max_time_us; /* virtual; 0: no limit */
     uint64_t hash;
     uint64_t steps;
-    struct artifact_text expanded; /* the scenario */
+    struct input_text expanded; /* the scenario */
     struct sim_scenario *scenario;
     struct sim_recording *recording; /* NULL: there are no decisions */
 };
@@ -60,7 +55,7 @@ struct artifact {
  * `*path` (to be freed); false, after saying so on stderr, if it could not be
  * written. Either nothing is there or the whole file. */
 bool artifact_keep(const char *directory, const char *file,
-                   const struct artifact_text *text,
+                   const struct input_text *text,
                    const struct runner_options *options,
                    const struct runner_outcome *outcome, bool differs,
                    char **path);
@@ -71,7 +66,7 @@ bool artifact_keep(const char *directory, const char *file,
  * Raft it was. It has no decisions.
  */
 bool artifact_keep_told(const char *directory, const char *file,
-                        const struct artifact_text *text, uint64_t seed,
+                        const struct input_text *text, uint64_t seed,
                         const struct runner_options *limits,
                         const struct failure *failure, const char *words,
                         const char *last_steps);
@@ -86,7 +81,7 @@ bool artifact_probe(const char *directory);
  * scenario, as it is now, then NAME-SEED-WHAT.json; then NAME-SEED-WHAT-2.json,
  * and so on: none is lost. To be freed. */
 char *artifact_path(const char *directory, const char *file,
-                    const struct artifact_text *text, uint64_t seed,
+                    const struct input_text *text, uint64_t seed,
                     const char *what);
 
 /* NAME, as above; `size` bytes of what is returned, which is a part of `file`.
@@ -102,15 +97,15 @@ bool artifact_read(const char *path, struct artifact *artifact);
 char *artifact_input(const char *path, size_t *size);
 
 /* ... whether that is meant to be an artifact, not a scenario, ... */
-bool artifact_is_one(const struct artifact_text *text);
+bool artifact_is_one(const struct input_text *text);
 
 /* ... whether it is one of the scenario in `file`, which is `expanded` with its
  * seed, and of `what` went wrong (tools/failure/failure.h), ... */
-bool artifact_is_of(const struct artifact_text *text, const char *file,
+bool artifact_is_of(const struct input_text *text, const char *file,
                     const char *expanded, const char *what);
 
 /* ... and what it says, as artifact_read() gives it. */
-bool artifact_parse(const char *path, const struct artifact_text *text,
+bool artifact_parse(const char *path, const struct input_text *text,
                     struct artifact *artifact);
 
 /* What went wrong, for people: what happened, as far as that is told; else

@@ -111,10 +111,10 @@ const char *artifact_name(const char *file, size_t *size)
 
 /* A file that is not there may hold it. */
 static bool may_hold(const char *path, const char *file,
-                     const struct artifact_text *scenario, uint64_t seed,
+                     const struct input_text *scenario, uint64_t seed,
                      const char *what)
 {
-    struct artifact_text text;
+    struct input_text text;
     if (access(path, F_OK) != 0) {
         return true;
     }
@@ -128,7 +128,7 @@ static bool may_hold(const char *path, const char *file,
 }
 
 char *artifact_path(const char *directory, const char *file,
-                    const struct artifact_text *text, uint64_t seed,
+                    const struct input_text *text, uint64_t seed,
                     const char *what)
 {
     size_t size;
@@ -213,28 +213,18 @@ static bool finish(const char *directory, struct sim_json_writer *writer,
     return true;
 }
 
-static void put_hex(struct sim_json_writer *writer, const char *name,
-                    uint64_t number)
-{
-    char text[24];
-    snprintf(text, sizeof text, "%016" PRIx64, number);
-    sim_json_put_text(writer, name, text);
-}
-
 /* Who ran what, and what went wrong. */
 static void begin(struct sim_json_writer *writer, const char *file,
                   uint64_t seed, const struct runner_options *options,
                   const struct failure *failure, const char *text)
 {
     const struct sim_options *limits = &options->simulation;
-    char digits[24];
     sim_json_open_object(writer, NULL);
     sim_json_put_text(writer, "format", ARTIFACT_FORMAT);
     sim_json_put_text(writer, "version", RAFTSIM_VERSION);
     sim_json_put_text(writer, "compiler", COMPILER);
     sim_json_put_text(writer, "file", file);
-    snprintf(digits, sizeof digits, "%" PRIu64, seed);
-    sim_json_put_text(writer, "seed", digits);
+    sim_json_put_seed(writer, "seed", seed);
     if (!node_is_builtin(options->node)) {
         sim_json_put_text(writer, "node", options->node);
     }
@@ -255,7 +245,7 @@ static void begin(struct sim_json_writer *writer, const char *file,
 }
 
 static void put_scenario(struct sim_json_writer *writer,
-                         const struct artifact_text *text, uint64_t seed)
+                         const struct input_text *text, uint64_t seed)
 {
     char *expanded = sim_scenario_expand(text->bytes, text->size, seed);
     sim_json_put_raw(writer, "scenario", expanded, strlen(expanded));
@@ -306,7 +296,7 @@ static void put_decisions(struct sim_json_writer *writer,
 }
 
 bool artifact_keep(const char *directory, const char *file,
-                   const struct artifact_text *text,
+                   const struct input_text *text,
                    const struct runner_options *options,
                    const struct runner_outcome *outcome, bool differs,
                    char **path)
@@ -323,14 +313,14 @@ bool artifact_keep(const char *directory, const char *file,
     sim_scenario_problems_free(&problems);
     record(scenario, options, &outcome->result, recording, &witness, &result);
     bool repeats = !differs && (result.hash == outcome->result.hash ||
-                                failure_is_of_node(&outcome->result));
+                                runner_is_ended_by_node(&outcome->result));
     failure_of(&failure, &outcome->result, !repeats);
     begin(&writer, file, seed, options, &failure,
           !repeats ? "the run does not repeat"
                    : failure_words(&outcome->result));
     sim_json_put_number(&writer, "steps", result.steps);
     sim_json_put_number(&writer, "time_us", result.time_us);
-    put_hex(&writer, "hash", result.hash);
+    sim_json_put_hash(&writer, "hash", result.hash);
     sim_json_open_list(&writer, "faults");
     if (witness.faults.size > 0) {
         sim_json_put_raw(&writer, NULL, witness.faults.text,
@@ -349,7 +339,7 @@ bool artifact_keep(const char *directory, const char *file,
 }
 
 bool artifact_keep_told(const char *directory, const char *file,
-                        const struct artifact_text *text, uint64_t seed,
+                        const struct input_text *text, uint64_t seed,
                         const struct runner_options *limits,
                         const struct failure *failure, const char *words,
                         const char *last_steps)

@@ -1,33 +1,18 @@
-#define _DEFAULT_SOURCE
+#define _POSIX_C_SOURCE 200809L
 
 #include "tools/failure/died.h"
 
-#include <errno.h>
 #include <inttypes.h>
-#include <poll.h>
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/mman.h>
-#include <sys/wait.h>
-#include <unistd.h>
-#ifdef __linux__
-#include <sys/prctl.h>
-#endif
 
 #include "tools/cli/input.h"
 #include "tools/cli/terminal.h"
-#include "tools/failure/replay.h"
 #include "tools/load/node.h"
 #include "tools/load/program.h"
 #include "tools/process/pool.h"
-#include "tools/report/report_json.h"
 #include "tools/run/death.h"
-
-bool died_is_one(const struct artifact *artifact)
-{
-    return strcmp(artifact->failure.what, "died") == 0;
-}
 
 /* A number that Linux tells of this process; 0 if it does not. */
 static long status_of(const char *key)
@@ -56,63 +41,42 @@ bool died_is_possible(const struct runner_options *options)
            status_of("TracerPid:") == 0 && status_of("Threads:") <= 1;
 }
 
-void *died_share(size_t size)
-{
-    void *memory = mmap(NULL, size, PROT_READ | PROT_WRITE,
-                        MAP_SHARED | MAP_ANONYMOUS, -1, 0);
-    if (memory == MAP_FAILED) {
-        fputs("raftsim: out of memory\n", stderr);
-        exit(EXIT_BROKEN);
-    }
-    return memory;
-}
-
-void died_unshare(void *memory, size_t size)
-{
-    munmap(memory, size);
-}
-
 /* --- the process ---------------------------------------------------------- */
 
-/* In the new process. A node that calls exit() gets no further, so that a byte
- * in the pipe tells that the work is done. */
-static void work_apart(struct died_work *work, struct sim_whereabouts *place,
-                       int done)
+struct apart {
+    struct child_work base;
+    struct died_work *work;
+    struct sim_whereabouts *place; /* shared */
+};
+
+static int work_apart(struct child_work *self)
 {
-#ifdef __linux__
-    prctl(PR_SET_PDEATHSIG, SIGKILL);
-#endif
-    death_note_in(place);
-    enum exit_code code = work->go(work);
+    struct apart *apart = (struct apart *)self;
+    death_note_in(apart->place);
+    enum exit_code code = apart->work->go(apart->work);
     if ((fflush(NULL) != 0 || ferror(stdout) != 0) && code < EXIT_BAD_INPUT) {
         fputs("raftsim: cannot write standard output\n", stderr);
         code = EXIT_BAD_INPUT;
     }
-    ssize_t written = write(done, "", 1);
-    _exit(written == 1 ? (int)code : (int)EXIT_BROKEN);
+    return (int)code;
 }
 
-/* True if the work was done. A signal may have come to this process alone. */
-static bool wait_for(pid_t child, int done, int *status)
+/* A signal may have come to this process alone. */
+static void wait_for(struct child *child)
 {
-    struct pollfd end = {.fd = done, .events = POLLIN};
     bool passed_on = false;
-    char byte;
-    while (poll(&end, 1, 50) <= 0) {
+    while (!child_wait(child, CHILD_TURN_US)) {
         if (runner_is_interrupted() && !passed_on) {
-            passed_on = kill(child, SIGTERM) == 0;
+            passed_on = kill(child->pid, SIGTERM) == 0;
         }
     }
-    ssize_t size = read(done, &byte, 1);
-    while (waitpid(child, status, 0) < 0 && errno == EINTR) {
-    }
-    return size == 1;
+    child_finish(child, CHILD_STOPPED);
 }
 
 /* These signals are not the node's doing: this process ends by them as well. */
-static void share_fate(int status)
+static void share_fate(const struct child_end *end)
 {
-    int number = WIFSIGNALED(status) ? WTERMSIG(status) : 0;
+    int number = end->kind == CHILD_KILLED ? end->code : 0;
     if (number == SIGPIPE || number == SIGINT || number == SIGTERM ||
         number == SIGHUP) {
         signal(number, SIG_DFL);
@@ -120,51 +84,26 @@ static void share_fate(int status)
     }
 }
 
-/* As a sweep tells it of its workers. */
-static struct pool_end end_of(int status)
-{
-    if (!WIFSIGNALED(status)) {
-        return (struct pool_end){.kind = POOL_EXITED,
-                                 .code = WEXITSTATUS(status)};
-    }
-    return (struct pool_end){
-        .kind = WTERMSIG(status) == SIGXCPU ? POOL_CPU_LIMIT : POOL_KILLED,
-        .code = WTERMSIG(status)};
-}
-
 bool died_run(struct died_work *work, enum exit_code *code, struct death *death)
 {
-    int pipes[2];
-    int status = 0;
-    fflush(NULL);
-    if (pipe(pipes) != 0) {
-        *code =
-            work->go(work); /* no more files: without a process of its own */
-        return true;
-    }
-    struct sim_whereabouts *place = died_share(sizeof *place);
+    struct apart apart = {{work_apart}, work, child_share(sizeof death->at)};
+    struct child child;
     runner_catch_interrupt();
-    pid_t child = fork();
-    if (child == 0) {
-        work_apart(work, place, pipes[1]);
-    }
-    close(pipes[1]);
-    bool done = child < 0 || wait_for(child, pipes[0], &status);
-    close(pipes[0]);
-    death->at = *place;
-    died_unshare(place, sizeof *place);
-    if (child < 0) {
-        *code = work->go(work); /* the same */
+    child_start(&child, &(struct child_options){.work = &apart.base});
+    wait_for(&child);
+    death->at = *apart.place;
+    child_unshare(apart.place, sizeof death->at);
+    if (child.end.kind == CHILD_NOT_STARTED) {
+        *code = work->go(work); /* better without a process than not at all */
         return true;
     }
-    *code =
-        WIFEXITED(status) ? (enum exit_code)WEXITSTATUS(status) : EXIT_BROKEN;
-    if (!done) {
-        struct pool_end end = end_of(status);
-        share_fate(status);
-        failure_of_death(&death->failure, &end);
+    *code = child.end.kind == CHILD_EXITED ? (enum exit_code)child.end.code
+                                           : EXIT_BROKEN;
+    if (!child.end.returned) {
+        share_fate(&child.end);
+        failure_of_death(&death->failure, &child.end);
     }
-    return done;
+    return child.end.returned;
 }
 
 /* --- what is told --------------------------------------------------------- */
@@ -172,18 +111,17 @@ bool died_run(struct died_work *work, enum exit_code *code, struct death *death)
 const char *died_words(const struct death *death, char words[DIED_WORDS_SIZE])
 {
     const struct sim_whereabouts *at = &death->at;
-    char who[32] = "the node";
-    char when[80] = "";
+    struct sim_text text = sim_text_in(words, DIED_WORDS_SIZE);
     if (at->step > 0 && at->node != SIM_NONE) {
-        snprintf(who, sizeof who, "node %" PRIu32, at->node);
+        sim_text_add(&text, "node %" PRIu32 " ended its process", at->node);
+    } else {
+        sim_text_put(&text, "the node ended its process");
     }
     if (at->step > 0) {
-        snprintf(when, sizeof when,
-                 " in step %" PRIu64 " at %" PRIu64 ".%06" PRIu64 " s",
-                 at->step, at->time_us / 1000000u, at->time_us % 1000000u);
+        sim_text_add(&text, " in step %" PRIu64 " at %s", at->step,
+                     sim_seconds(at->time_us).text);
     }
-    snprintf(words, DIED_WORDS_SIZE, "%s ended its process%s: %s", who, when,
-             death->failure.kind);
+    sim_text_add(&text, ": %s", death->failure.kind);
     return words;
 }
 
@@ -192,7 +130,8 @@ void died_print(const struct artifact *artifact, const struct failure *failure,
 {
     terminal_print(out, TERMINAL_TITLE, input_name(artifact->file));
     fprintf(out, ", seed %" PRIu64 "\n", artifact->seed);
-    if (died_is_one(artifact) && artifact->last_steps[0] != '\0') {
+    if (artifact->failure.type == FAILURE_DIED &&
+        artifact->last_steps[0] != '\0') {
         fprintf(
             out,
             "\n  The last steps before the node ended its process, as saved "
@@ -200,65 +139,10 @@ void died_print(const struct artifact *artifact, const struct failure *failure,
             artifact->last_steps);
     }
     fprintf(out, "\n  The node ended its process%s: %s\n",
-            died_is_one(artifact) ? " again" : "", failure->kind);
+            artifact->failure.type == FAILURE_DIED ? " again" : "",
+            failure->kind);
     if (artifact->text[0] != '\0') {
         fputs("  When the failure was saved:\n", out);
         terminal_wrap(out, artifact->text, 4, terminal_width(out));
     }
-}
-
-/* What the lines of all commands have; `key` is that of the path. */
-static cJSON *begin_line(const char *key, const char *path, uint64_t seed,
-                         const struct failure *failure, uint64_t steps,
-                         const char *last_steps)
-{
-    char text[32];
-    cJSON *object = cJSON_CreateObject();
-    snprintf(text, sizeof text, "%" PRIu64, seed);
-    cJSON_AddStringToObject(object, key, path);
-    cJSON_AddStringToObject(object, "seed", text);
-    cJSON_AddStringToObject(object, "verdict", "died");
-    cJSON_AddStringToObject(object, "problem", failure->kind);
-    add_number(object, "steps", steps);
-    report_json_add_lines(object, "last_steps", last_steps);
-    cJSON *item = cJSON_AddObjectToObject(object, "failure");
-    cJSON_AddStringToObject(item, "what", failure->what);
-    cJSON_AddStringToObject(item, "kind", failure->kind);
-    return object;
-}
-
-static void end_line(cJSON *object, const char *repeat, FILE *out)
-{
-    cJSON_AddStringToObject(object, "repeat", repeat);
-    char *line = cJSON_PrintUnformatted(object);
-    fprintf(out, "%s\n", line != NULL ? line : "{}");
-    cJSON_free(line);
-    cJSON_Delete(object);
-}
-
-void died_print_json(const struct artifact *artifact,
-                     const struct failure *failure, bool is_replay,
-                     const char *path, const char *repeat, FILE *out)
-{
-    bool same = failure_equal(failure, &artifact->failure);
-    cJSON *object =
-        begin_line(is_replay ? "scenario" : "file", path, artifact->seed,
-                   failure, artifact->steps, artifact->last_steps);
-    if (is_replay) {
-        add_number(object, "exit_code", EXIT_BROKEN);
-        cJSON *item = cJSON_AddObjectToObject(object, "replay");
-        cJSON_AddStringToObject(item, "end",
-                                replay_word(same ? REPLAY_SAME : REPLAY_OTHER));
-    }
-    end_line(object, repeat, out);
-}
-
-void died_print_run_json(const char *path, uint64_t seed,
-                         const struct death *death, const char *repeat,
-                         FILE *out)
-{
-    cJSON *object =
-        begin_line("scenario", path, seed, &death->failure, death->at.step, "");
-    add_number(object, "exit_code", EXIT_BROKEN);
-    end_line(object, repeat, out);
 }

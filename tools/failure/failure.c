@@ -1,11 +1,42 @@
-#define _XOPEN_SOURCE 700
-
-#include "tools/cli/terminal.h"
 #include "tools/failure/failure.h"
 
-#include <signal.h>
 #include <stdio.h>
 #include <string.h>
+
+#include "sim/base/text.h"
+#include "tools/cli/terminal.h"
+
+/* Saved failures and reports hold the texts of these two tables: never change
+ * them. */
+static const char *const whats[FAILURE_VIOLATION] = {
+    [FAILURE_NONE] = "",
+    [FAILURE_EXPECTATION] = "expectation",
+    [FAILURE_CONTRACT] = "contract",
+    [FAILURE_STEP_LIMIT] = "step_limit",
+    [FAILURE_TIME_LIMIT] = "time_limit",
+    [FAILURE_NOT_REPEATABLE] = "not_repeatable",
+    [FAILURE_DIED] = "died",
+};
+
+/* How the kind of each begins. */
+static const char *const deaths[] = {
+    [DEATH_NONE] = "",
+    [DEATH_SIGNAL] = "killed by ",
+    [DEATH_EXIT] = "ended with exit code ",
+    [DEATH_SILENCE] = "no sign of life",
+    [DEATH_CPU_LIMIT] = "out of processor time",
+    [DEATH_LONG_LINE] = "printed a line without end",
+    [DEATH_GARBAGE] = "printed what is no report of a run",
+};
+
+static void set(struct failure *failure, enum failure_type type,
+                const char *what, const char *check, const char *kind)
+{
+    *failure = (struct failure){.type = type};
+    snprintf(failure->what, sizeof failure->what, "%s", what);
+    snprintf(failure->check, sizeof failure->check, "%s", check);
+    snprintf(failure->kind, sizeof failure->kind, "%s", kind);
+}
 
 static void put_places(char *kind, const struct sim_result *result)
 {
@@ -17,41 +48,39 @@ static void put_places(char *kind, const struct sim_result *result)
     }
 }
 
-static void put_check(struct failure *failure, const char *check,
-                      const char *kind)
+static enum failure_type type_of(const struct sim_result *result)
 {
-    snprintf(failure->check, sizeof failure->check, "%s", check);
-    snprintf(failure->kind, sizeof failure->kind, "%s", kind);
+    switch (result->verdict) {
+    case SIM_VERDICT_RUNNING:
+    case SIM_VERDICT_AS_EXPECTED:
+        break;
+    case SIM_VERDICT_UNEXPECTED:
+        return result->violated ? FAILURE_VIOLATION : FAILURE_EXPECTATION;
+    case SIM_VERDICT_CONTRACT:
+        return FAILURE_CONTRACT;
+    case SIM_VERDICT_STEP_LIMIT:
+        return FAILURE_STEP_LIMIT;
+    case SIM_VERDICT_TIME_LIMIT:
+        return FAILURE_TIME_LIMIT;
+    }
+    return FAILURE_NONE;
 }
 
 void failure_of(struct failure *failure, const struct sim_result *result,
                 bool differs)
 {
-    const char *what = "";
-    *failure = (struct failure){.what = ""};
-    if (differs) {
-        what = "not_repeatable";
-    } else if (result->verdict == SIM_VERDICT_CONTRACT) {
-        what = "contract";
-        put_check(failure, result->check, result->contract_kind);
-    } else if (result->verdict == SIM_VERDICT_STEP_LIMIT) {
-        what = "step_limit";
-    } else if (result->verdict == SIM_VERDICT_TIME_LIMIT) {
-        what = "time_limit";
-    } else if (result->verdict == SIM_VERDICT_UNEXPECTED && result->violated) {
-        what = sim_property_name(result->violation.property);
-        put_check(failure, result->check, result->violation.kind);
-    } else if (result->verdict == SIM_VERDICT_UNEXPECTED) {
-        what = "expectation";
+    enum failure_type type = differs ? FAILURE_NOT_REPEATABLE : type_of(result);
+    if (type == FAILURE_VIOLATION) {
+        set(failure, type, sim_property_name(result->violation.property),
+            result->check, result->violation.kind);
+    } else if (type == FAILURE_CONTRACT) {
+        set(failure, type, whats[type], result->check, result->contract_kind);
+    } else {
+        set(failure, type, whats[type], "", "");
+    }
+    if (type == FAILURE_EXPECTATION) {
         put_places(failure->kind, result);
     }
-    snprintf(failure->what, sizeof failure->what, "%s", what);
-}
-
-bool failure_is_of_node(const struct sim_result *result)
-{
-    return result->verdict == SIM_VERDICT_CONTRACT &&
-           strcmp(result->check, "contract.step_refused_input") == 0;
 }
 
 const char *failure_words(const struct sim_result *result)
@@ -65,71 +94,58 @@ const char *failure_words(const struct sim_result *result)
     return result->n_unmet > 0 ? result->unmet[0].text : "";
 }
 
-const char *failure_signal_name(int number)
-{
-    static const struct {
-        int number;
-        const char *name;
-    } names[] = {
-        {SIGSEGV, "SIGSEGV"}, {SIGABRT, "SIGABRT"}, {SIGBUS, "SIGBUS"},
-        {SIGFPE, "SIGFPE"},   {SIGILL, "SIGILL"},   {SIGKILL, "SIGKILL"},
-        {SIGTERM, "SIGTERM"}, {SIGINT, "SIGINT"},   {SIGHUP, "SIGHUP"},
-        {SIGPIPE, "SIGPIPE"}, {SIGALRM, "SIGALRM"}, {SIGQUIT, "SIGQUIT"},
-        {SIGTRAP, "SIGTRAP"}, {SIGXCPU, "SIGXCPU"},
-    };
-    for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
-        if (names[i].number == number) {
-            return names[i].name;
-        }
-    }
-    return NULL;
-}
-
-/* Saved failures hold these words: never change them. */
-#define SILENT "no sign of life"
-#define OUT_OF_TIME "out of processor time"
-
 bool failure_is_hang(const struct failure *failure)
 {
-    return strcmp(failure->what, "died") == 0 &&
-           (strcmp(failure->kind, SILENT) == 0 ||
-            strcmp(failure->kind, OUT_OF_TIME) == 0);
+    return failure->death == DEATH_SILENCE || failure->death == DEATH_CPU_LIMIT;
 }
 
-void failure_of_death(struct failure *failure, const struct pool_end *end)
+void failure_of_death(struct failure *failure, const struct child_end *end)
 {
-    char *kind = failure->kind;
-    *failure = (struct failure){.what = "died"};
-    if (end == NULL) {
-        snprintf(kind, FAILURE_KIND_SIZE, "printed what is no report of a run");
-        return;
+    set(failure, FAILURE_DIED, whats[FAILURE_DIED], "", "");
+    failure->death = end == NULL                    ? DEATH_GARBAGE
+                     : end->kind == CHILD_KILLED    ? DEATH_SIGNAL
+                     : end->kind == CHILD_SILENT    ? DEATH_SILENCE
+                     : end->kind == CHILD_CPU_LIMIT ? DEATH_CPU_LIMIT
+                     : end->kind == CHILD_LONG_LINE ? DEATH_LONG_LINE
+                                                    : DEATH_EXIT;
+    int code = end == NULL ? 0 : end->code;
+    struct sim_text kind = sim_text_in(failure->kind, sizeof failure->kind);
+    sim_text_put(&kind, deaths[failure->death]);
+    if (failure->death == DEATH_EXIT) {
+        sim_text_add(&kind, "%d before its report", code);
+    } else if (failure->death == DEATH_SIGNAL) {
+        child_add_signal(&kind, code);
     }
-    switch (end->kind) {
-    case POOL_KILLED:
-        if (failure_signal_name(end->code) != NULL) {
-            snprintf(kind, FAILURE_KIND_SIZE, "killed by %s",
-                     failure_signal_name(end->code));
-        } else {
-            snprintf(kind, FAILURE_KIND_SIZE, "killed by signal %d", end->code);
+}
+
+enum failure_type failure_type_named(const char *what)
+{
+    int type = FAILURE_NONE;
+    while (type < FAILURE_VIOLATION && strcmp(what, whats[type]) != 0) {
+        type++;
+    }
+    return (enum failure_type)type;
+}
+
+void failure_read(struct failure *failure, const char *what, const char *check,
+                  const char *kind)
+{
+    set(failure, failure_type_named(what), what, check, kind);
+    for (size_t i = 0; i < sizeof deaths / sizeof *deaths; i++) {
+        if (failure->type == FAILURE_DIED &&
+            strncmp(kind, deaths[i], strlen(deaths[i])) == 0) {
+            failure->death = (enum failure_death)i;
         }
-        return;
-    case POOL_SILENT:
-        snprintf(kind, FAILURE_KIND_SIZE, SILENT);
-        return;
-    case POOL_CPU_LIMIT:
-        snprintf(kind, FAILURE_KIND_SIZE, OUT_OF_TIME);
-        return;
-    case POOL_LONG_LINE:
-        snprintf(kind, FAILURE_KIND_SIZE, "printed a line without end");
-        return;
-    case POOL_EXITED:
-    case POOL_STOPPED:
-    case POOL_INTERRUPTED:
-    case POOL_NOT_STARTED:
-        snprintf(kind, FAILURE_KIND_SIZE,
-                 "ended with exit code %d before its report", end->code);
-        return;
     }
+}
+
+enum exit_code failure_exit_code(enum failure_type type)
+{
+    bool is_broken = type == FAILURE_CONTRACT ||
+                     type == FAILURE_NOT_REPEATABLE || type == FAILURE_DIED;
+    return is_broken              ? EXIT_BROKEN
+           : type == FAILURE_NONE ? EXIT_AS_EXPECTED
+                                  : EXIT_UNEXPECTED;
 }
 
 /* What is empty is not known. */
@@ -159,12 +175,8 @@ void failure_from(struct failure *failure, const char *what,
 {
     size_t size = strlen(what);
     bool is_check = strncmp(exactly, what, size) == 0 && exactly[size] == '.';
-    *failure = (struct failure){.what = ""};
-    snprintf(failure->what, sizeof failure->what, "%s", what);
-    snprintf(failure->check, sizeof failure->check, "%s",
-             is_check ? exactly : "");
-    snprintf(failure->kind, sizeof failure->kind, "%s",
-             is_check ? "" : exactly);
+    failure_read(failure, what, is_check ? exactly : "",
+                 is_check ? "" : exactly);
 }
 
 /* Whether a run that does less meets the expectation at this place as well. */
@@ -195,29 +207,27 @@ static bool are_bounds(const char *places, bool upper)
 
 const char *failure_unshrinkable(const struct failure *failure, bool controlled)
 {
-    static const char signal_death[] = "killed by SIG";
-    const char *what = failure->what;
-    if (what[0] == '\0') {
+    enum failure_type type = failure->type;
+    if (type == FAILURE_NONE) {
         return "there is nothing to shrink, because the run ended as expected";
     }
-    if (strcmp(what, "not_repeatable") == 0) {
+    if (type == FAILURE_NOT_REPEATABLE) {
         return "cannot shrink this failure, because the run is not "
                "reproducible";
     }
-    if (strcmp(what, "step_limit") == 0 || strcmp(what, "time_limit") == 0) {
+    if (type == FAILURE_STEP_LIMIT || type == FAILURE_TIME_LIMIT) {
         return "there is nothing to shrink, because the run did not fail: it "
                "was stopped at a limit";
     }
-    if (strcmp(what, "died") == 0 &&
-        strncmp(failure->kind, signal_death, sizeof signal_death - 1) != 0) {
+    if (type == FAILURE_DIED && failure->death != DEATH_SIGNAL) {
         return "cannot shrink this failure, because the node ended its process "
                "without a signal";
     }
-    if (strcmp(what, "expectation") == 0 && !are_bounds(failure->kind, false)) {
+    if (type == FAILURE_EXPECTATION && !are_bounds(failure->kind, false)) {
         return "cannot shrink this failure, because a step of the scenario "
                "that never happened cannot be told from one that was left out";
     }
-    if (strcmp(what, "expectation") == 0 && !controlled &&
+    if (type == FAILURE_EXPECTATION && !controlled &&
         !are_bounds(failure->kind, true)) {
         return "cannot shrink this failure, because any run that does less "
                "also misses the expectation; name an implementation that "

@@ -22,14 +22,41 @@
 #include <stdbool.h>
 
 #include "sim/simulation.h"
-#include "tools/process/pool.h"
+#include "tools/cli/command.h"
+#include "tools/process/child.h"
 
 #define FAILURE_WHAT_SIZE 48u
 #define FAILURE_CHECK_SIZE 96u
 #define FAILURE_KIND_SIZE 1024u
 #define FAILURE_TEXT_SIZE (FAILURE_WHAT_SIZE + FAILURE_KIND_SIZE + 2)
 
+enum failure_type {
+    FAILURE_NONE,
+    FAILURE_EXPECTATION,
+    FAILURE_CONTRACT,
+    FAILURE_STEP_LIMIT,
+    FAILURE_TIME_LIMIT,
+    FAILURE_NOT_REPEATABLE,
+    FAILURE_DIED,
+    FAILURE_VIOLATION, /* of a property */
+};
+
+/* How the process of a run ended before its report. */
+enum failure_death {
+    DEATH_NONE, /* it did not, or a file says so in an unknown way */
+    DEATH_SIGNAL,
+    DEATH_EXIT,
+    DEATH_SILENCE,   /* it was killed for its wall time, */
+    DEATH_CPU_LIMIT, /* for its processor time, */
+    DEATH_LONG_LINE, /* for a line without an end, */
+    DEATH_GARBAGE,   /* or for a line that is not the report of its run */
+};
+
+/* Code decides by `type` and `death`. The three texts are what files and
+ * reports hold: they identify a failure, and are only compared as a whole. */
 struct failure {
+    enum failure_type type;
+    enum failure_death death;
     char what[FAILURE_WHAT_SIZE];   /* empty: nothing went wrong */
     char check[FAILURE_CHECK_SIZE]; /* "contract.two_writes_in_step"; empty:
                                        there is none, or it is not known */
@@ -40,20 +67,12 @@ struct failure {
 void failure_of(struct failure *failure, const struct sim_result *result,
                 bool differs);
 
-/* Whether a node ended the run: it refused its input, or is a program that did
- * not answer. Then that is what went wrong, even if it comes in another step
- * each time. */
-bool failure_is_of_node(const struct sim_result *result);
-
 /* Of a process that died. NULL: it was ended, because it printed something that
  * is not the report of a run. */
-void failure_of_death(struct failure *failure, const struct pool_end *end);
+void failure_of_death(struct failure *failure, const struct child_end *end);
 
 /* Whether the process did not end by itself, but was ended for its time. */
 bool failure_is_hang(const struct failure *failure);
-
-/* "SIGSEGV"; NULL for one without a name here. */
-const char *failure_signal_name(int number);
 
 /* What a run that ended says of it, with its numbers; "" if nothing. Valid as
  * long as the result. */
@@ -67,7 +86,17 @@ bool failure_equal(const struct failure *a, const struct failure *b);
  * can be counted: the identifier of the check, or else the kind. */
 const char *failure_exactly(const struct failure *failure);
 
-/* The failure that has these two texts. */
+/* The failure that a file or a worker's line names by its three texts. */
+void failure_read(struct failure *failure, const char *what, const char *check,
+                  const char *kind);
+
+/* The type of the failures with this `what`, where that was read. */
+enum failure_type failure_type_named(const char *what);
+
+/* How bad it is, as `raftsim run` would say. */
+enum exit_code failure_exit_code(enum failure_type type);
+
+/* For now. */
 void failure_from(struct failure *failure, const char *what,
                   const char *exactly);
 

@@ -13,16 +13,17 @@ static enum replay_end end_of(const struct artifact *artifact,
     if (outcome->interrupted) {
         return REPLAY_INTERRUPTED;
     }
-    if (failure->what[0] == '\0') {
+    if (failure->type == FAILURE_NONE) {
         return REPLAY_FIXED;
     }
     return failure_equal(failure, &artifact->failure) ? REPLAY_SAME
                                                       : REPLAY_OTHER;
 }
 
-void replay_differs(const struct artifact *artifact, struct replay *replay)
+void replay_differs(const struct artifact *artifact,
+                    const struct sim_result *result, struct replay *replay)
 {
-    replay->failure = (struct failure){.what = "not_repeatable"};
+    failure_of(&replay->failure, result, true);
     replay->end = failure_equal(&replay->failure, &artifact->failure)
                       ? REPLAY_SAME
                       : REPLAY_OTHER;
@@ -32,7 +33,7 @@ void replay_run(struct artifact *artifact, struct runner_options *options,
                 struct runner_outcome *outcome, struct replay *replay)
 {
     struct sim_options *simulation = &options->simulation;
-    bool twice = strcmp(artifact->failure.what, "not_repeatable") == 0;
+    bool twice = artifact->failure.type == FAILURE_NOT_REPEATABLE;
     *replay = (struct replay){.follows = artifact->recording != NULL && !twice,
                               .twice = twice};
     simulation->seed = artifact->seed;

@@ -32,7 +32,8 @@ void replay_run(struct artifact *artifact, struct runner_options *options,
                 struct runner_outcome *outcome, struct replay *replay);
 
 /* It was run once more, and was not the same run: that is what fails. */
-void replay_differs(const struct artifact *artifact, struct replay *replay);
+void replay_differs(const struct artifact *artifact,
+                    const struct sim_result *result, struct replay *replay);
 
 void replay_clear(struct replay *replay);
 

@@ -10,8 +10,7 @@
 #include "tools/run/without.h"
 
 /* A failure that was kept is run from its decisions. */
-static bool read_failure(struct subject *subject,
-                         const struct artifact_text *text)
+static bool read_failure(struct subject *subject, const struct input_text *text)
 {
     struct artifact *artifact = &subject->artifact;
     struct sim_options *simulation = &subject->runner.simulation;
@@ -31,7 +30,7 @@ static bool read_failure(struct subject *subject,
 }
 
 static bool read_scenario(struct subject *subject,
-                          const struct artifact_text *text)
+                          const struct input_text *text)
 {
     const struct run_request *request = &subject->request;
     const uint64_t *seed = request->seed.given ? &request->seed.value : NULL;
@@ -49,7 +48,7 @@ enum exit_code subject_read(struct subject *subject,
                             const struct command_line *line)
 {
     struct sim_options *simulation = &subject->runner.simulation;
-    struct artifact_text text;
+    struct input_text text;
     *simulation = run_request_simulation(&subject->request);
     simulation->explain = true;
     subject->program = line->program;

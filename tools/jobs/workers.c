@@ -18,15 +18,15 @@ bool workers_afford(uint32_t workers)
     return most >= workers;
 }
 
-bool workers_refuse(const struct pool_end *end,
+bool workers_refuse(const struct child_end *end,
                     char problem[WORKERS_PROBLEM_SIZE])
 {
-    if (end->kind == POOL_NOT_STARTED) {
+    if (end->kind == CHILD_NOT_STARTED) {
         snprintf(problem, WORKERS_PROBLEM_SIZE, "could not be started: %s",
                  strerror(end->code));
         return true;
     }
-    if (end->kind == POOL_EXITED &&
+    if (end->kind == CHILD_EXITED &&
         (end->code == 2 || end->code == 126 || end->code == 127)) {
         size_t size = strlen(end->complaint);
         size -= size > 0 && end->complaint[size - 1] == '\n' ? 1 : 0;
@@ -64,26 +64,26 @@ void workers_clean(char *text)
     }
 }
 
-void workers_tell_how(const struct pool_end *end, uint64_t silence_us,
+void workers_tell_how(const struct child_end *end, uint64_t silence_us,
                       char how[WORKERS_HOW_SIZE])
 {
     char words[WORKERS_HOW_SIZE / 2];
     size_t size = 0;
     last_words(end->complaint, words, sizeof words);
-    if (end->kind == POOL_KILLED && failure_signal_name(end->code) != NULL) {
+    if (end->kind == CHILD_KILLED && child_signal_name(end->code) != NULL) {
         size = (size_t)snprintf(how, WORKERS_HOW_SIZE, "killed by %s",
-                                failure_signal_name(end->code));
-    } else if (end->kind == POOL_KILLED) {
+                                child_signal_name(end->code));
+    } else if (end->kind == CHILD_KILLED) {
         size = (size_t)snprintf(how, WORKERS_HOW_SIZE, "killed by signal %d",
                                 end->code);
-    } else if (end->kind == POOL_SILENT) {
+    } else if (end->kind == CHILD_SILENT) {
         size =
             (size_t)snprintf(how, WORKERS_HOW_SIZE,
                              "no sign of life for %" PRIu64 ".%03" PRIu64 " s",
                              silence_us / 1000000u, silence_us / 1000u % 1000u);
-    } else if (end->kind == POOL_CPU_LIMIT) {
+    } else if (end->kind == CHILD_CPU_LIMIT) {
         size = (size_t)snprintf(how, WORKERS_HOW_SIZE, "out of processor time");
-    } else if (end->kind == POOL_LONG_LINE) {
+    } else if (end->kind == CHILD_LONG_LINE) {
         size = (size_t)snprintf(how, WORKERS_HOW_SIZE,
                                 "printed a line without end");
     } else {

@@ -4,22 +4,6 @@
 
 #include "tools/process/pool.h"
 
-/* Far more than a run takes; what leaks shall not take the machine. Sanitizers
- * reserve much more address space, so there is no limit with them. */
-#if defined(__SANITIZE_ADDRESS__)
-#define WORKERS_MEMORY_BYTES 0
-#elif defined(__has_feature)
-#if __has_feature(address_sanitizer)
-#define WORKERS_MEMORY_BYTES 0
-#endif
-#endif
-#ifndef WORKERS_MEMORY_BYTES
-#define WORKERS_MEMORY_BYTES (UINT64_C(2) << 30)
-#endif
-
-/* By the wall clock: a run takes some milliseconds, seldom a second. */
-#define WORKERS_SILENCE_US UINT64_C(30000000)
-
 /* Room for a refusal in words. */
 #define WORKERS_PROBLEM_SIZE (POOL_COMPLAINT_SIZE + 64u)
 
@@ -29,7 +13,7 @@ bool workers_afford(uint32_t workers);
 
 /* Whether a worker did not do its work at all, and no other would: it was not
  * started, was used wrongly, or was not found by a shell. Why, in `problem`. */
-bool workers_refuse(const struct pool_end *end,
+bool workers_refuse(const struct child_end *end,
                     char problem[WORKERS_PROBLEM_SIZE]);
 
 /* What steers a terminal, or is no text at all, becomes '?'; newlines stay. */
@@ -39,7 +23,7 @@ void workers_clean(char *text);
 #define WORKERS_HOW_SIZE 384u
 
 /* "killed by SIGABRT: raft.c:7: ... failed" */
-void workers_tell_how(const struct pool_end *end, uint64_t silence_us,
+void workers_tell_how(const struct child_end *end, uint64_t silence_us,
                       char how[WORKERS_HOW_SIZE]);
 
 #endif

@@ -15,9 +15,9 @@
 #include "sim/node/node_type.h"
 #include "tools/cli/adapters.h"
 #include "tools/cli/quoting.h"
-#include "tools/jobs/workers.h"
 #include "tools/load/consent.h"
 #include "tools/load/program.h"
+#include "tools/process/pool.h"
 
 #define SYMBOL "raftsim_node_type"
 

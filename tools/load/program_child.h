@@ -4,7 +4,8 @@
 
 #include <stdbool.h>
 #include <stddef.h>
-#include <sys/types.h>
+
+#include "tools/process/child.h"
 
 #define PROGRAM_PROBLEM_SIZE 224u
 
@@ -13,8 +14,8 @@ struct program_child {
     unsigned patience_s; /* by the wall clock, for an answer; the first includes
                             the program's start */
     bool quiet;          /* its standard error goes nowhere */
-    pid_t pid;           /* 0: none */
-    int in, out, err;
+    bool started;
+    struct child process;
     char *text; /* printed since the last question */
     size_t size, capacity;
     char problem[PROGRAM_PROBLEM_SIZE]; /* what it did wrong: a sentence */

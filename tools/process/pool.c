@@ -1,13 +1,13 @@
 #undef NDEBUG
-#define _POSIX_C_SOURCE 200809L
+#define _XOPEN_SOURCE 700
 
 #include "tools/process/pool.h"
 
 #include <assert.h>
 #include <poll.h>
-#include <signal.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/resource.h>
 #include <unistd.h>
 
 #include "sim/base/memory.h"
@@ -19,6 +19,14 @@
 #define TURN_MS 50
 #define ENDING_TURN_MS 2
 
+/* How long to wait for the end of a worker whose pipe has just closed. */
+#define ENDING_US 500u
+
+/* Open files: the three pipes of a worker; and what the process has besides,
+ * the pipes of a start included. */
+#define FILES_OF_WORKER 3u
+#define FILES_BESIDES 32u
+
 enum job_state {
     JOB_WAITS,
     JOB_RUNS,
@@ -28,21 +36,13 @@ enum job_state {
 struct job {
     enum job_state state;
     char **argv; /* one block each; NULL at the end */
+    struct child_work *work; /* in place of that */
     struct pool_limits limits;
     struct pool_worker worker;
     bool reads; /* its standard input */
     char *said; /* before it was started */
     size_t said_size;
-    uint64_t started_us;
-    bool stopped;            /* by the client */
-    bool doomed;             /* the pool kills it */
-    enum pool_end_kind doom; /* for this */
-    struct pool_end end;
-};
-
-/* What is kept of a job that is over. */
-struct times {
-    uint64_t wall_us, cpu_us;
+    bool stopped; /* by the client */
 };
 
 struct pool {
@@ -50,8 +50,7 @@ struct pool {
     struct pool_client *client;
     struct job **jobs;   /* by number; they stay where they are; NULL once over:
                             a day has millions */
-    struct times *times; /* of those that are over, by number */
-    size_t capacity, times_capacity;
+    size_t capacity;
     uint32_t n_jobs;
     uint32_t next;   /* the first that waits */
     uint32_t oldest; /* all before it are told */
@@ -70,6 +69,24 @@ uint32_t pool_processors(void)
                                             : (uint32_t)count;
 }
 
+uint32_t pool_afford(uint32_t workers)
+{
+    struct rlimit limit;
+    rlim_t wanted = FILES_BESIDES + (rlim_t)workers * FILES_OF_WORKER;
+    if (getrlimit(RLIMIT_NOFILE, &limit) != 0 || limit.rlim_cur >= wanted) {
+        return workers;
+    }
+    struct rlimit raised = limit;
+    raised.rlim_cur = wanted < limit.rlim_max ? wanted : limit.rlim_max;
+    if (setrlimit(RLIMIT_NOFILE, &raised) == 0) {
+        limit = raised;
+    }
+    return limit.rlim_cur >= wanted ? workers
+           : limit.rlim_cur < FILES_BESIDES
+               ? 0
+               : (uint32_t)((limit.rlim_cur - FILES_BESIDES) / FILES_OF_WORKER);
+}
+
 struct pool *pool_new(const struct pool_options *options,
                       struct pool_client *client)
 {
@@ -84,6 +101,19 @@ struct pool *pool_new(const struct pool_options *options,
     return pool;
 }
 
+uint32_t pool_submit_work(struct pool *pool, struct child_work *work,
+                          const struct pool_limits *limits)
+{
+    struct job *job = sim_calloc(1, sizeof *job);
+    job->work = work;
+    job->limits = *limits;
+    job->worker.complaint = sim_calloc(POOL_COMPLAINT_SIZE + 1, 1);
+    pool->jobs = sim_grow(pool->jobs, &pool->capacity, (size_t)pool->n_jobs + 1,
+                          sizeof(struct job *));
+    pool->jobs[pool->n_jobs] = job;
+    return pool->n_jobs++;
+}
+
 uint32_t pool_submit(struct pool *pool, const char *const *argv,
                      const struct pool_limits *limits)
 {
@@ -92,18 +122,13 @@ uint32_t pool_submit(struct pool *pool, const char *const *argv,
     while (argv[words] != NULL) {
         words++;
     }
-    struct job *job = sim_calloc(1, sizeof *job);
+    uint32_t number = pool_submit_work(pool, NULL, limits);
+    struct job *job = pool->jobs[number];
     job->argv = sim_calloc(words + 1, sizeof *job->argv);
     for (size_t i = 0; i < words; i++) {
         job->argv[i] = sim_strdup(argv[i]);
     }
-    job->limits = *limits;
-    pool->jobs = sim_grow(pool->jobs, &pool->capacity, (size_t)pool->n_jobs + 1,
-                          sizeof(struct job *));
-    pool->times = sim_grow(pool->times, &pool->times_capacity,
-                           (size_t)pool->n_jobs + 1, sizeof *pool->times);
-    pool->jobs[pool->n_jobs] = job;
-    return pool->n_jobs++;
+    return number;
 }
 
 uint32_t pool_submit_reader(struct pool *pool, const char *const *argv,
@@ -123,8 +148,8 @@ void pool_say(struct pool *pool, uint32_t number, const char *text, size_t size)
         job->said = sim_realloc(job->said, job->said_size + size, 1);
         memcpy(job->said + job->said_size, text, size);
         job->said_size += size;
-    } else if (job != NULL) {
-        pool_worker__say(&job->worker, text, size);
+    } else if (job != NULL && job->state == JOB_RUNS) {
+        child_write(&job->worker.child, text, size, true);
     }
 }
 
@@ -132,7 +157,7 @@ void pool_hush(struct pool *pool, uint32_t job)
 {
     assert(job < pool->n_jobs);
     if (pool->jobs[job] != NULL && pool->jobs[job]->state == JOB_RUNS) {
-        pool_worker__hush(&pool->jobs[job]->worker);
+        child_close(&pool->jobs[job]->worker.child.in);
     }
 }
 
@@ -144,53 +169,23 @@ void pool_stop(struct pool *pool, uint32_t job)
     }
 }
 
-static const struct job *job_at(const struct pool *pool, uint32_t job)
+uint64_t pool_cpu_us(const struct pool *pool, uint32_t job)
 {
     assert(job < pool->n_jobs);
-    return pool->jobs[job];
-}
-
-uint64_t pool_wall_us(const struct pool *pool, uint32_t number)
-{
-    const struct job *job = job_at(pool, number);
-    return job == NULL              ? pool->times[number].wall_us
-           : job->state == JOB_RUNS ? wall_clock_us() - job->started_us
-                                    : job->end.wall_us;
-}
-
-uint64_t pool_cpu_us(const struct pool *pool, uint32_t number)
-{
-    const struct job *job = job_at(pool, number);
-    return job == NULL              ? pool->times[number].cpu_us
-           : job->state == JOB_RUNS ? pool_worker__cpu_us(&job->worker)
-                                    : job->end.cpu_us;
+    return pool->jobs[job] == NULL
+               ? 0
+               : child_cpu_us(&pool->jobs[job]->worker.child);
 }
 
 /* --- telling the client --------------------------------------------------- */
-
-static void free_words(struct job *job)
-{
-    for (size_t i = 0; job->argv != NULL && job->argv[i] != NULL; i++) {
-        free(job->argv[i]);
-    }
-    free(job->argv);
-    job->argv = NULL;
-}
-
-static void free_texts(struct job *job)
-{
-    free(job->worker.text.bytes);
-    free(job->worker.complaint);
-    job->worker.text = (struct pool_text){0};
-    job->worker.complaint = NULL;
-}
 
 static void tell_lines(struct pool *pool, uint32_t number)
 {
     struct job *job = pool->jobs[number];
     struct pool_text *text = &job->worker.text;
     size_t whole = text->size - text->tail;
-    for (size_t at = 0; at < whole && !job->stopped;) {
+    for (size_t at = 0;
+         at < whole && !job->stopped && pool->client->line != NULL;) {
         char *end = memchr(text->bytes + at, '\n', whole - at);
         assert(end != NULL); /* `whole` ends with a newline */
         size_t size = (size_t)(end - (text->bytes + at));
@@ -206,8 +201,12 @@ static void tell_lines(struct pool *pool, uint32_t number)
 
 static void free_job(struct job *job)
 {
-    free_words(job);
-    free_texts(job);
+    for (size_t i = 0; job->argv != NULL && job->argv[i] != NULL; i++) {
+        free(job->argv[i]);
+    }
+    free(job->argv);
+    free(job->worker.text.bytes);
+    free(job->worker.complaint);
     free(job->said);
     free(job);
 }
@@ -220,13 +219,10 @@ static void tell(struct pool *pool, uint32_t number)
     }
     tell_lines(pool, number);
     if (job->state == JOB_ENDED) {
-        if (job->stopped) {
-            job->end.kind = POOL_STOPPED;
-        }
-        job->end.complaint =
-            job->worker.complaint != NULL ? job->worker.complaint : "";
-        pool->client->end(pool->client, number, &job->end);
-        pool->times[number] = (struct times){job->end.wall_us, job->end.cpu_us};
+        struct child_end end = job->worker.child.end;
+        end.kind = job->stopped ? CHILD_STOPPED : end.kind;
+        end.complaint = job->worker.complaint;
+        pool->client->end(pool->client, number, &end);
         pool->jobs[number] = NULL;
         free_job(job);
     }
@@ -249,24 +245,30 @@ static void tell_all(struct pool *pool)
 
 /* --- the workers ---------------------------------------------------------- */
 
+/* The pool measures processor time itself; the system's limit is for a program
+ * whose pool is gone. That may finish the file that it is writing. */
 static void start_job(struct pool *pool, struct job *job)
 {
-    if (job->stopped) {
+    struct pool_worker *worker = &job->worker;
+    const struct child_options options = {
+        .argv = job->argv,
+        .work = job->work,
+        .variable = POOL_WORKER_VARIABLE,
+        .in = job->reads ? CHILD_PIPE : CHILD_NOWHERE,
+        .out = CHILD_PIPE,
+        .err = CHILD_PIPE,
+        .own_group = true,
+        .may_outlive = job->argv != NULL,
+        .no_core = true,
+        .cpu_us = job->limits.cpu_us,
+        .memory_bytes = job->limits.memory_bytes};
+    if (job->stopped || !child_start(&worker->child, &options)) {
         job->state = JOB_ENDED;
-        return;
-    }
-    int error =
-        pool_worker__start(&job->worker, job->argv, &job->limits, job->reads);
-    free_words(job);
-    if (error != 0) {
-        job->state = JOB_ENDED;
-        job->end.kind = POOL_NOT_STARTED;
-        job->end.code = error;
         return;
     }
     job->state = JOB_RUNS;
-    job->started_us = job->worker.heard_us;
-    pool_worker__say(&job->worker, job->said, job->said_size);
+    worker->heard_us = wall_clock_us();
+    child_write(&worker->child, job->said, job->said_size, true);
     pool->running[pool->n_running++] = job;
 }
 
@@ -284,7 +286,7 @@ static void wait_for_news(struct pool *pool)
     nfds_t count = 0;
     int patience_ms = TURN_MS;
     for (uint32_t i = 0; i < pool->n_running; i++) {
-        const struct pool_worker *worker = &pool->running[i]->worker;
+        const struct child *worker = &pool->running[i]->worker.child;
         const int both[2] = {worker->out, worker->err};
         for (int j = 0; j < 2; j++) {
             if (both[j] >= 0) {
@@ -300,48 +302,30 @@ static void wait_for_news(struct pool *pool)
     (void)poll(pool->polled, count, patience_ms);
 }
 
-static void doom(struct job *job, enum pool_end_kind kind)
-{
-    if (!job->doomed) {
-        job->doomed = true;
-        job->doom = kind;
-        pool_worker__kill(&job->worker);
-    }
-}
-
 static void enforce(struct job *job)
 {
     const struct pool_limits *limits = &job->limits;
-    const struct pool_worker *worker = &job->worker;
+    struct pool_worker *worker = &job->worker;
     if (job->stopped) {
-        doom(job, POOL_STOPPED);
+        child_kill(&worker->child, CHILD_STOPPED);
     } else if (worker->text.tail > POOL_MAX_LINE) {
-        doom(job, POOL_LONG_LINE);
+        child_kill(&worker->child, CHILD_LONG_LINE);
     } else if (limits->cpu_us > 0 &&
-               pool_worker__cpu_us(worker) >= limits->cpu_us) {
-        doom(job, POOL_CPU_LIMIT);
+               child_cpu_us(&worker->child) >= limits->cpu_us) {
+        child_kill(&worker->child, CHILD_CPU_LIMIT);
     } else if (limits->silence_us > 0 &&
                wall_clock_us() - worker->heard_us >= limits->silence_us) {
-        doom(job, POOL_SILENT);
+        child_kill(&worker->child, CHILD_SILENT);
     }
 }
 
-/* True if the job has ended. */
-static bool reap(struct job *job, bool wait)
+/* Its worker has ended, or is killed because the pool was interrupted. */
+static void end_job(struct job *job)
 {
-    if (!pool_worker__reap(&job->worker, wait, &job->end)) {
-        return false;
-    }
-    job->end.wall_us = wall_clock_us() - job->started_us;
+    child_kill(&job->worker.child, CHILD_INTERRUPTED);
+    pool_worker__read_rest(&job->worker);
+    child_finish(&job->worker.child, CHILD_INTERRUPTED);
     job->state = JOB_ENDED;
-    if (job->doomed) {
-        job->end.kind = job->doom;
-        job->end.code = 0;
-    } else if (job->end.kind == POOL_KILLED && job->end.code == SIGXCPU &&
-               job->limits.cpu_us > 0) {
-        job->end.kind = POOL_CPU_LIMIT;
-    }
-    return true;
 }
 
 static void look_at_workers(struct pool *pool)
@@ -349,24 +333,17 @@ static void look_at_workers(struct pool *pool)
     uint32_t still = 0;
     for (uint32_t i = 0; i < pool->n_running; i++) {
         struct job *job = pool->running[i];
+        struct child *child = &job->worker.child;
+        bool was_open = child->out >= 0;
         pool_worker__read(&job->worker);
         enforce(job);
-        if (!reap(job, false)) {
+        if (child_wait(child, was_open && child->out < 0 ? ENDING_US : 0)) {
+            end_job(job);
+        } else {
             pool->running[still++] = job;
         }
     }
     pool->n_running = still;
-}
-
-static void end_workers(struct pool *pool)
-{
-    for (uint32_t i = 0; i < pool->n_running; i++) {
-        doom(pool->running[i], POOL_INTERRUPTED);
-    }
-    for (uint32_t i = 0; i < pool->n_running; i++) {
-        reap(pool->running[i], true);
-    }
-    pool->n_running = 0;
 }
 
 /* --- the life of a pool --------------------------------------------------- */
@@ -381,7 +358,9 @@ bool pool_run(struct pool *pool)
 {
     while (pool->oldest < pool->n_jobs) {
         if (is_interrupted(pool)) {
-            end_workers(pool);
+            while (pool->n_running > 0) {
+                end_job(pool->running[--pool->n_running]);
+            }
             tell_all(pool);
             return false;
         }
@@ -410,7 +389,6 @@ void pool_free(struct pool *pool)
         }
     }
     free(pool->jobs);
-    free(pool->times);
     free(pool->running);
     free(pool->polled);
     free(pool);

@@ -25,9 +25,7 @@
  * What a worker prints to standard error is not shown; the end of it is kept
  * for who asks why a job ended.
  *
- * One thread, no signal handlers; the pool waits for its own children only, but
- * measures processor time by what all children took: nothing else of the
- * process may wait for children while it runs.
+ * One thread, no signal handlers.
  */
 #ifndef TOOLS_POOL_H
 #define TOOLS_POOL_H
@@ -35,6 +33,8 @@
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
+
+#include "tools/process/child.h"
 
 /* Set in the environment of a worker: the pool will see how it ends. */
 #define POOL_WORKER_VARIABLE "RAFTSIM_WORKER"
@@ -48,6 +48,22 @@
  * run that tells its story there. */
 #define POOL_COMPLAINT_SIZE 4096u
 
+/* Far more than a run takes; what leaks shall not take the machine. Sanitizers
+ * reserve much more address space, so there is no limit with them. */
+#if defined(__SANITIZE_ADDRESS__)
+#define WORKERS_MEMORY_BYTES 0
+#elif defined(__has_feature)
+#if __has_feature(address_sanitizer)
+#define WORKERS_MEMORY_BYTES 0
+#endif
+#endif
+#ifndef WORKERS_MEMORY_BYTES
+#define WORKERS_MEMORY_BYTES (UINT64_C(2) << 30)
+#endif
+
+/* By the wall clock: a run takes some milliseconds, seldom a second. */
+#define WORKERS_SILENCE_US UINT64_C(30000000)
+
 /* 0: no limit. */
 struct pool_limits {
     uint64_t cpu_us;       /* processor time of the worker in all */
@@ -56,33 +72,15 @@ struct pool_limits {
     uint64_t memory_bytes; /* its address space: beyond, it gets no more */
 };
 
-enum pool_end_kind {
-    POOL_EXITED,      /* by itself; `code` is its exit code */
-    POOL_KILLED,      /* by a signal; `code` is its number */
-    POOL_CPU_LIMIT,   /* by the pool, for one of its limits, */
-    POOL_SILENT,      /* or for its silence, */
-    POOL_LONG_LINE,   /* or for a line without an end, */
-    POOL_STOPPED,     /* or by pool_stop() */
-    POOL_INTERRUPTED, /* the whole pool was interrupted */
-    POOL_NOT_STARTED, /* it could not be started; `code` is the errno */
-};
-
-struct pool_end {
-    enum pool_end_kind kind;
-    int code;
-    uint64_t wall_us, cpu_us; /* how long it ran */
-    const char *complaint;    /* the end of its standard error */
-};
-
 /* Who gives the work and is told of it: derive from it to add context. The
  * functions may call all that stands below but pool_run() and pool_free(). */
 struct pool_client {
     /* `size` bytes, without the newline; there may be any byte among them. One
-     * more byte, a zero, follows. Valid until it returns. */
+     * more byte, a zero, follows. Valid until it returns. NULL: not wanted. */
     void (*line)(struct pool_client *self, uint32_t job, const char *line,
                  size_t size);
     void (*end)(struct pool_client *self, uint32_t job,
-                const struct pool_end *end);
+                const struct child_end *end);
     /* Some times a second, for a progress bar; NULL: not wanted. */
     void (*turn)(struct pool_client *self);
 };
@@ -108,9 +106,8 @@ uint32_t pool_afford(uint32_t workers);
 struct pool *pool_new(const struct pool_options *options,
                       struct pool_client *client);
 
-/* One more job: the program argv[0] (a path; not looked up) with its arguments,
- * NULL at the end; all is copied. Returns its number: 0 for the first, then 1,
- * 2, ... */
+/* One more job: the program argv[0] with its arguments, NULL at the end; all is
+ * copied. Returns its number: 0 for the first, then 1, 2, ... */
 uint32_t pool_submit(struct pool *pool, const char *const *argv,
                      const struct pool_limits *limits);
 
@@ -118,6 +115,11 @@ uint32_t pool_submit(struct pool *pool, const char *const *argv,
  * until pool_hush(). */
 uint32_t pool_submit_reader(struct pool *pool, const char *const *argv,
                             const struct pool_limits *limits);
+
+/* The same for a copy of this process that does `work`, which must outlive the
+ * job. */
+uint32_t pool_submit_work(struct pool *pool, struct child_work *work,
+                          const struct pool_limits *limits);
 
 /* Sends text to a reader, or keeps it until that is started. Keep it to a few
  * kilobytes before the next line that the worker prints. What does not arrive,
@@ -128,18 +130,17 @@ void pool_say(struct pool *pool, uint32_t job, const char *text, size_t size);
 void pool_hush(struct pool *pool, uint32_t job);
 
 /* Ends a job that is not needed any more: no further line of it is reported,
- * and it ends as POOL_STOPPED, whether it was running or waiting. Nothing
+ * and it ends as CHILD_STOPPED, whether it was running or waiting. Nothing
  * happens to one that has ended. */
 void pool_stop(struct pool *pool, uint32_t job);
 
-/* How long a job has run until now, or did: wall and processor time. */
-uint64_t pool_wall_us(const struct pool *pool, uint32_t job);
+/* The processor time of a job until now; 0 once its end was reported. */
 uint64_t pool_cpu_us(const struct pool *pool, uint32_t job);
 
 /* Runs all jobs, those submitted meanwhile as well. True when each has ended;
  * false if interrupted: then nothing runs any more, whole lines of the workers
  * that ran were still reported (in an ordered pool with gaps), their jobs ended
- * as POOL_INTERRUPTED, and jobs that had not begun got no end. */
+ * as CHILD_INTERRUPTED, and jobs that had not begun got no end. */
 bool pool_run(struct pool *pool);
 
 /* The pool must not be running. */

@@ -5,7 +5,9 @@
 #include "tools/cli/command.h"
 #include "tools/run/runner.h"
 
+struct failure;
 struct replay;
+
 /* Room for what is wrong with a run. */
 #define REPORT_PROBLEM_SIZE 512u
 
@@ -60,6 +62,19 @@ uint32_t report_situations_reached(const struct sim_result *result);
 /* The summary for programs: one JSON object on one line. */
 void report_print_json(const struct report *report, FILE *out);
 
+/* The line of JSON for a run whose node ended its process. */
+struct death_report {
+    const char *path; /* of what was run, as typed */
+    uint64_t seed, steps;
+    const struct failure *failure;
+    const char *last_steps;      /* lines; NULL: not known */
+    const struct replay *replay; /* of a failure, or NULL */
+    const char *repeat;          /* the command that repeats the run */
+    bool explains;               /* in the form of 'raftsim explain' */
+};
+
+void report_print_death_json(const struct death_report *report, FILE *out);
+
 /* What is wrong with a run that is not as expected, in a word and a half:
  * "election_safety was violated in step 812". */
 void report_problem(const struct report *report,
@@ -80,6 +95,9 @@ void report_print_figures(const struct report *report, FILE *out);
 
 /* What clients felt: a part of it (report_waits.c). */
 void report_print_waits(const struct sim_result *result, FILE *out);
+
+/* Whether clients waited for an operation of this kind. */
+bool report_was_asked_for(const struct sim_result *result, uint32_t kind);
 
 #define REPORT_NUMBER_SIZE 32u
 

@@ -1,4 +1,6 @@
-#include <inttypes.h>
+/* The line of JSON for a run. The names of its fields are released: they stay.
+ * It is written, not built with cJSON: it has numbers of 64 bits, and parts
+ * that the playground shares (result_json.h). */
 #include <stdlib.h>
 #include <string.h>
 
@@ -8,263 +10,358 @@
 #include "tools/failure/failure.h"
 #include "tools/failure/replay.h"
 #include "tools/report/report.h"
-#include "tools/report/report_json.h"
 #include "tools/report/result_json.h"
 
-static void add_reads(cJSON *object, const struct sim_read_counts *reads)
+static void put_reads(struct sim_json_writer *json,
+                      const struct sim_read_counts *reads)
 {
-    add_number(object, "reads_by_lease", reads->by_way[SIM_WAY_LEASE]);
-    add_number(object, "reads_by_read_index",
-               reads->by_way[SIM_WAY_READ_INDEX]);
-    add_number(object, "reads_by_followers", reads->by_way[SIM_WAY_FOLLOWER]);
-    add_number(object, "reads_through_log", reads->by_way[SIM_WAY_LOG]);
-    add_number(object, "reads_refused", reads->refused);
-    add_number(object, "reads_timed_out", reads->timed_out);
+    sim_json_put_number(json, "reads_by_lease", reads->by_way[SIM_WAY_LEASE]);
+    sim_json_put_number(json, "reads_by_read_index",
+                        reads->by_way[SIM_WAY_READ_INDEX]);
+    sim_json_put_number(json, "reads_by_followers",
+                        reads->by_way[SIM_WAY_FOLLOWER]);
+    sim_json_put_number(json, "reads_through_log", reads->by_way[SIM_WAY_LOG]);
+    sim_json_put_number(json, "reads_refused", reads->refused);
+    sim_json_put_number(json, "reads_timed_out", reads->timed_out);
 }
 
-static void add_figures(cJSON *object, const struct runner_outcome *outcome)
+static void put_figures(struct sim_json_writer *json,
+                        const struct runner_outcome *outcome)
 {
     const struct sim_result *r = &outcome->result;
     uint64_t wall_us = outcome->wall_us > 0 ? outcome->wall_us : 1;
-    add_number(object, "virtual_time_us", r->time_us);
-    add_number(object, "steps", r->steps);
-    add_number(object, "leaders_elected", r->elections);
-    add_number(object, "highest_term", r->highest_term);
-    add_number(object, "commits", r->commits);
-    add_number(object, "proposals", r->proposals);
-    add_number(object, "proposals_answered", r->proposals_answered);
-    add_number(object, "reads", r->reads);
-    add_reads(object, &r->read_counts);
-    add_number(object, "sessions", r->sessions);
-    add_number(object, "history_operations", r->history);
-    add_number(object, "snapshots", r->snapshots);
-    add_number(object, "snapshots_installed", r->installs);
-    add_number(object, "configurations", r->configurations);
-    add_number(object, "faults", r->faults);
-    add_number(object, "wishes", r->wishes);
-    add_number(object, "wishes_true", r->wishes_true);
-    add_number(object, "wishes_refused", r->wishes_refused);
-    add_number(object, "crashes", r->crashes);
-    add_number(object, "restarts", r->restarts);
-    add_number(object, "messages_sent", r->messages_sent);
-    add_number(object, "messages_delivered", r->messages_delivered);
-    add_number(object, "messages_dropped", r->messages_dropped);
-    add_number(object, "messages_duplicated", r->messages_duplicated);
-    add_number(object, "bytes_sent", r->bytes_sent);
-    add_number(object, "observed_us", r->observed_us);
-    add_number(object, "leaderless_us", r->leaderless_us);
-    add_number(object, "recoveries", r->recoveries);
-    add_number(object, "recovery_us", r->recovery_us);
-    add_number(object, "longest_recovery_us", r->longest_recovery_us);
-    add_number(object, "unrecovered", r->unrecovered);
-    add_number(object, "unrecovered_us", r->unrecovered_us);
-    add_number(object, "disk_writes", r->writes);
-    add_number(object, "disk_errors", r->write_errors);
-    add_number(object, "disk_torn_records", r->torn_records);
-    add_number(object, "disk_refused_starts", r->refused_starts);
-    add_number(object, "wall_time_us", outcome->wall_us);
-    add_number(object, "steps_per_second", r->steps * 1000000u / wall_us);
+    sim_json_put_number(json, "virtual_time_us", r->time_us);
+    sim_json_put_number(json, "steps", r->steps);
+    sim_json_put_number(json, "leaders_elected", r->elections);
+    sim_json_put_number(json, "highest_term", r->highest_term);
+    sim_json_put_number(json, "commits", r->commits);
+    sim_json_put_number(json, "proposals", r->proposals);
+    sim_json_put_number(json, "proposals_answered", r->proposals_answered);
+    sim_json_put_number(json, "reads", r->reads);
+    put_reads(json, &r->read_counts);
+    sim_json_put_number(json, "sessions", r->sessions);
+    sim_json_put_number(json, "history_operations", r->history);
+    sim_json_put_number(json, "snapshots", r->snapshots);
+    sim_json_put_number(json, "snapshots_installed", r->installs);
+    sim_json_put_number(json, "configurations", r->configurations);
+    sim_json_put_number(json, "faults", r->faults);
+    sim_json_put_number(json, "wishes", r->wishes);
+    sim_json_put_number(json, "wishes_true", r->wishes_true);
+    sim_json_put_number(json, "wishes_refused", r->wishes_refused);
+    sim_json_put_number(json, "crashes", r->crashes);
+    sim_json_put_number(json, "restarts", r->restarts);
+    sim_json_put_number(json, "messages_sent", r->messages_sent);
+    sim_json_put_number(json, "messages_delivered", r->messages_delivered);
+    sim_json_put_number(json, "messages_dropped", r->messages_dropped);
+    sim_json_put_number(json, "messages_duplicated", r->messages_duplicated);
+    sim_json_put_number(json, "bytes_sent", r->bytes_sent);
+    sim_json_put_number(json, "observed_us", r->observed_us);
+    sim_json_put_number(json, "leaderless_us", r->leaderless_us);
+    sim_json_put_number(json, "recoveries", r->recoveries);
+    sim_json_put_number(json, "recovery_us", r->recovery_us);
+    sim_json_put_number(json, "longest_recovery_us", r->longest_recovery_us);
+    sim_json_put_number(json, "unrecovered", r->unrecovered);
+    sim_json_put_number(json, "unrecovered_us", r->unrecovered_us);
+    sim_json_put_number(json, "disk_writes", r->writes);
+    sim_json_put_number(json, "disk_errors", r->write_errors);
+    sim_json_put_number(json, "disk_torn_records", r->torn_records);
+    sim_json_put_number(json, "disk_refused_starts", r->refused_starts);
+    sim_json_put_number(json, "wall_time_us", outcome->wall_us);
+    sim_json_put_number(json, "steps_per_second",
+                        r->steps * 1000000u / wall_us);
 }
 
-static void add_features(cJSON *object, const char *key, uint32_t features)
+static void put_latency(struct sim_json_writer *json,
+                        const struct sim_latency *latency)
 {
-    cJSON *list = cJSON_AddArrayToObject(object, key);
+    sim_json_put_number(json, "median_us", latency->median_us);
+    sim_json_put_number(json, "p99_us", latency->p99_us);
+    sim_json_put_number(json, "longest_us", latency->longest_us);
+}
+
+static void put_longest(struct sim_json_writer *json,
+                        const struct sim_wait *wait)
+{
+    char text[SIM_WAIT_TEXT_SIZE];
+    if (wait->waited_us == 0) {
+        sim_json_put_null(json, "longest_wait");
+        return;
+    }
+    sim_json_open_object(json, "longest_wait");
+    sim_json_put_number(json, "client", wait->client);
+    sim_json_put_number(json, "waited_us", wait->waited_us);
+    sim_json_put_number(json, "from_us", wait->from_us);
+    sim_json_put_number(json, "until_us", wait->until_us);
+    sim_json_put_text(json, "operation", sim_waits_for_name(wait->asks_for));
+    sim_json_put_text(json, "key", wait->key);
+    sim_json_put_bool(json, "answered", wait->end == SIM_WAIT_ANSWERED);
+    sim_json_put_number(json, "given_up", wait->given_up);
+    sim_json_put_number(json, "node", wait->node);
+    sim_json_put_text(json, "reason", sim_wait_reason_name(wait->reason));
+    sim_json_put_number(json, "leaderless_us", wait->leaderless_us);
+    sim_json_put_text(json, "text", sim_wait_describe(wait, text));
+    sim_json_close_object(json);
+}
+
+static void put_waits(struct sim_json_writer *json,
+                      const struct sim_result *result, uint32_t nodes)
+{
+    sim_json_open_object(json, "latencies");
+    for (uint32_t kind = 0; kind < SIM_WAITS_FOR_COUNT; kind++) {
+        if (report_was_asked_for(result, kind)) {
+            sim_json_open_object(json, sim_waits_for_name(kind));
+            sim_json_put_number(json, "answers", result->latencies[kind].count);
+            put_latency(json, &result->latencies[kind]);
+            sim_json_put_number(json, "longest_without_us",
+                                result->longest_without_us[kind]);
+            sim_json_close_object(json);
+        }
+    }
+    sim_json_close_object(json);
+    sim_json_open_list(json, "latencies_by_node");
+    for (uint32_t node = 1; node <= nodes; node++) {
+        sim_json_open_object(json, NULL);
+        sim_json_put_number(json, "node", node);
+        sim_json_put_number(json, "requests",
+                            result->latencies_of_nodes[node].count);
+        sim_json_put_number(json, "unanswered", result->silent[node]);
+        put_latency(json, &result->latencies_of_nodes[node]);
+        sim_json_close_object(json);
+    }
+    sim_json_close_list(json);
+    put_longest(json, &result->longest_wait);
+    sim_json_put_number(json, "overloaded_waits", result->overloaded_waits);
+    sim_json_put_number(json, "backlog", result->backlog);
+}
+
+static void put_features(struct sim_json_writer *json, const char *key,
+                         uint32_t features)
+{
+    sim_json_open_list(json, key);
     for (uint32_t i = 0; i < 32; i++) {
         const char *name = sim_feature_name(features & UINT32_C(1) << i);
         if (name != NULL) {
-            cJSON_AddItemToArray(list, cJSON_CreateString(name));
+            sim_json_put_text(json, NULL, name);
         }
     }
+    sim_json_close_list(json);
 }
 
 /* What the node has not, and the scenario asks for, or would make use of. */
-static void add_lacks(cJSON *object, const struct report *report)
+static void put_lacks(struct sim_json_writer *json, const struct report *report)
 {
     uint32_t has = report->options->simulation.node_type->features;
-    add_features(object, "lacks", sim_scenario_asks(report->scenario) & ~has);
-    add_features(object, "is_without",
+    put_features(json, "lacks", sim_scenario_asks(report->scenario) & ~has);
+    put_features(json, "is_without",
                  sim_scenario_uses(report->scenario) & ~has);
 }
 
-static void add_properties(cJSON *object, const struct sim_result *result)
+static void put_properties(struct sim_json_writer *json,
+                           const struct sim_result *result)
 {
-    cJSON *list = cJSON_AddArrayToObject(object, "properties");
+    sim_json_open_list(json, "properties");
     for (unsigned i = 0; i < SIM_PROPERTY_COUNT; i++) {
-        cJSON *item = cJSON_CreateObject();
-        cJSON_AddStringToObject(item, "name",
-                                sim_property_name((enum sim_property)i));
-        add_number(item, "evaluated", result->evaluated[i]);
-        cJSON_AddItemToArray(list, item);
+        sim_json_open_object(json, NULL);
+        sim_json_put_text(json, "name",
+                          sim_property_name((enum sim_property)i));
+        sim_json_put_number(json, "evaluated", result->evaluated[i]);
+        sim_json_close_object(json);
     }
+    sim_json_close_list(json);
 }
 
-static void add_situations(cJSON *object, const struct sim_result *result)
+static void put_situations(struct sim_json_writer *json,
+                           const struct sim_result *result)
 {
-    cJSON *item = cJSON_AddObjectToObject(object, "situations");
+    sim_json_open_object(json, "situations");
     for (unsigned i = 0; i < SIM_SITUATION_COUNT; i++) {
-        add_number(item, sim_situation_name((enum sim_situation)i),
-                   result->situations[i]);
+        sim_json_put_number(json, sim_situation_name((enum sim_situation)i),
+                            result->situations[i]);
     }
+    sim_json_close_object(json);
 }
 
-void report_json_add_lines(cJSON *object, const char *name, const char *story)
+/* A story as a list of its lines. */
+static void put_lines(struct sim_json_writer *json, const char *name,
+                      const char *story)
 {
-    cJSON *list = cJSON_AddArrayToObject(object, name);
+    sim_json_open_list(json, name);
     for (const char *line = story; *line != '\0';) {
         size_t size = strcspn(line, "\n");
         char *copy = sim_calloc(size + 1, 1);
         memcpy(copy, line, size);
-        cJSON_AddItemToArray(list, cJSON_CreateString(copy));
+        sim_json_put_text(json, NULL, copy);
         free(copy);
         line += size + (line[size] == '\n' ? 1 : 0);
     }
-}
-
-/* Hands over what was written as the value of `name`. */
-static void add_written(cJSON *object, const char *name,
-                        struct sim_json_writer *json)
-{
-    sim_json_put_end(json);
-    cJSON_AddRawToObject(object, name, json->text);
-    sim_json_writer_clear(json);
-}
-
-static void add_result(cJSON *object, const struct report *report)
-{
-    struct sim_json_writer json = {.text = NULL};
-    result_json_put_violation(&json, NULL, &report->outcome->result);
-    add_written(object, "violation", &json);
-    result_json_put_unmet(&json, NULL, report->outcome);
-    add_written(object, "unmet", &json);
-    if (report->remarks != NULL) {
-        result_json_put_remarks(&json, NULL, report->remarks);
-        add_written(object, "remarks", &json);
-    }
+    sim_json_close_list(json);
 }
 
 /* What went wrong, as far as it can be the same in another run. */
-static void add_failure(cJSON *object, const struct report *report)
+static void put_failure(struct sim_json_writer *json,
+                        const struct failure *failure)
 {
-    struct failure failure;
-    failure_of(&failure, &report->outcome->result, report->differs);
-    if (failure.what[0] == '\0') {
-        cJSON_AddNullToObject(object, "failure");
-    } else {
-        cJSON *item = cJSON_AddObjectToObject(object, "failure");
-        cJSON_AddStringToObject(item, "what", failure.what);
-        cJSON_AddStringToObject(item, "kind", failure.kind);
-        if (failure.check[0] != '\0') {
-            cJSON_AddStringToObject(item, "check", failure.check);
-        }
-    }
-    if (report->kept != NULL) {
-        cJSON_AddStringToObject(object, "kept", report->kept);
-    }
-}
-
-static void add_replay(cJSON *object, const struct replay *replay)
-{
-    const struct sim_parting *parting = &replay->parting;
-    cJSON *item = cJSON_AddObjectToObject(object, "replay");
-    char text[SIM_RECORDED_STEP_SIZE];
-    cJSON_AddStringToObject(item, "end", replay_word(replay->end));
-    cJSON_AddBoolToObject(item, "followed",
-                          replay->follows && !parting->parted);
-    cJSON_AddBoolToObject(item, "same_hash", replay->same_hash);
-    if (!parting->parted) {
+    if (failure->type == FAILURE_NONE) {
+        sim_json_put_null(json, "failure");
         return;
     }
-    add_number(item, "parted_at_step", parting->step);
-    if (parting->has_recorded) {
-        cJSON_AddStringToObject(
-            item, "recorded",
-            sim_recorded_step_print(&parting->recorded, text));
+    sim_json_open_object(json, "failure");
+    sim_json_put_text(json, "what", failure->what);
+    sim_json_put_text(json, "kind", failure->kind);
+    if (failure->check[0] != '\0') {
+        sim_json_put_text(json, "check", failure->check);
     }
-    if (parting->has_here) {
-        cJSON_AddStringToObject(item, "here",
-                                sim_recorded_step_print(&parting->here, text));
+    sim_json_close_object(json);
+}
+
+static void put_replay(struct sim_json_writer *json,
+                       const struct replay *replay)
+{
+    const struct sim_parting *parting = &replay->parting;
+    sim_json_open_object(json, "replay");
+    char text[SIM_RECORDED_STEP_SIZE];
+    sim_json_put_text(json, "end", replay_word(replay->end));
+    sim_json_put_bool(json, "followed", replay->follows && !parting->parted);
+    sim_json_put_bool(json, "same_hash", replay->same_hash);
+    if (parting->parted) {
+        sim_json_put_number(json, "parted_at_step", parting->step);
     }
+    if (parting->parted && parting->has_recorded) {
+        sim_json_put_text(json, "recorded",
+                          sim_recorded_step_print(&parting->recorded, text));
+    }
+    if (parting->parted && parting->has_here) {
+        sim_json_put_text(json, "here",
+                          sim_recorded_step_print(&parting->here, text));
+    }
+    sim_json_close_object(json);
 }
 
 static const char *const side_names[2] = {"first", "second"};
 
-static void add_difference(cJSON *object,
+static void put_difference(struct sim_json_writer *json,
                            const struct sim_difference *difference)
 {
     static const char *const part_names[SIM_PART_COUNT] = {"moment", "input",
                                                            "outputs", "state"};
-    cJSON *item = cJSON_AddObjectToObject(object, "difference");
-    add_number(item, "step", difference->step);
-    add_number(item, "time_us", difference->sides[0].time_us);
-    cJSON_AddBoolToObject(item, "at_end", difference->at_end);
-    cJSON *parts = cJSON_AddArrayToObject(item, "parts");
+    sim_json_open_object(json, "difference");
+    sim_json_put_number(json, "step", difference->step);
+    sim_json_put_number(json, "time_us", difference->sides[0].time_us);
+    sim_json_put_bool(json, "at_end", difference->at_end);
+    sim_json_open_list(json, "parts");
     for (int i = 0; i < SIM_PART_COUNT; i++) {
         if (difference->parts[i]) {
-            cJSON_AddItemToArray(parts, cJSON_CreateString(part_names[i]));
+            sim_json_put_text(json, NULL, part_names[i]);
         }
     }
+    sim_json_close_list(json);
     for (int i = 0; i < 2; i++) {
         const struct sim_side *side = &difference->sides[i];
-        cJSON *told = cJSON_AddObjectToObject(item, side_names[i]);
-        add_number(told, "time_us", side->time_us);
-        cJSON_AddBoolToObject(told, "has_step", side->has_step);
-        report_json_add_lines(told, "story", side->story);
+        sim_json_open_object(json, side_names[i]);
+        sim_json_put_number(json, "time_us", side->time_us);
+        sim_json_put_bool(json, "has_step", side->has_step);
+        put_lines(json, "story", side->story);
+        sim_json_close_object(json);
     }
     char *text = report_difference_text(difference);
-    cJSON_AddStringToObject(item, "text", text);
+    sim_json_put_text(json, "text", text);
     free(text);
+    sim_json_close_object(json);
+}
+
+/* How the run ended, and what went wrong. */
+static void put_end(struct sim_json_writer *json, const struct report *report)
+{
+    const struct sim_result *result = &report->outcome->result;
+    struct failure failure;
+    if (report_exit_code(report) != EXIT_AS_EXPECTED) {
+        char problem[REPORT_PROBLEM_SIZE];
+        report_problem(report, problem);
+        sim_json_put_text(json, "problem", problem);
+    }
+    result_json_put_violation(json, "violation", result);
+    result_json_put_unmet(json, "unmet", report->outcome);
+    if (report->remarks != NULL) {
+        result_json_put_remarks(json, "remarks", report->remarks);
+    }
+    if (result->verdict == SIM_VERDICT_CONTRACT) {
+        sim_json_put_text(json, "contract", result->contract);
+    }
+    if (report->story != NULL) {
+        put_lines(json, "last_steps", report->story);
+    }
+    sim_json_put_bool(json, "double_checked", report->twice);
+    if (report->difference != NULL) {
+        put_difference(json, report->difference);
+    }
+    failure_of(&failure, result, report->differs);
+    put_failure(json, &failure);
+    if (report->kept != NULL) {
+        sim_json_put_text(json, "kept", report->kept);
+    }
+    if (report->replay != NULL) {
+        put_replay(json, report->replay);
+    }
+}
+
+static void print_line(struct sim_json_writer *json, const char *repeat,
+                       FILE *out)
+{
+    sim_json_put_text(json, "repeat", repeat);
+    sim_json_close_object(json);
+    sim_json_end_line(json);
+    fwrite(json->text, 1, json->size, out);
+    sim_json_writer_clear(json);
 }
 
 void report_print_json(const struct report *report, FILE *out)
 {
     const struct sim_result *result = &report->outcome->result;
-    char text[32];
-    cJSON *object = cJSON_CreateObject();
-    cJSON_AddStringToObject(object, "scenario", report->path);
+    struct sim_json_writer *json = &(struct sim_json_writer){.text = NULL};
+    sim_json_open_object(json, NULL);
+    sim_json_put_text(json, "scenario", report->path);
     if (report->scenario->description != NULL) {
-        cJSON_AddStringToObject(object, "description",
-                                report->scenario->description);
+        sim_json_put_text(json, "description", report->scenario->description);
     }
-    snprintf(text, sizeof text, "%" PRIu64, result->seed);
-    cJSON_AddStringToObject(object, "seed", text);
-    cJSON_AddStringToObject(object, "verdict",
-                            report->differs               ? "not_repeatable"
-                            : report_is_too_idle(report) ? "tested_nothing"
-                                                         : result_json_verdict(
-                                                               result));
-    add_number(object, "exit_code", (uint64_t)report_exit_code(report));
-    snprintf(text, sizeof text, "%016" PRIx64, result->hash);
-    cJSON_AddStringToObject(object, "hash", text);
-    add_number(object, "nodes", report->scenario->nodes);
-    add_lacks(object, report);
-    add_figures(object, report->outcome);
-    report_json_add_waits(object, result, report->scenario->nodes);
-    cJSON_AddBoolToObject(object, "checks", report->options->simulation.checks);
-    add_properties(object, result);
-    add_situations(object, result);
-    if (report_exit_code(report) != EXIT_AS_EXPECTED) {
-        char problem[REPORT_PROBLEM_SIZE];
-        report_problem(report, problem);
-        cJSON_AddStringToObject(object, "problem", problem);
+    sim_json_put_seed(json, "seed", result->seed);
+    sim_json_put_text(json, "verdict",
+                      report->differs ? "not_repeatable"
+                      : report_is_too_idle(report)
+                          ? "tested_nothing"
+                          : result_json_verdict(result));
+    sim_json_put_number(json, "exit_code", (uint64_t)report_exit_code(report));
+    sim_json_put_hash(json, "hash", result->hash);
+    sim_json_put_number(json, "nodes", report->scenario->nodes);
+    put_lacks(json, report);
+    put_figures(json, report->outcome);
+    put_waits(json, result, report->scenario->nodes);
+    sim_json_put_bool(json, "checks", report->options->simulation.checks);
+    put_properties(json, result);
+    put_situations(json, result);
+    put_end(json, report);
+    print_line(json, report->repeat, out);
+}
+
+void report_print_death_json(const struct death_report *report, FILE *out)
+{
+    struct sim_json_writer *json = &(struct sim_json_writer){.text = NULL};
+    sim_json_open_object(json, NULL);
+    sim_json_put_text(json, report->explains ? "file" : "scenario",
+                      report->path);
+    sim_json_put_seed(json, "seed", report->seed);
+    sim_json_put_text(json, "verdict", report->failure->what);
+    sim_json_put_text(json, "problem", report->failure->kind);
+    sim_json_put_number(json, "steps", report->steps);
+    put_lines(json, "last_steps",
+              report->last_steps != NULL ? report->last_steps : "");
+    put_failure(json, report->failure);
+    if (!report->explains) {
+        sim_json_put_number(json, "exit_code", EXIT_BROKEN);
     }
-    add_result(object, report);
-    if (result->verdict == SIM_VERDICT_CONTRACT) {
-        cJSON_AddStringToObject(object, "contract", result->contract);
-    }
-    if (report->story != NULL) {
-        report_json_add_lines(object, "last_steps", report->story);
-    }
-    cJSON_AddBoolToObject(object, "double_checked", report->twice);
-    if (report->difference != NULL) {
-        add_difference(object, report->difference);
-    }
-    add_failure(object, report);
     if (report->replay != NULL) {
-        add_replay(object, report->replay);
+        sim_json_open_object(json, "replay");
+        sim_json_put_text(json, "end", replay_word(report->replay->end));
+        sim_json_close_object(json);
     }
-    cJSON_AddStringToObject(object, "repeat", report->repeat);
-    char *line = cJSON_PrintUnformatted(object);
-    fprintf(out, "%s\n", line != NULL ? line : "{}");
-    cJSON_free(line);
-    cJSON_Delete(object);
+    print_line(json, report->repeat, out);
 }

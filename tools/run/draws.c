@@ -38,11 +38,11 @@ const char *draws_print(const struct sim_draws *draws, char *text)
     return text;
 }
 
-struct artifact_text draws_make(const struct artifact_text *text, uint64_t seed,
-                                const char *draws)
+struct input_text draws_make(const struct input_text *text, uint64_t seed,
+                             const char *draws)
 {
     struct sim_draws read;
-    struct artifact_text made = {.size = text->size};
+    struct input_text made = {.size = text->size};
     if (draws[0] != '\0' && draws_read(draws, &read)) {
         made.bytes =
             sim_scenario_expand_drawn(text->bytes, text->size, seed, &read);
@@ -56,7 +56,7 @@ struct artifact_text draws_make(const struct artifact_text *text, uint64_t seed,
 }
 
 struct sim_scenario *draws_scenario(const char *path,
-                                    const struct artifact_text *text,
+                                    const struct input_text *text,
                                     const uint64_t *seed, const char *draws)
 {
     struct sim_scenario *scenario =
@@ -65,7 +65,7 @@ struct sim_scenario *draws_scenario(const char *path,
         return scenario;
     }
     uint64_t own = seed != NULL ? *seed : scenario->seed;
-    struct artifact_text made = draws_make(text, own, draws);
+    struct input_text made = draws_make(text, own, draws);
     sim_scenario_free(scenario);
     scenario = input_parse(path, made.bytes, made.size, &own, stderr);
     free((char *)made.bytes);

@@ -6,7 +6,7 @@
 #include <stdbool.h>
 
 #include "sim/scenario/draws.h"
-#include "tools/failure/artifact.h"
+#include "tools/cli/input.h"
 
 /* Room for the word and its end. */
 #define DRAWS_SIZE 336u
@@ -19,13 +19,13 @@ const char *draws_print(const struct sim_draws *draws, char *text);
 
 /* The scenario's text with these draws made, so that they are the same for each
  * seed; `bytes` is to be freed. `draws` may be empty: the text is copied. */
-struct artifact_text draws_make(const struct artifact_text *text, uint64_t seed,
-                                const char *draws);
+struct input_text draws_make(const struct input_text *text, uint64_t seed,
+                             const char *draws);
 
 /* The scenario with these draws, or as its seed draws it if `draws` is empty;
  * as input_parse() gives it, with problems on stderr. */
 struct sim_scenario *draws_scenario(const char *path,
-                                    const struct artifact_text *text,
+                                    const struct input_text *text,
                                     const uint64_t *seed, const char *draws);
 
 #endif

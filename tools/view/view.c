@@ -151,10 +151,11 @@ static void tell(const struct camera *camera, const char *path, size_t size)
             (size + 1023) / 1024);
     if (camera->from_us > 0 || camera->to_us < camera->whole_us) {
         fprintf(stderr,
-                "It shows only %.3f s to %.3f s, because a page of all %.3f s "
+                "It shows only %s to %s, because a page of all %s "
                 "would be larger than %" PRIu64 " MiB.\n",
-                (double)camera->from_us / 1e6, (double)camera->to_us / 1e6,
-                (double)camera->whole_us / 1e6, camera->limit >> 20);
+                sim_seconds_cut(camera->from_us, 3).text,
+                sim_seconds_cut(camera->to_us, 3).text,
+                sim_seconds_cut(camera->whole_us, 3).text, camera->limit >> 20);
     }
 }
 
@@ -200,7 +201,7 @@ static enum exit_code write_page_safely(struct view *view, const char *path)
     struct death again;
     char words[DIED_WORDS_SIZE];
     enum exit_code code;
-    if (!died_is_one(&subject->artifact) &&
+    if (subject->artifact.failure.type != FAILURE_DIED &&
         !died_is_possible(&subject->runner)) {
         return write_page(view, path, NULL);
     }

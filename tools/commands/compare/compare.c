@@ -210,16 +210,16 @@ static void take_line(struct pool_client *self, uint32_t job, const char *text,
 }
 
 static void take_end(struct pool_client *self, uint32_t job,
-                     const struct pool_end *end)
+                     const struct child_end *end)
 {
     struct comparer *comparer = (struct comparer *)self;
     struct task task = comparer->tasks[job];
     char text[WORKERS_PROBLEM_SIZE];
-    if (task.n_left == 0 || end->kind == POOL_STOPPED ||
-        end->kind == POOL_INTERRUPTED || comparer->compare->failed) {
+    if (task.n_left == 0 || end->kind == CHILD_STOPPED ||
+        end->kind == CHILD_INTERRUPTED || comparer->compare->failed) {
         return;
     }
-    if (end->kind == POOL_NOT_STARTED && workers_refuse(end, text)) {
+    if (end->kind == CHILD_NOT_STARTED && workers_refuse(end, text)) {
         give_up(comparer, text);
         return;
     }

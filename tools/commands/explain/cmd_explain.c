@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text.h"
 #include "sim/explain/why.h"
 #include "tools/cli/help.h"
 #include "tools/cli/input.h"
@@ -285,10 +286,8 @@ static void print_decided(const struct decided *decided, FILE *out)
         fputs("    So the faults alone lead to it, whatever chance does.\n",
               out);
     } else {
-        fprintf(out,
-                "    From %" PRIu64 ".%06" PRIu64
-                " s on, it fails whatever chance does.\n",
-                decided->always_us / 1000000u, decided->always_us % 1000000u);
+        fprintf(out, "    From %s on, it fails whatever chance does.\n",
+                sim_seconds(decided->always_us).text);
     }
 }
 
@@ -416,63 +415,49 @@ struct explain_work {
 static enum exit_code go_apart(struct died_work *self)
 {
     struct explain_work *work = (struct explain_work *)self;
-    work->explanation->subject.runner.tells_death = false;
     return explain(work->explanation, stdout);
 }
 
-/* A death that no file has told of. */
-static enum exit_code tell_new_death(struct explanation *explanation,
-                                     const struct death *death)
-{
-    char words[DIED_WORDS_SIZE];
-    struct subject *subject = &explanation->subject;
-    uint64_t seed = subject->runner.simulation.seed;
-    char *repeat = subject_repeat(subject);
-    if (explanation->format == AS_JSON) {
-        struct artifact told = {
-            .seed = seed, .steps = death->at.step, .last_steps = ""};
-        died_print_json(&told, &death->failure, false, subject->path, repeat,
-                        stdout);
-    } else if (explanation->format == AS_MERMAID) {
-        explain_print_mermaid(died_words(death, words), NULL, stdout);
-    } else {
-        printf("%s, seed %" PRIu64
-               ": %s\nTo see the steps before it: %s --trace -\n",
-               input_name(subject->path), seed, died_words(death, words),
-               repeat);
-    }
-    free(repeat);
-    return EXIT_BROKEN;
-}
-
-/* The last steps are all that is known. */
+/* The last steps are all that is known, and only if they were saved with the
+ * same kind of failure. */
 static enum exit_code explain_death(struct explanation *explanation)
 {
     struct explain_work work = {{go_apart}, explanation};
     const struct subject *subject = &explanation->subject;
     const struct artifact *artifact = &subject->artifact;
+    char words[DIED_WORDS_SIZE];
     struct death death;
     enum exit_code code;
     if (died_run(&work.base, &code, &death)) {
         return code;
     }
-    if (!died_is_one(artifact)) {
-        return tell_new_death(explanation, &death);
-    }
-    struct failure failure = death.failure;
-    char *repeat = subject_repeat(&explanation->subject);
+    bool is_saved = artifact->failure.type == FAILURE_DIED;
+    char *repeat = subject_repeat(subject);
+    const struct death_report report = {
+        .path = subject->path,
+        .seed = subject->runner.simulation.seed,
+        .steps = is_saved ? artifact->steps : death.at.step,
+        .failure = &death.failure,
+        .last_steps = is_saved ? artifact->last_steps : NULL,
+        .repeat = repeat,
+        .explains = true};
     if (explanation->format == AS_JSON) {
-        died_print_json(artifact, &failure, false, explanation->subject.path,
-                        repeat, stdout);
+        report_print_death_json(&report, stdout);
     } else if (explanation->format == AS_MERMAID) {
-        char words[FAILURE_TEXT_SIZE];
-        explain_print_mermaid(artifact_words(artifact, words), NULL, stdout);
+        explain_print_mermaid(is_saved ? artifact_words(artifact, words)
+                                       : died_words(&death, words),
+                              NULL, stdout);
+    } else if (is_saved) {
+        died_print(artifact, &death.failure, stdout);
+        printf("\nTo see the whole run: %s --trace -\n", repeat);
     } else {
-        died_print(artifact, &failure, stdout);
-        fprintf(stdout, "\nTo see the whole run: %s --trace -\n", repeat);
+        printf("%s, seed %" PRIu64
+               ": %s\nTo see the steps before it: %s --trace -\n",
+               input_name(subject->path), report.seed,
+               died_words(&death, words), repeat);
     }
     free(repeat);
-    return EXIT_AS_EXPECTED;
+    return is_saved ? EXIT_AS_EXPECTED : EXIT_BROKEN;
 }
 
 static enum exit_code cmd_explain(const struct command_line *line)
@@ -482,7 +467,7 @@ static enum exit_code cmd_explain(const struct command_line *line)
     subject->runner.tells_death = true;
     enum exit_code code = subject_read(subject, line);
     if (code == EXIT_AS_EXPECTED) {
-        code = died_is_one(&subject->artifact) ||
+        code = subject->artifact.failure.type == FAILURE_DIED ||
                        died_is_possible(&subject->runner)
                    ? explain_death(explanation)
                    : explain(explanation, stdout);

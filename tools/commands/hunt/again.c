@@ -9,15 +9,15 @@
 
 /* How a worker with a single run ended; false if it was not let. */
 static bool end_of_run(struct hunter *hunter, struct task *task,
-                       const struct pool_end *end)
+                       const struct child_end *end)
 {
     char how[RUN_LINE_WHAT_SIZE];
     bool silent = task->what[0] == '\0' || strcmp(task->what, "good") == 0;
-    if (end->kind == POOL_INTERRUPTED ||
-        (end->kind == POOL_STOPPED && hunter->hunt->failed)) {
+    if (end->kind == CHILD_INTERRUPTED ||
+        (end->kind == CHILD_STOPPED && hunter->hunt->failed)) {
         return false;
     }
-    if (end->kind == POOL_CPU_LIMIT) {
+    if (end->kind == CHILD_CPU_LIMIT) {
         snprintf(task->what, sizeof task->what, "hang");
     } else if (silent && hunt__name_end(end, how)) {
         memcpy(task->what, how, sizeof task->what);
@@ -47,7 +47,7 @@ void hunt__begin_ablations(struct hunter *hunter, uint32_t mutant,
 }
 
 void hunt__ablation_end(struct hunter *hunter, uint32_t job,
-                        const struct pool_end *end)
+                        const struct child_end *end)
 {
     struct task *task = &hunter->tasks[job];
     struct hunt_start *at =
@@ -78,7 +78,7 @@ void hunt__ablation_end(struct hunter *hunter, uint32_t job,
 /* --- the check ------------------------------------------------------------ */
 
 void hunt__check_end(struct hunter *hunter, uint32_t job,
-                     const struct pool_end *end)
+                     const struct child_end *end)
 {
     struct task *task = &hunter->tasks[job];
     struct hunt_start *at =

@@ -80,7 +80,7 @@ void hunt__control_line(struct hunter *hunter, uint32_t job,
 }
 
 void hunt__control_end(struct hunter *hunter, uint32_t job,
-                       const struct pool_end *end)
+                       const struct child_end *end)
 {
     char what[RUN_LINE_WHAT_SIZE];
     struct hunt_control *control = control_of(hunter, job);
@@ -92,7 +92,7 @@ void hunt__control_end(struct hunter *hunter, uint32_t job,
         control->over = true;
         control->runs++;
         raise_alarm(hunter, control, what);
-    } else if (end->kind == POOL_EXITED) {
+    } else if (end->kind == CHILD_EXITED) {
         hunt__give_up(hunter, hunter->hunt->options.control,
                       "the control stopped by itself");
     }

@@ -80,25 +80,25 @@ void hunt__give_up(struct hunter *hunter, const char *program,
 
 /* --- ends ----------------------------------------------------------------- */
 
-bool hunt__name_end(const struct pool_end *end, char *what)
+bool hunt__name_end(const struct child_end *end, char *what)
 {
     switch (end->kind) {
-    case POOL_EXITED:
+    case CHILD_EXITED:
         snprintf(what, RUN_LINE_WHAT_SIZE, "exit %d", end->code);
         return end->code != 0;
-    case POOL_KILLED:
+    case CHILD_KILLED:
         snprintf(what, RUN_LINE_WHAT_SIZE, "crash");
         return true;
-    case POOL_SILENT:
+    case CHILD_SILENT:
         snprintf(what, RUN_LINE_WHAT_SIZE, "hang");
         return true;
-    case POOL_LONG_LINE:
+    case CHILD_LONG_LINE:
         snprintf(what, RUN_LINE_WHAT_SIZE, "garbage");
         return true;
-    case POOL_CPU_LIMIT:
-    case POOL_STOPPED:
-    case POOL_INTERRUPTED:
-    case POOL_NOT_STARTED:
+    case CHILD_CPU_LIMIT:
+    case CHILD_STOPPED:
+    case CHILD_INTERRUPTED:
+    case CHILD_NOT_STARTED:
         return false;
     }
     return false;
@@ -106,7 +106,7 @@ bool hunt__name_end(const struct pool_end *end, char *what)
 
 /* Gives the hunt up if the worker did. */
 static bool refuses(struct hunter *hunter, const char *program,
-                    const struct pool_end *end)
+                    const struct child_end *end)
 {
     char problem[WORKERS_PROBLEM_SIZE];
     if (!workers_refuse(end, problem)) {
@@ -213,14 +213,14 @@ static void begin_run(struct hunter *hunter, uint32_t job,
 }
 
 /* Where its budget ended, it was about to be silent for long. */
-static bool hangs(const struct hunt_start *start, const struct pool_end *end)
+static bool hangs(const struct hunt_start *start, const struct child_end *end)
 {
-    return end->kind == POOL_CPU_LIMIT &&
+    return end->kind == CHILD_CPU_LIMIT &&
            end->cpu_us >= start->line_cpu_us + HUNT_HANG_CPU_US;
 }
 
 static void hunt_end(struct hunter *hunter, uint32_t job,
-                     const struct pool_end *end)
+                     const struct child_end *end)
 {
     char what[RUN_LINE_WHAT_SIZE];
     struct task task = hunter->tasks[job];
@@ -236,7 +236,7 @@ static void hunt_end(struct hunter *hunter, uint32_t job,
     } else if (hangs(at, end)) {
         at->runs++;
         find(hunter, job, "hang");
-    } else if (end->kind == POOL_CPU_LIMIT || end->kind == POOL_EXITED) {
+    } else if (end->kind == CHILD_CPU_LIMIT || end->kind == CHILD_EXITED) {
         at->cpu_us = end->cpu_us;
         end_start(hunter, &task, HUNT_ESCAPED);
     }
@@ -275,7 +275,7 @@ static void take_line(struct pool_client *self, uint32_t job, const char *text,
 }
 
 static void take_end(struct pool_client *self, uint32_t job,
-                     const struct pool_end *end)
+                     const struct child_end *end)
 {
     struct hunter *hunter = (struct hunter *)self;
     const struct task *task = &hunter->tasks[job];

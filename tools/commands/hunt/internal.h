@@ -56,16 +56,16 @@ void hunt__give_up(struct hunter *hunter, const char *program,
 
 /* How a worker ended that did not report what its last run ended in; false if
  * that says nothing about the run. */
-bool hunt__name_end(const struct pool_end *end, char *what);
+bool hunt__name_end(const struct child_end *end, char *what);
 
 /* --- the same run again (again.c) ----------------------------------------- */
 
 void hunt__begin_ablations(struct hunter *hunter, uint32_t mutant,
                            uint32_t start);
 void hunt__ablation_end(struct hunter *hunter, uint32_t job,
-                        const struct pool_end *end);
+                        const struct child_end *end);
 void hunt__check_end(struct hunter *hunter, uint32_t job,
-                     const struct pool_end *end);
+                     const struct child_end *end);
 
 /* --- the control (control.c) ---------------------------------------------- */
 
@@ -75,7 +75,7 @@ void hunt__begin_control(struct hunter *hunter, uint32_t ground,
 void hunt__control_line(struct hunter *hunter, uint32_t job,
                         const struct run_line *line);
 void hunt__control_end(struct hunter *hunter, uint32_t job,
-                       const struct pool_end *end);
+                       const struct child_end *end);
 
 /* --- jobs (jobs.c) -------------------------------------------------------- */
 

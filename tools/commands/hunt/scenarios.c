@@ -74,8 +74,8 @@ bool hunt__read_scenario(struct hunt_scenario *scenario, const char *path)
 void hunt__draw(const struct hunt_scenario *scenario,
                 const struct hunt_start *at, bool *drawn)
 {
-    const struct artifact_text text = {scenario->text, scenario->size};
-    struct artifact_text made = draws_make(&text, at->seed, at->draws);
+    const struct input_text text = {scenario->text, scenario->size};
+    struct input_text made = draws_make(&text, at->seed, at->draws);
     struct sim_scenario *parsed = input_parse(
         scenario->path, made.bytes, made.size, &at->seed, stderr);
     free((char *)made.bytes);

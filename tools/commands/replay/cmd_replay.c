@@ -13,6 +13,7 @@
 #include "tools/cli/scenario_files.h"
 #include "tools/failure/died.h"
 #include "tools/failure/replay.h"
+#include "tools/load/program.h"
 #include "tools/report/report.h"
 #include "tools/run/request.h"
 
@@ -64,6 +65,16 @@ static void tell(const struct replaying *replaying,
     }
 }
 
+/* A program that does not answer its first input says nothing about the
+ * failure: most likely one of its files is missing. */
+static bool has_not_started(const struct replaying *replaying,
+                            const struct runner_outcome *outcome)
+{
+    return program_is_type(replaying->runner.simulation.node_type) &&
+           runner_is_ended_by_node(&outcome->result) &&
+           outcome->result.steps <= 1;
+}
+
 /* A file that is good. */
 static enum exit_code replay_artifact(struct replaying *replaying,
                                       struct artifact *artifact,
@@ -82,6 +93,12 @@ static enum exit_code replay_artifact(struct replaying *replaying,
     if (outcome.trace_error != 0) {
         fprintf(stderr, "raftsim: cannot write %s: %s\n",
                 replaying->request.trace, strerror(outcome.trace_error));
+        replay_clear(&replay);
+        return EXIT_BAD_INPUT;
+    }
+    if (replay.end == REPLAY_OTHER && has_not_started(replaying, &outcome)) {
+        fprintf(stderr, "raftsim: %s: cannot replay it: %s\n", input_name(path),
+                outcome.result.contract);
         replay_clear(&replay);
         return EXIT_BAD_INPUT;
     }
@@ -107,7 +124,7 @@ static enum exit_code replay_artifact(struct replaying *replaying,
         story = runner_story(artifact->scenario, &replaying->runner, &outcome,
                              STORY_STEPS, &report.differs);
         if (report.differs) {
-            replay_differs(artifact, &replay);
+            replay_differs(artifact, &outcome.result, &replay);
         }
     }
     report.story = story;
@@ -132,7 +149,6 @@ struct replay_work {
 static enum exit_code go_apart(struct died_work *self)
 {
     struct replay_work *work = (struct replay_work *)self;
-    work->replaying->runner.tells_death = false;
     return replay_artifact(work->replaying, work->artifact, work->path);
 }
 
@@ -152,8 +168,14 @@ static enum exit_code replay_death(struct replaying *replaying,
                      : REPLAY_OTHER;
     if (replaying->request.json) {
         char *repeat = quoting_command(replaying->program, "replay", path);
-        died_print_json(artifact, &replay.failure, true, artifact->file, repeat,
-                        stdout);
+        const struct death_report report = {.path = artifact->file,
+                                            .seed = artifact->seed,
+                                            .steps = artifact->steps,
+                                            .failure = &death.failure,
+                                            .last_steps = artifact->last_steps,
+                                            .replay = &replay,
+                                            .repeat = repeat};
+        report_print_death_json(&report, stdout);
         free(repeat);
     } else {
         died_print(artifact, &replay.failure, stdout);
@@ -175,7 +197,8 @@ static enum exit_code replay_file(const struct command_line *line,
         replaying->runner.node = request.node;
     }
     if (code == EXIT_AS_EXPECTED) {
-        code = died_is_one(&artifact) || died_is_possible(&replaying->runner)
+        code = artifact.failure.type == FAILURE_DIED ||
+                       died_is_possible(&replaying->runner)
                    ? replay_death(replaying, &artifact, path)
                    : replay_artifact(replaying, &artifact, path);
     }

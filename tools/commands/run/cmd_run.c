@@ -117,7 +117,7 @@ static enum exit_code run_file(struct run *run, char **files, int i)
 {
     const uint64_t *seed =
         run->request.seed.given ? &run->request.seed.value : NULL;
-    struct artifact_text text;
+    struct input_text text;
     char *bytes = run_request_read(&run->request, files[i], &text.size);
     text.bytes = bytes;
     struct sim_scenario *scenario =

@@ -44,21 +44,21 @@ enum exit_code run_finish(struct run *run, enum exit_code code);
 /* Runs a scenario that is ready to run, and tells of it. `seed` is the one that
  * it was parsed with, from `text`. */
 enum exit_code run_scenario(struct run *run, const char *path,
-                            const struct artifact_text *text,
+                            const struct input_text *text,
                             const struct sim_scenario *scenario, uint64_t seed);
 
 /* --- run_apart.c ---------------------------------------------------------- */
 
 /* As run_scenario(), but a node that ends its process is one more failure. */
 enum exit_code run_scenario_apart(struct run *run, const char *path,
-                                  const struct artifact_text *text,
+                                  const struct input_text *text,
                                   const struct sim_scenario *scenario,
                                   uint64_t seed);
 
 /* Saves such a failure, tells of it, and notes it for the end. */
 struct death;
 void run_tell_death(struct run *run, const char *path,
-                    const struct artifact_text *text, uint64_t seed,
+                    const struct input_text *text, uint64_t seed,
                     const struct death *death);
 
 /* --- run_seeds.c, run_batches.c ------------------------------------------- */

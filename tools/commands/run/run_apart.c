@@ -9,7 +9,7 @@
 #include "tools/failure/died.h"
 
 void run_tell_death(struct run *run, const char *path,
-                    const struct artifact_text *text, uint64_t seed,
+                    const struct input_text *text, uint64_t seed,
                     const struct death *death)
 {
     char words[DIED_WORDS_SIZE];
@@ -18,7 +18,7 @@ void run_tell_death(struct run *run, const char *path,
     simulation->seed = seed;
     died_words(death, words);
     if (run->request.failures != NULL) {
-        struct artifact_text made = draws_make(text, seed, run->request.draws);
+        struct input_text made = draws_make(text, seed, run->request.draws);
         run->failed =
             !artifact_keep_told(run->request.failures, path, &made, seed,
                                 &run->runner, &death->failure, words, "") ||
@@ -30,7 +30,13 @@ void run_tell_death(struct run *run, const char *path,
     char *repeat = run_request_command(&single, run->program, "run", path);
     snprintf(title, sizeof title, "seed %" PRIu64, seed);
     if (run->request.json) {
-        died_print_run_json(path, seed, death, repeat, stdout);
+        report_print_death_json(
+            &(struct death_report){.path = path,
+                                   .seed = seed,
+                                   .steps = death->at.step,
+                                   .failure = &death->failure,
+                                   .repeat = repeat},
+            stdout);
     } else {
         printf("%s, %s: %s\n", input_name(path), title, words);
         if (run->request.failures != NULL && !run->failed) {
@@ -55,7 +61,7 @@ struct scenario_work {
     struct died_work base;
     struct run *run;
     const char *path;
-    const struct artifact_text *text;
+    const struct input_text *text;
     const struct sim_scenario *scenario;
     uint64_t seed;
     struct left *left;
@@ -82,14 +88,14 @@ static enum exit_code go_apart(struct died_work *self)
 }
 
 enum exit_code run_scenario_apart(struct run *run, const char *path,
-                                  const struct artifact_text *text,
+                                  const struct input_text *text,
                                   const struct sim_scenario *scenario,
                                   uint64_t seed)
 {
     if (!died_is_possible(&run->runner)) {
         return run_scenario(run, path, text, scenario, seed);
     }
-    struct left *left = died_share(sizeof *left);
+    struct left *left = child_share(sizeof *left);
     struct scenario_work work = {{go_apart}, run,  path, text,
                                  scenario,   seed, left};
     struct death death;
@@ -103,6 +109,6 @@ enum exit_code run_scenario_apart(struct run *run, const char *path,
                    left->command);
     }
     run->failed = run->failed || left->failed;
-    died_unshare(left, sizeof *left);
+    child_unshare(left, sizeof *left);
     return code;
 }

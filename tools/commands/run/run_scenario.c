@@ -99,7 +99,7 @@ static bool is_surplus(struct run *run, const char *path,
 {
     struct failure failure;
     failure_of(&failure, &report->outcome->result, report->differs);
-    if (failure.what[0] == '\0') {
+    if (failure.type == FAILURE_NONE) {
         return false;
     }
     const char *kind = failure_exactly(&failure);
@@ -126,7 +126,7 @@ static void note_failure(struct run *run, const struct report *report)
 
 /* A failure leaves its file before anybody is told of it. */
 static char *keep(struct run *run, const char *path,
-                  const struct artifact_text *text, const struct report *report)
+                  const struct input_text *text, const struct report *report)
 {
     char *kept = NULL;
     enum exit_code code = report_exit_code(report);
@@ -134,7 +134,7 @@ static char *keep(struct run *run, const char *path,
         (code != EXIT_UNEXPECTED && code != EXIT_BROKEN)) {
         return NULL;
     }
-    struct artifact_text made =
+    struct input_text made =
         draws_make(text, run->runner.simulation.seed, run->request.draws);
     if (!artifact_keep(run->request.failures, path, &made, &run->runner,
                        report->outcome, report->differs, &kept)) {
@@ -196,7 +196,7 @@ static void make_run(const struct run *run, struct report *report,
 }
 
 enum exit_code run_scenario(struct run *run, const char *path,
-                            const struct artifact_text *text,
+                            const struct input_text *text,
                             const struct sim_scenario *scenario, uint64_t seed)
 {
     struct sim_options *simulation = &run->runner.simulation;

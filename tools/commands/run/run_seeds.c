@@ -22,7 +22,7 @@ struct tour {
     struct place *place; /* NULL: nobody waits */
     struct run *run;
     char **files;
-    struct artifact_text *texts;      /* read once: one may be standard input */
+    struct input_text *texts;         /* read once: one may be standard input */
     struct sim_scenario_text **taken; /* apart, the same; NULL: no JSON */
     int n_files;
     struct remark_counts *counts; /* by file */
@@ -305,7 +305,7 @@ static enum exit_code go_apart(struct died_work *self)
 static enum exit_code go_safely(struct tour *tour)
 {
     struct run *run = tour->run;
-    struct place *place = died_share(sizeof *place);
+    struct place *place = child_share(sizeof *place);
     struct death death;
     enum exit_code code;
     tour->base.go = go_apart;
@@ -324,7 +324,7 @@ static enum exit_code go_safely(struct tour *tour)
         }
         code = EXIT_BROKEN;
     }
-    died_unshare(place, sizeof *place);
+    child_unshare(place, sizeof *place);
     return code;
 }
 

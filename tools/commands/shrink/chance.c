@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "tools/cli/json_tree.h"
 #include "tools/commands/shrink/nodes.h"
 #include "tools/commands/shrink/shrink.h"
 
@@ -92,7 +93,7 @@ static void look_for_less(struct shrink *shrink, uint32_t n_seeds)
 {
     struct trial list[8];
     struct trial_result result;
-    char *text = shrink_text(shrink->best);
+    char *text = json_print(shrink->best);
     size_t n = sizeof list / sizeof *list;
     for (size_t i = 0; i < n; i++) {
         list[i] = (struct trial){.text = text,

@@ -7,10 +7,12 @@
 
 #include "sim/base/json_pretty.h"
 #include "sim/base/memory.h"
+#include "sim/base/text.h"
 #include "sim/scenario/expand.h"
 #include "tools/cli/atomic_file.h"
 #include "tools/cli/help.h"
 #include "tools/cli/input.h"
+#include "tools/cli/json_tree.h"
 #include "tools/cli/output.h"
 #include "tools/cli/shipped.h"
 #include "tools/cli/wall_clock.h"
@@ -191,7 +193,7 @@ static enum exit_code find_failure(struct shrinking *shrinking,
 
 static enum exit_code take_artifact(struct shrinking *shrinking,
                                     const char *path,
-                                    const struct artifact_text *text)
+                                    const struct input_text *text)
 {
     struct artifact *artifact = &shrinking->artifact;
     if (!artifact_parse(path, text, artifact)) {
@@ -214,7 +216,7 @@ static enum exit_code take_artifact(struct shrinking *shrinking,
 
 static enum exit_code read_input(struct shrinking *shrinking, const char *path)
 {
-    struct artifact_text text;
+    struct input_text text;
     char *bytes = artifact_input(path, &text.size);
     enum exit_code code = EXIT_BAD_INPUT;
     if (bytes == NULL) {
@@ -254,7 +256,7 @@ static bool check_output(const struct shrinking *shrinking, const char *path)
 
 static bool write_output(const struct shrinking *shrinking)
 {
-    char *text = shrink_text(shrinking->shrink.best);
+    char *text = json_print(shrinking->shrink.best);
     char *pretty = sim_json_pretty(text, strlen(text));
     bool good =
         to_stdout(shrinking)
@@ -309,11 +311,9 @@ static void tell(const struct shrinking *shrinking, bool certain)
                 shrink->found.seed);
     }
     tell_control(shrink);
-    fprintf(stderr,
-            "  %" PRIu64 " changes tried in %" PRIu64 " runs, %" PRIu64
-            ".%01" PRIu64 " s\n",
-            shrink->n_tried, shrink->trials.n_runs, us / 1000000,
-            us % 1000000 / 100000);
+    fprintf(stderr, "  %" PRIu64 " changes tried in %" PRIu64 " runs, %s\n",
+            shrink->n_tried, shrink->trials.n_runs,
+            sim_seconds_cut(us, 1).text);
 }
 
 static enum exit_code shrink_input(struct shrinking *shrinking,

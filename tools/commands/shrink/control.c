@@ -3,15 +3,10 @@
 #include "tools/commands/shrink/control.h"
 
 #include <errno.h>
-#include <fcntl.h>
 #include <inttypes.h>
-#include <poll.h>
-#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/resource.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include "sim/base/memory.h"
@@ -20,12 +15,10 @@
 #include "tools/cli/self.h"
 #include "tools/load/node.h"
 #include "tools/load/program.h"
+#include "tools/process/child.h"
 
-/* Between two looks at whether it is over. */
-#define POLL_MS 50
-
-/* No control takes longer, in seconds of a processor. */
-#define CPU_LIMIT_S 20u
+/* No control takes longer, in time of a processor. */
+#define CPU_LIMIT_US UINT64_C(18000000)
 
 static bool is_node(const char *word)
 {
@@ -62,96 +55,54 @@ void control_clear(struct control *control)
 
 /* --- a run ---------------------------------------------------------------- */
 
-/* In the new process; does not return. Its standard error is shown only to say
- * why nothing was run. */
-static void become(const struct control *control, int input, uint64_t first,
-                   uint64_t last, bool shows_errors)
+static enum control_answer answer_of(const struct child_end *end)
+{
+    if (end->kind == CHILD_STOPPED) {
+        return CONTROL_OVER;
+    }
+    if (end->kind == CHILD_NOT_STARTED) {
+        return CONTROL_UNUSABLE;
+    }
+    if (end->kind != CHILD_EXITED || end->code == EXIT_UNEXPECTED ||
+        end->code == EXIT_BROKEN) {
+        return CONTROL_FAILS;
+    }
+    return end->code == EXIT_AS_EXPECTED ? CONTROL_PASSES : CONTROL_UNUSABLE;
+}
+
+/* Its standard error is shown only to say why nothing was run. */
+static enum control_answer ask(const struct trials *trials, char *const *argv,
+                               FILE *input, bool shows_errors)
+{
+    const struct child_options options = {.argv = argv,
+                                          .on_path = true,
+                                          .input = input,
+                                          .out = CHILD_NOWHERE,
+                                          .err = shows_errors ? CHILD_SHARED
+                                                              : CHILD_NOWHERE,
+                                          .own_group = true,
+                                          .cpu_us = CPU_LIMIT_US};
+    struct child child;
+    lseek(fileno(input), 0, SEEK_SET);
+    trials_run_child(trials, &child, &options);
+    if (child.end.kind == CHILD_NOT_STARTED && shows_errors) {
+        fprintf(stderr, "raftsim: cannot run %s: %s\n", argv[0],
+                strerror(child.end.code));
+    }
+    return answer_of(&child.end);
+}
+
+enum control_answer control_run(const struct control *control, const char *text,
+                                uint64_t first, uint64_t last,
+                                const struct trials *trials)
 {
     char seeds[48];
     const char *argv[8] = {control->command, "run", "--seeds", seeds, "-"};
-    struct rlimit limit = {CPU_LIMIT_S, RLIM_INFINITY};
-    int nowhere = open("/dev/null", O_WRONLY);
     snprintf(seeds, sizeof seeds, "%" PRIu64 "..%" PRIu64, first, last);
     if (control->node != NULL) {
         argv[5] = "--node";
         argv[6] = control->node;
     }
-    setpgid(0, 0);
-    setrlimit(RLIMIT_CPU, &limit);
-    dup2(input, STDIN_FILENO);
-    dup2(nowhere, STDOUT_FILENO);
-    if (!shows_errors) {
-        dup2(nowhere, STDERR_FILENO);
-    }
-    execvp(argv[0], (char *const *)argv);
-    if (shows_errors) {
-        fprintf(stderr, "raftsim: cannot run %s: %s\n", argv[0],
-                strerror(errno));
-    }
-    _exit(EXIT_BAD_INPUT);
-}
-
-static enum control_answer answer_of(int status)
-{
-    if (WIFEXITED(status) && WEXITSTATUS(status) == EXIT_AS_EXPECTED) {
-        return CONTROL_PASSES;
-    }
-    bool was_run = WIFSIGNALED(status) ||
-                   WEXITSTATUS(status) == EXIT_UNEXPECTED ||
-                   WEXITSTATUS(status) == EXIT_BROKEN;
-    return was_run ? CONTROL_FAILS : CONTROL_UNUSABLE;
-}
-
-/* The end of the pipe that the process inherits closes when it ends. */
-static enum control_answer wait_for(pid_t pid, int fd,
-                                    bool (*is_over)(const void *context),
-                                    const void *context)
-{
-    struct pollfd polled = {.fd = fd, .events = POLLIN};
-    int status = 0;
-    bool ended = false;
-    while (!ended && !is_over(context)) {
-        ended = poll(&polled, 1, POLL_MS) > 0;
-    }
-    if (!ended) {
-        kill(-pid, SIGKILL);
-        kill(pid, SIGKILL); /* it may not be in a group of its own yet */
-    }
-    while (waitpid(pid, &status, 0) < 0 && errno == EINTR) {
-    }
-    return ended ? answer_of(status) : CONTROL_OVER;
-}
-
-static enum control_answer start(const struct control *control, int input,
-                                 uint64_t first, uint64_t last,
-                                 bool shows_errors,
-                                 bool (*is_over)(const void *context),
-                                 const void *context)
-{
-    int ends[2];
-    fflush(stdout);
-    fflush(stderr);
-    pid_t pid = pipe(ends) == 0 ? fork() : -1;
-    if (pid < 0) {
-        fprintf(stderr, "raftsim: cannot start a process: %s\n",
-                strerror(errno));
-        return CONTROL_UNUSABLE;
-    }
-    if (pid == 0) {
-        close(ends[0]);
-        become(control, input, first, last, shows_errors);
-    }
-    close(ends[1]);
-    enum control_answer answer = wait_for(pid, ends[0], is_over, context);
-    close(ends[0]);
-    return answer;
-}
-
-enum control_answer control_run(const struct control *control, const char *text,
-                                uint64_t first, uint64_t last,
-                                bool (*is_over)(const void *context),
-                                const void *context)
-{
     enum control_answer answer = CONTROL_UNUSABLE;
     FILE *input = tmpfile(); /* without a name: nothing is left behind */
     if (input == NULL || fputs(text, input) < 0 || fflush(input) != 0) {
@@ -160,10 +111,7 @@ enum control_answer control_run(const struct control *control, const char *text,
     } else {
         /* Once more to hear why, if it did not run. */
         for (int i = 0; i < 2 && answer == CONTROL_UNUSABLE; i++) {
-            rewind(input);
-            lseek(fileno(input), 0, SEEK_SET);
-            answer = start(control, fileno(input), first, last, i > 0, is_over,
-                           context);
+            answer = ask(trials, (char *const *)argv, input, i > 0);
         }
     }
     if (input != NULL) {

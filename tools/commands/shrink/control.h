@@ -10,11 +10,13 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "tools/commands/shrink/trials.h"
+
 enum control_answer {
     CONTROL_PASSES,
     CONTROL_FAILS,
     CONTROL_UNUSABLE, /* it did not run the scenario, and said why on stderr */
-    CONTROL_OVER,     /* `is_over` said so before it had an answer */
+    CONTROL_OVER,     /* the trials were over before it had an answer */
 };
 
 /* All zero: there is none. */
@@ -34,8 +36,7 @@ const char *control_name(const struct control *control);
 /* Runs the scenario `text` with the seeds from `first` to `last`. */
 enum control_answer control_run(const struct control *control, const char *text,
                                 uint64_t first, uint64_t last,
-                                bool (*is_over)(const void *context),
-                                const void *context);
+                                const struct trials *trials);
 
 void control_clear(struct control *control);
 

@@ -80,8 +80,7 @@ void shrink_expectations(struct cJSON *scenario, struct failure *failure)
 {
     cJSON *expect = cJSON_GetObjectItemCaseSensitive(scenario, "expect");
     char none[] = "";
-    char *places =
-        strcmp(failure->what, "expectation") == 0 ? failure->kind : none;
+    char *places = failure->type == FAILURE_EXPECTATION ? failure->kind : none;
     if (expect == NULL) {
         return;
     }

@@ -10,7 +10,6 @@ command_sources += files(
   'shrink.c',
   'steps.c',
   'trials.c',
-  'trials_first.c',
   'wishes.c',
   'words.c',
   'write.c',

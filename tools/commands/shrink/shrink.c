@@ -35,14 +35,6 @@ struct cJSON *shrink_copy(const struct shrink *shrink)
     return cJSON_Duplicate(shrink->best, 1);
 }
 
-char *shrink_text(const struct cJSON *scenario)
-{
-    struct sim_json_writer writer = {.text = NULL};
-    json_put_tree(&writer, NULL, scenario);
-    sim_json_put_end(&writer);
-    return writer.text;
-}
-
 static void show(struct shrink *shrink)
 {
     char text[128];
@@ -78,7 +70,7 @@ static bool still_fails(struct shrink *shrink, const struct cJSON *changed,
                         struct trial_result *result)
 {
     struct trial list[1 + PARTS];
-    char *text = shrink_text(changed);
+    char *text = json_print(changed);
     size_t n = 0;
     uint32_t share = shrink->certain ? 0 : shrink->patience / PARTS;
     list[n++] =
@@ -99,18 +91,13 @@ static bool still_fails(struct shrink *shrink, const struct cJSON *changed,
     return good;
 }
 
-static bool is_over(const void *context)
-{
-    return shrink_is_over(context);
-}
-
 static enum control_answer ask_control(const struct shrink *shrink,
                                        const struct cJSON *scenario,
                                        uint64_t first_seed, uint64_t last_seed)
 {
-    char *text = shrink_text(scenario);
+    char *text = json_print(scenario);
     enum control_answer answer = control_run(&shrink->control, text, first_seed,
-                                             last_seed, is_over, shrink);
+                                             last_seed, &shrink->trials);
     free(text);
     return answer;
 }
@@ -206,7 +193,7 @@ bool shrink_list(struct shrink *shrink, const char *section, const char *list)
 /* A process that ends with the failure cannot tell what it did. */
 static bool can_record(const struct shrink *shrink)
 {
-    return strcmp(shrink->trials.wanted.what, "died") != 0;
+    return shrink->trials.wanted.type != FAILURE_DIED;
 }
 
 bool shrink_all(struct shrink *shrink, struct sim_recording *recording,

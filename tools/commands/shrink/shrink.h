@@ -79,9 +79,6 @@ uint64_t shrink_weight(const struct shrink *shrink);
 /* A copy of the best, to be changed. */
 struct cJSON *shrink_copy(const struct shrink *shrink);
 
-/* The best as text without spaces, to be freed. */
-char *shrink_text(const struct cJSON *scenario);
-
 /* Leaves out as many items as possible of a list of the scenario, by its key in
  * a section (NULL: at the top), most at once first. True if any. */
 bool shrink_list(struct shrink *shrink, const char *section, const char *list);

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "tools/cli/durations.h"
+#include "tools/cli/json_tree.h"
 #include "tools/commands/shrink/script.h"
 #include "tools/commands/shrink/shrink.h"
 
@@ -187,7 +188,7 @@ static bool stop_nodes(struct shrink *shrink)
 static bool is_sure(struct shrink *shrink, const cJSON *scenario)
 {
     struct trial_result result;
-    char *text = shrink_text(scenario);
+    char *text = json_print(scenario);
     struct trial list[4];
     size_t n = sizeof list / sizeof *list;
     bool sure = true;

@@ -1,31 +1,19 @@
-#define _DEFAULT_SOURCE
+#define _XOPEN_SOURCE 700
 
 #include "tools/commands/shrink/trials.h"
 
-#include <errno.h>
-#include <poll.h>
 #include <signal.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/mman.h>
 #include <sys/resource.h>
-#include <sys/wait.h>
-#include <unistd.h>
 
 #include "sim/base/memory.h"
 #include "tools/cli/wall_clock.h"
-#include "tools/jobs/workers.h"
+#include "tools/process/pool.h"
 #include "tools/run/runner.h"
 
 /* No run takes longer, in seconds of a processor: who hangs, hangs. */
 #define CPU_LIMIT_S 20u
-
-/* How a sweep begins to say how a process ended. */
-#define KILLED_BY "killed by "
-
-/* How long a wait for processes may last before the clock is looked at. */
-#define POLL_MS 50
 
 uint64_t trial_weight(const struct trial_result *result)
 {
@@ -49,21 +37,74 @@ struct trial_result trial_result_of(const struct sim_result *end)
     };
 }
 
-/* --- in the process of a trial -------------------------------------------- */
+void trials_run_child(const struct trials *trials, struct child *child,
+                      const struct child_options *options)
+{
+    child_start(child, options);
+    while (!child_wait(child, CHILD_TURN_US) && !trials_are_over(trials)) {
+    }
+    child_finish(child, CHILD_STOPPED);
+}
 
-/* What a process reports: before each run its seed alone, then the result. */
-struct report_line {
-    bool is_result;
-    uint64_t runs;
-    struct trial_result result;
+/* --- the run that is to be shrunk ----------------------------------------- */
+
+/* In memory that is shared with its process. */
+struct first {
+    struct child_work base;
+    const struct sim_scenario *scenario;
+    struct runner_options runner;
+    struct failure failure;
+    struct trial_result found;
 };
 
-static void say(int fd, const struct report_line *line)
+static int run_first(struct child_work *self)
 {
-    if (write(fd, line, sizeof *line) != (ssize_t)sizeof *line) {
-        _exit(1);
-    }
+    struct first *first = (struct first *)self;
+    struct runner_outcome outcome;
+    signal(SIGINT, SIG_IGN); /* the parent ends this one */
+    runner_run(first->scenario, &first->runner, NULL, &outcome);
+    failure_of(&first->failure, &outcome.result, false);
+    first->found = trial_result_of(&outcome.result);
+    return 0;
 }
+
+bool trials_first(struct trials *trials, const struct sim_scenario *scenario,
+                  uint64_t seed, struct failure *failure,
+                  struct trial_result *found)
+{
+    struct first *first = child_share(sizeof *first);
+    struct child child;
+    *first =
+        (struct first){.base = {run_first},
+                       .scenario = scenario,
+                       .runner.simulation = {.seed = seed,
+                                             .node_type = trials->node_type,
+                                             .checks = true,
+                                             .max_steps = SIM_UNLIMITED},
+                       .found = {.found = true, .seed = seed}};
+    trials_run_child(trials, &child,
+                     &(struct child_options){.work = &first->base});
+    *failure = first->failure;
+    *found = first->found;
+    child_unshare(first, sizeof *first);
+    if (!child.end.returned) {
+        failure_of_death(failure, &child.end);
+    }
+    trials->error = child.end.kind == CHILD_NOT_STARTED ? child.end.code : 0;
+    return trials->error == 0 && child.end.kind != CHILD_STOPPED;
+}
+
+/* --- in the process of a trial -------------------------------------------- */
+
+/* A trial under way, in memory that is shared with its process. */
+struct attempt {
+    struct child_work base;
+    const struct trials *trials;
+    const struct trial *trial;
+    uint64_t runs;              /* that were begun */
+    struct trial_result so_far; /* of the latest, if a death is looked for */
+    struct trial_result result;
+};
 
 static void limit_processor_time(void)
 {
@@ -75,65 +116,52 @@ static void limit_processor_time(void)
     setrlimit(RLIMIT_CPU, &limit);
 }
 
-/* To its end; with a `slot`, what is known so far stands there at any moment.
- */
-static void advance(struct sim_simulation *simulation, uint64_t seed,
-                    struct trial_result *slot)
+/* A node may end the process in any step. If that is looked for, `so_far` is up
+ * to date before each. */
+static struct trial_result run_one(struct attempt *attempt,
+                                   const struct sim_scenario *scenario,
+                                   uint64_t seed, uint64_t max_steps)
 {
-    uint64_t events = slot == NULL ? UINT64_MAX : 1;
-    while (sim_simulation_advance(simulation, events) == SIM_VERDICT_RUNNING) {
-        if (slot != NULL) {
-            *slot = trial_result_of(sim_simulation_result(simulation));
-            slot->seed = seed;
-        }
-    }
-}
-
-static bool run_one(const struct sim_scenario *scenario,
-                    const struct trials *trials, uint64_t seed,
-                    uint64_t max_steps, struct trial_result *slot,
-                    struct trial_result *result)
-{
-    struct sim_options options = {.seed = seed,
-                                  .node_type = trials->node_type,
-                                  .checks = true,
-                                  .max_steps = max_steps};
+    const struct trials *trials = attempt->trials;
+    const struct sim_options options = {.seed = seed,
+                                        .node_type = trials->node_type,
+                                        .checks = true,
+                                        .max_steps = max_steps};
+    uint64_t events = trials->wanted.type == FAILURE_DIED ? 1 : UINT64_MAX;
     struct failure failure;
+    attempt->runs++;
+    attempt->so_far = (struct trial_result){.found = true, .seed = seed};
     struct sim_simulation *simulation = sim_simulation_new(scenario, &options);
     limit_processor_time();
-    advance(simulation, seed, slot);
+    while (sim_simulation_advance(simulation, events) == SIM_VERDICT_RUNNING) {
+        attempt->so_far = trial_result_of(sim_simulation_result(simulation));
+        attempt->so_far.seed = seed;
+    }
     const struct sim_result *end = sim_simulation_result(simulation);
+    struct trial_result result = trial_result_of(end);
     failure_of(&failure, end, false);
-    *result = trial_result_of(end);
-    result->found = failure_equal(&failure, &trials->wanted);
+    result.found = failure_equal(&failure, &trials->wanted);
     sim_simulation_free(simulation);
-    return result->found;
+    return result;
 }
 
-static void run_trial(const struct trial *trial, const struct trials *trials,
-                      struct trial_result *slot, int fd)
+static int run_trial(struct child_work *self)
 {
-    struct report_line line = {.is_result = false};
+    struct attempt *attempt = (struct attempt *)self;
+    const struct trial *trial = attempt->trial;
     struct trial_result best = {.found = false};
     struct sim_scenario_problems problems;
     uint64_t max_steps = trial->max_steps;
     struct sim_scenario *scenario = sim_scenario_parse(
         trial->text, strlen(trial->text), &trial->first_seed, &problems);
+    signal(SIGTERM, SIG_DFL);
     for (uint32_t i = 0; scenario != NULL && i < trial->n_seeds; i++) {
-        struct trial_result result;
-        line.result = (struct trial_result){.seed = trial->first_seed + i};
-        line.runs++;
-        if (slot != NULL) {
-            *slot = line.result;
+        struct trial_result result =
+            run_one(attempt, scenario, trial->first_seed + i, max_steps);
+        if (trial->every_seed && !result.found) {
+            return 0;
         }
-        say(fd, &line);
-        bool found = run_one(scenario, trials, trial->first_seed + i, max_steps,
-                             slot, &result);
-        if (trial->every_seed && !found) {
-            best.found = false;
-            break;
-        }
-        if (found &&
+        if (result.found &&
             (!best.found || trial_weight(&result) < trial_weight(&best))) {
             best = result;
         }
@@ -144,241 +172,97 @@ static void run_trial(const struct trial *trial, const struct trials *trials,
             break;
         }
     }
-    line.is_result = true;
-    line.result = best;
-    say(fd, &line);
-}
-
-static void begin_life(void)
-{
-    struct rlimit core = {.rlim_cur = 0, .rlim_max = 0};
-    struct rlimit memory;
-    signal(SIGINT, SIG_IGN); /* the parent ends this one */
-    signal(SIGTERM, SIG_DFL);
-    setrlimit(RLIMIT_CORE, &core);
-    if (WORKERS_MEMORY_BYTES > 0 && getrlimit(RLIMIT_AS, &memory) == 0 &&
-        memory.rlim_cur > WORKERS_MEMORY_BYTES) {
-        memory.rlim_cur = WORKERS_MEMORY_BYTES;
-        setrlimit(RLIMIT_AS, &memory); /* a lower one is the user's */
-    }
+    attempt->result = best;
+    return 0;
 }
 
 /* --- in the process that waits -------------------------------------------- */
 
-struct child {
-    pid_t pid; /* 0: this place is free */
-    int fd;
-    size_t place;            /* of its trial */
-    struct report_line line; /* the latest */
-};
-
+/* Trial i is job i of the pool. */
 struct crowd {
+    struct pool_client client;
     struct trials *trials;
-    const struct trial *list;
-    size_t n, next; /* trials, and the first that was not begun */
+    struct pool *pool;
+    struct attempt *attempts;
+    size_t n;
     bool first;
-    struct child *children;
-    struct trial_result *slots; /* shared with each child: how far it is. NULL:
-                                   no process is looked for that dies */
-    struct trial_result *results;
-    uint64_t *runs; /* of each trial */
-    bool *done;
+    size_t found; /* the first, or the best so far; `n`: none */
 };
 
-static struct trial_result *slot_of(const struct crowd *crowd,
-                                    const struct child *child)
+static void stop_all(const struct crowd *crowd)
 {
-    return crowd->slots == NULL ? NULL : &crowd->slots[child - crowd->children];
+    for (uint32_t job = 0; job < crowd->n; job++) {
+        pool_stop(crowd->pool, job);
+    }
 }
 
-static bool start(struct crowd *crowd, struct child *child)
+/* Ends come in the order of the trials. */
+static void take_end(struct pool_client *self, uint32_t job,
+                     const struct child_end *end)
 {
-    int ends[2];
-    if (pipe(ends) != 0) {
-        crowd->trials->error = errno;
-        return false;
-    }
-    fflush(stdout);
-    fflush(stderr);
-    pid_t pid = fork();
-    if (pid == 0) {
-        close(ends[0]);
-        begin_life();
-        run_trial(&crowd->list[crowd->next], crowd->trials,
-                  slot_of(crowd, child), ends[1]);
-        _exit(0);
-    }
-    close(ends[1]);
-    if (pid < 0) {
-        crowd->trials->error = errno;
-        close(ends[0]);
-        return false;
-    }
-    *child = (struct child){.pid = pid, .fd = ends[0], .place = crowd->next};
-    crowd->next++;
-    return true;
-}
-
-/* How a process ended, in the words of tools/failure/failure.h. */
-static void died(const struct crowd *crowd, const struct child *child,
-                 int status, struct trial_result *result)
-{
-    const struct failure *wanted = &crowd->trials->wanted;
-    const char *name =
-        WIFSIGNALED(status) ? failure_signal_name(WTERMSIG(status)) : NULL;
-    if (name == NULL || strcmp(wanted->what, "died") != 0 ||
-        strncmp(wanted->kind, KILLED_BY, strlen(KILLED_BY)) != 0 ||
-        strcmp(wanted->kind + strlen(KILLED_BY), name) != 0) {
+    struct crowd *crowd = (struct crowd *)self;
+    struct attempt *attempt = &crowd->attempts[job];
+    struct failure death;
+    /* Those behind the first count for nothing: how far they came depends on
+     * the number of workers. */
+    if (end->kind == CHILD_STOPPED || end->kind == CHILD_INTERRUPTED) {
         return;
     }
-    *result =
-        crowd->slots == NULL ? child->line.result : *slot_of(crowd, child);
-    result->found = true;
-}
-
-static void finish(struct crowd *crowd, struct child *child, bool killed)
-{
-    int status = 0;
-    struct trial_result *result = &crowd->results[child->place];
-    if (killed) {
-        kill(child->pid, SIGKILL);
+    crowd->trials->n_runs += attempt->runs;
+    if (end->kind == CHILD_NOT_STARTED) {
+        crowd->trials->error = end->code;
+    } else if (!end->returned) {
+        failure_of_death(&death, end);
+        attempt->result = attempt->so_far;
+        attempt->result.found = failure_equal(&death, &crowd->trials->wanted);
     }
-    close(child->fd);
-    while (waitpid(child->pid, &status, 0) < 0 && errno == EINTR) {
-    }
-    crowd->runs[child->place] = child->line.runs;
-    if (!killed && child->line.is_result) {
-        *result = child->line.result;
-    } else if (!killed) {
-        died(crowd, child, status, result);
-    }
-    crowd->done[child->place] = true;
-    child->pid = 0;
-}
-
-/* Whole lines only are written, and they are small: they come whole. */
-static void listen_to(struct crowd *crowd, struct child *child)
-{
-    struct report_line line;
-    ssize_t got = read(child->fd, &line, sizeof line);
-    if (got == (ssize_t)sizeof line) {
-        child->line = line;
-    } else if (got >= 0 || errno != EINTR) {
-        finish(crowd, child, false);
-    }
-}
-
-/* The first that failed, if all before it are known; else `n`. */
-static size_t first_found(const struct crowd *crowd)
-{
-    for (size_t i = 0; i < crowd->n; i++) {
-        if (!crowd->done[i]) {
-            return crowd->n;
-        }
-        if (crowd->results[i].found) {
-            return i;
+    if (attempt->result.found &&
+        (crowd->found == crowd->n ||
+         trial_weight(&attempt->result) <
+             trial_weight(&crowd->attempts[crowd->found].result))) {
+        crowd->found = job;
+        if (crowd->first) {
+            stop_all(crowd);
         }
     }
-    return crowd->n;
 }
 
-static void wait_for_some(struct crowd *crowd)
+static void look_at_clock(struct pool_client *self)
 {
-    struct pollfd *polled = sim_calloc(crowd->trials->workers, sizeof *polled);
-    nfds_t count = 0;
-    for (uint32_t i = 0; i < crowd->trials->workers; i++) {
-        if (crowd->children[i].pid != 0) {
-            polled[count].fd = crowd->children[i].fd;
-            polled[count].events = POLLIN;
-            count++;
-        }
+    struct crowd *crowd = (struct crowd *)self;
+    if (trials_are_over(crowd->trials)) {
+        stop_all(crowd);
     }
-    poll(polled, count, POLL_MS);
-    nfds_t at = 0;
-    for (uint32_t i = 0; i < crowd->trials->workers; i++) {
-        if (crowd->children[i].pid != 0 && polled[at++].revents != 0) {
-            listen_to(crowd, &crowd->children[i]);
-        }
-    }
-    free(polled);
-}
-
-/* True while something runs. */
-static bool employ(struct crowd *crowd)
-{
-    bool runs = false;
-    for (uint32_t i = 0; i < crowd->trials->workers; i++) {
-        struct child *child = &crowd->children[i];
-        if (child->pid == 0 && crowd->next < crowd->n) {
-            start(crowd, child);
-        }
-        runs = runs || child->pid != 0;
-    }
-    return runs;
-}
-
-static size_t best_of(const struct crowd *crowd)
-{
-    size_t best = crowd->n;
-    for (size_t i = 0; i < crowd->n; i++) {
-        const struct trial_result *result = &crowd->results[i];
-        if (result->found &&
-            (best == crowd->n ||
-             trial_weight(result) < trial_weight(&crowd->results[best]))) {
-            best = i;
-        }
-    }
-    return best;
-}
-
-static struct trial_result *share_slots(const struct trials *trials)
-{
-    if (strcmp(trials->wanted.what, "died") != 0) {
-        return NULL;
-    }
-    void *slots =
-        mmap(NULL, trials->workers * sizeof(struct trial_result),
-             PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
-    return slots == MAP_FAILED ? NULL : slots;
 }
 
 size_t trials_run(struct trials *trials, const struct trial *list, size_t n,
                   bool first, struct trial_result *result)
 {
-    struct crowd crowd = {
-        .trials = trials, .list = list, .n = n, .first = first};
-    size_t found = n;
-    crowd.children = sim_calloc(trials->workers, sizeof *crowd.children);
-    crowd.slots = share_slots(trials);
-    crowd.results = sim_calloc(n, sizeof *crowd.results);
-    crowd.done = sim_calloc(n, sizeof *crowd.done);
-    crowd.runs = sim_calloc(n, sizeof *crowd.runs);
-    while (!trials_are_over(trials) && found == n && employ(&crowd)) {
-        wait_for_some(&crowd);
-        found = first ? first_found(&crowd) : n;
+    if (n == 0 || trials_are_over(trials)) {
+        return n;
     }
-    for (uint32_t i = 0; i < trials->workers; i++) {
-        if (crowd.children[i].pid != 0) {
-            finish(&crowd, &crowd.children[i], true);
-        }
+    uint32_t workers = pool_afford(trials->workers);
+    const struct pool_options options = {.workers = workers > 0 ? workers : 1,
+                                         .ordered = true};
+    const struct pool_limits limits = {.memory_bytes = WORKERS_MEMORY_BYTES};
+    struct crowd crowd = {.client = {.end = take_end, .turn = look_at_clock},
+                          .trials = trials,
+                          .attempts = child_share(n * sizeof(struct attempt)),
+                          .n = n,
+                          .first = first,
+                          .found = n};
+    crowd.pool = pool_new(&options, &crowd.client);
+    for (size_t i = 0; i < n; i++) {
+        crowd.attempts[i] = (struct attempt){
+            .base = {run_trial}, .trials = trials, .trial = &list[i]};
+        pool_submit_work(crowd.pool, &crowd.attempts[i].base, &limits);
     }
-    if (!first && !trials_are_over(trials)) {
-        found = best_of(&crowd);
-    }
+    pool_run(crowd.pool);
+    pool_free(crowd.pool);
+    size_t found = !first && trials_are_over(trials) ? n : crowd.found;
     if (found < n) {
-        *result = crowd.results[found];
+        *result = crowd.attempts[found].result;
     }
-    /* Those behind the first count for nothing: how far they came hangs on the
-     * number of workers. */
-    for (size_t i = 0; i < n && (!first || i <= found); i++) {
-        trials->n_runs += crowd.runs[i];
-    }
-    if (crowd.slots != NULL) {
-        munmap(crowd.slots, trials->workers * sizeof *crowd.slots);
-    }
-    free(crowd.children);
-    free(crowd.results);
-    free(crowd.done);
-    free(crowd.runs);
+    child_unshare(crowd.attempts, n * sizeof(struct attempt));
     return found;
 }

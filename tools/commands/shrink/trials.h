@@ -55,6 +55,11 @@ bool trials_first(struct trials *trials, const struct sim_scenario *scenario,
 size_t trials_run(struct trials *trials, const struct trial *list, size_t n,
                   bool first, struct trial_result *result);
 
+/* Runs a child to its end; it ends as CHILD_STOPPED once the trials are over.
+ */
+void trials_run_child(const struct trials *trials, struct child *child,
+                      const struct child_options *options);
+
 /* Whether time is up, or an interrupt came. */
 bool trials_are_over(const struct trials *trials);
 

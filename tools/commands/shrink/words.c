@@ -198,7 +198,7 @@ static char *description(const struct shrink *shrink, const char *file,
     }
     sim_text_add(&words, " The failure, after %" PRIu64 " step%s: ",
                  shrink->found.steps, shrink->found.steps == 1 ? "" : "s");
-    if (strcmp(shrink->trials.wanted.what, "died") == 0) {
+    if (shrink->trials.wanted.type == FAILURE_DIED) {
         sim_text_put(&words, shrink->trials.wanted.kind);
     } else {
         struct sim_result result = shrink_run(shrink, NULL);

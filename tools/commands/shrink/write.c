@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "sim/random/recording.h"
+#include "tools/cli/json_tree.h"
 #include "tools/commands/shrink/script.h"
 #include "tools/commands/shrink/shrink.h"
 
@@ -23,7 +24,7 @@ struct sim_result shrink_run(const struct shrink *shrink,
                              struct sim_recording *recording)
 {
     struct sim_scenario_problems problems;
-    char *text = shrink_text(shrink->best);
+    char *text = json_print(shrink->best);
     struct sim_scenario *scenario =
         sim_scenario_parse(text, strlen(text), &shrink->found.seed, &problems);
     free(text);
@@ -122,7 +123,7 @@ static bool write_down_run(struct shrink *shrink,
 static bool take_next_seed(struct shrink *shrink)
 {
     struct trial_result result;
-    char *text = shrink_text(shrink->best);
+    char *text = json_print(shrink->best);
     struct trial next = {.text = text,
                          .first_seed = shrink->found.seed + 1,
                          .n_seeds = 2000,

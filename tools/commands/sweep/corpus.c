@@ -104,7 +104,7 @@ static bool read_one(const struct sweep_options *options,
                      struct sweep_old_failure *old)
 {
     struct artifact artifact;
-    struct artifact_text text;
+    struct input_text text;
     struct sim_hash hash = {0};
     char *bytes = artifact_input(old->path, &text.size);
     if (bytes == NULL) {
@@ -196,7 +196,7 @@ static void note(struct replayer *replayer, struct sweep_old_failure *old,
 
 /* The worker is gone, or may as well be; `end` as for failure_of_death(). */
 static void note_death(struct replayer *replayer, struct sweep_old_failure *old,
-                       const char *how, const struct pool_end *end)
+                       const char *how, const struct child_end *end)
 {
     struct run_line line = {.what = "died"};
     struct failure failure;
@@ -294,16 +294,16 @@ static void take_line(struct pool_client *self, uint32_t job, const char *text,
 }
 
 static void take_end(struct pool_client *self, uint32_t job,
-                     const struct pool_end *end)
+                     const struct child_end *end)
 {
     struct replayer *replayer = (struct replayer *)self;
     size_t file = replayer->files[job];
     struct sweep_old_failure *old = &replayer->sweep->corpus[file];
     char problem[WORKERS_PROBLEM_SIZE], how[WORKERS_HOW_SIZE];
-    bool over = end->kind != POOL_STOPPED && end->kind != POOL_INTERRUPTED;
+    bool over = end->kind != CHILD_STOPPED && end->kind != CHILD_INTERRUPTED;
     if (!old->done && over) {
         /* As with seeds: `raftsim` says why it refuses. */
-        if ((end->kind == POOL_NOT_STARTED || end->complaint[0] != '\0') &&
+        if ((end->kind == CHILD_NOT_STARTED || end->complaint[0] != '\0') &&
             workers_refuse(end, problem)) {
             give_up(replayer, problem);
         } else if (sweep__was_sent_away(end) && !old->asked_again) {

@@ -13,7 +13,7 @@
 
 /* `end` as for failure_of_death(). */
 static void note_death(struct sweeper *sweeper, size_t number, const char *how,
-                       const struct pool_end *end)
+                       const struct child_end *end)
 {
     struct failure died;
     struct unit *unit = sweeper->units[number];
@@ -40,16 +40,16 @@ static void note_death(struct sweeper *sweeper, size_t number, const char *how,
     }
 }
 
-bool sweep__was_sent_away(const struct pool_end *end)
+bool sweep__was_sent_away(const struct child_end *end)
 {
-    return (end->kind == POOL_EXITED && end->code == EXIT_INTERRUPTED) ||
-           (end->kind == POOL_KILLED &&
+    return (end->kind == CHILD_EXITED && end->code == EXIT_INTERRUPTED) ||
+           (end->kind == CHILD_KILLED &&
             (end->code == SIGTERM || end->code == SIGINT ||
              end->code == SIGHUP));
 }
 
 void sweep__take_death(struct sweeper *sweeper, size_t number,
-                       const struct pool_end *end)
+                       const struct child_end *end)
 {
     char how[WORKERS_HOW_SIZE];
     struct unit *unit = sweeper->units[number];
@@ -95,12 +95,12 @@ static char *alone(const char *problem)
 }
 
 void sweep__story_end(struct sweeper *sweeper, const struct sweep_task *task,
-                      const struct pool_end *end)
+                      const struct child_end *end)
 {
     struct unit *unit = sweeper->units[task->unit];
     struct sweep_failure *failure = &unit->failures[task->failure];
-    if (end->kind == POOL_INTERRUPTED || end->kind == POOL_STOPPED ||
-        end->kind == POOL_NOT_STARTED) {
+    if (end->kind == CHILD_INTERRUPTED || end->kind == CHILD_STOPPED ||
+        end->kind == CHILD_NOT_STARTED) {
         return;
     }
     char *lines = whole_lines(end->complaint);

@@ -104,8 +104,8 @@ void sweep__free_files(struct sweeper *sweeper);
 
 /* The text of a scenario, with what a guided run that failed drew from it;
  * `bytes` is to be freed. */
-struct artifact_text sweep__text(const struct sweep *sweep, uint32_t scenario,
-                                 const struct sweep_failure *failure);
+struct input_text sweep__text(const struct sweep *sweep, uint32_t scenario,
+                              const struct sweep_failure *failure);
 
 /* A file that changed meanwhile was swept in two versions: then the sweep has
  * failed, and says so. */
@@ -151,17 +151,17 @@ char *sweep__repeat(const struct sweep *sweep, const struct unit *unit,
 /* Whoever ends a whole machine, or a job of one, tells the workers as well:
  * that is no fault of theirs. (A node that sends such a signal to itself does
  * so again.) */
-bool sweep__was_sent_away(const struct pool_end *end);
+bool sweep__was_sent_away(const struct child_end *end);
 
 /* The worker of a unit is gone, and did not tell how its seed ended. */
 void sweep__take_death(struct sweeper *sweeper, size_t unit,
-                       const struct pool_end *end);
+                       const struct child_end *end);
 
 /* The worker printed something that is no report. */
 void sweep__take_garbage(struct sweeper *sweeper, size_t unit);
 
 void sweep__story_end(struct sweeper *sweeper, const struct sweep_task *task,
-                      const struct pool_end *end);
+                      const struct child_end *end);
 
 /* --- how far it is (progress.c) ------------------------------------------- */
 

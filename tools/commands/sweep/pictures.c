@@ -36,13 +36,13 @@ static void take_line(struct pool_client *self, uint32_t job, const char *line,
 }
 
 static void take_end(struct pool_client *self, uint32_t job,
-                     const struct pool_end *end)
+                     const struct child_end *end)
 {
     struct painter *painter = (struct painter *)self;
     (void)job;
-    if (end->kind == POOL_EXITED && end->code < (int)EXIT_BAD_INPUT) {
+    if (end->kind == CHILD_EXITED && end->code < (int)EXIT_BAD_INPUT) {
         painter->n_done++;
-    } else if (end->kind != POOL_INTERRUPTED) {
+    } else if (end->kind != CHILD_INTERRUPTED) {
         painter->failed = true;
         fprintf(stderr,
                 "raftsim: a picture of a failure could not be made: %s\n",

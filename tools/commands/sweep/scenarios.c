@@ -55,18 +55,18 @@ bool sweep_init(struct sweep *sweep, const struct sweep_options *options)
            sweep__read_corpus(sweep) && workers_afford(options->workers);
 }
 
-struct artifact_text sweep__text(const struct sweep *sweep, uint32_t scenario,
-                                 const struct sweep_failure *failure)
+struct input_text sweep__text(const struct sweep *sweep, uint32_t scenario,
+                              const struct sweep_failure *failure)
 {
-    const struct artifact_text text = {sweep->texts[scenario].text,
-                                       sweep->texts[scenario].size};
+    const struct input_text text = {sweep->texts[scenario].text,
+                                    sweep->texts[scenario].size};
     return draws_make(&text, failure->seed, failure->draws);
 }
 
 char *sweep_failure_path(const struct sweep *sweep, uint32_t scenario,
                          const struct sweep_failure *failure)
 {
-    struct artifact_text text = sweep__text(sweep, scenario, failure);
+    struct input_text text = sweep__text(sweep, scenario, failure);
     char *path = artifact_path(sweep->options.request.failures,
                                sweep->options.scenarios[scenario], &text,
                                failure->seed, failure->what);

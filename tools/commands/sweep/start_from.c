@@ -1,14 +1,16 @@
-#define _POSIX_C_SOURCE 200809L
-
 #include "tools/commands/sweep/start_from.h"
 
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 
+#include "tools/process/child.h"
+
 /* Digits of a hash that are used; all that it has to have. */
 #define DIGITS 13u
 #define MIN_DIGITS 40u
+
+#define GIT_PATIENCE_US UINT64_C(60000000)
 
 bool start_from_commit(const char *hash, uint64_t *start)
 {
@@ -26,11 +28,17 @@ bool start_from_commit(const char *hash, uint64_t *start)
 
 static bool read_commit(uint64_t *start)
 {
+    const char *argv[] = {"git", "rev-parse", "--verify", "HEAD", NULL};
     char hash[128] = "";
-    FILE *pipe = popen("git rev-parse --verify HEAD", "r");
-    bool read = pipe != NULL && fgets(hash, sizeof hash, pipe) != NULL;
-    int status = pipe != NULL ? pclose(pipe) : -1;
-    if (!read || status != 0 || !start_from_commit(hash, start)) {
+    struct child git;
+    child_start(&git, &(struct child_options){.argv = (char *const *)argv,
+                                              .on_path = true,
+                                              .out = CHILD_PIPE});
+    child_wait(&git, GIT_PATIENCE_US);
+    child_read(&git.out, hash, sizeof hash - 1);
+    child_finish(&git, CHILD_SILENT);
+    if (git.end.kind != CHILD_EXITED || git.end.code != 0 ||
+        !start_from_commit(hash, start)) {
         fputs("raftsim: --start-from git: git cannot tell which commit is "
               "checked out; run this in a git repository, or give a seed\n",
               stderr);

@@ -44,8 +44,7 @@ void sweep__keep(struct sweeper *sweeper, const struct unit *unit,
                  const struct sweep_failure *failure)
 {
     const struct sweep *sweep = sweeper->sweep;
-    struct artifact_text text =
-        sweep__text(sweep, unit->scenario, failure);
+    struct input_text text = sweep__text(sweep, unit->scenario, failure);
     struct runner_options limits = {
         .simulation = run_request_simulation(&sweep->options.request),
         .node = sweep->options.request.node};
@@ -311,22 +310,22 @@ static void take_line(struct pool_client *self, uint32_t job, const char *text,
 }
 
 static void batch_end(struct sweeper *sweeper, const struct sweep_task *task,
-                      const struct pool_end *end)
+                      const struct child_end *end)
 {
     char problem[WORKERS_PROBLEM_SIZE];
     struct unit *unit = sweeper->units[task->unit];
-    if (end->kind == POOL_STOPPED || end->kind == POOL_INTERRUPTED ||
+    if (end->kind == CHILD_STOPPED || end->kind == CHILD_INTERRUPTED ||
         unit->n_done > unit->seeds.last - unit->seeds.first) {
         return;
     }
     /* It may have died of what earlier batches left in it. The report must not
      * depend on which they were: a process of the unit's own tries again. */
-    if (task->kind == SWEEP_BATCHES && end->kind != POOL_NOT_STARTED) {
+    if (task->kind == SWEEP_BATCHES && end->kind != CHILD_NOT_STARTED) {
         sweep__submit_batch(sweeper, task->unit);
         return;
     }
     /* `raftsim` says why it refuses; a node that ends its process may not. */
-    if ((end->kind == POOL_NOT_STARTED || end->complaint[0] != '\0') &&
+    if ((end->kind == CHILD_NOT_STARTED || end->complaint[0] != '\0') &&
         workers_refuse(end, problem)) {
         sweep__give_up(sweeper, problem);
         return;
@@ -335,7 +334,7 @@ static void batch_end(struct sweeper *sweeper, const struct sweep_task *task,
 }
 
 static void take_end(struct pool_client *self, uint32_t job,
-                     const struct pool_end *end)
+                     const struct child_end *end)
 {
     struct sweeper *sweeper = (struct sweeper *)self;
     struct sweep_task task = sweeper->tasks[job];

@@ -1,0 +1,123 @@
+/* The one way to start a child process: another program, or a copy of this one
+ * that calls a function.
+ *
+ * A child is started, may be written to, read from and killed, and is reaped
+ * once. There are no signal handlers, and only the given child is waited for.
+ */
+#ifndef TOOLS_CHILD_H
+#define TOOLS_CHILD_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <stdio.h>
+#include <sys/types.h>
+
+#include "sim/base/text.h"
+
+/* A wait that may be interrupted looks for that so often. */
+#define CHILD_TURN_US UINT64_C(50000)
+
+/* As `memory_bytes`: lifts the limit that this process has. */
+#define CHILD_ALL_MEMORY UINT64_MAX
+
+/* What a copy of this process does. Derive from it to add context. */
+struct child_work {
+    int (*run)(struct child_work *self); /* returns the exit code */
+};
+
+enum child_stream {
+    CHILD_SHARED,  /* with this process */
+    CHILD_NOWHERE, /* /dev/null */
+    CHILD_PIPE,    /* for child_write() or child_read() */
+};
+
+struct child_options {
+    char *const *argv;       /* a program; or */
+    struct child_work *work; /* if `argv` is NULL */
+    bool on_path;            /* a program without a '/' is looked up there */
+    const char *variable;    /* set to 1 in its environment; NULL: none */
+    enum child_stream in, out, err;
+    FILE *input; /* its standard input in place of `in`; NULL: none */
+    /* In a process group of its own, the Ctrl-C of a terminal does not reach
+     * it, and whatever it starts ends with it. */
+    bool own_group;
+    bool may_outlive;      /* this process; else Linux kills it then */
+    bool no_core;          /* it leaves no core file */
+    uint64_t cpu_us;       /* the system ends it 1 to 2 s later; 0: no limit */
+    uint64_t memory_bytes; /* its address space; 0: as this process */
+};
+
+enum child_end_kind {
+    CHILD_EXITED,      /* by itself; `code` is its exit code */
+    CHILD_KILLED,      /* by a signal; `code` is its number */
+    CHILD_NOT_STARTED, /* `code` is the errno */
+    /* The reasons of child_kill(): */
+    CHILD_CPU_LIMIT,   /* also the system's limit */
+    CHILD_SILENT,      /* it printed no line for too long */
+    CHILD_LONG_LINE,   /* it printed a line without an end */
+    CHILD_STOPPED,     /* it is not needed any more */
+    CHILD_INTERRUPTED, /* this process was */
+};
+
+struct child_end {
+    enum child_end_kind kind;
+    int code;
+    bool returned;            /* its work did, and nothing called exit() */
+    uint64_t wall_us, cpu_us; /* how long it ran */
+    const char *complaint;    /* the end of its standard error, where a pool has
+                                 kept that; else "" */
+};
+
+struct child {
+    pid_t pid;        /* 0: none */
+    int in, out, err; /* this end of each pipe, for poll(); -1: closed */
+    int status;       /* a pipe that says that its work has returned */
+    bool own_group, was_killed;
+    uint64_t started_us;
+    struct child_end end; /* final once `pid` is 0 */
+};
+
+/* False if there is no such process; then `child->end` says why. */
+bool child_start(struct child *child, const struct child_options *options);
+
+/* Writes as much as the child takes now, or with `waits`, everything. Returns
+ * how much is done with: what a dead child does not take is dropped. */
+size_t child_write(const struct child *child, const char *bytes, size_t size,
+                   bool waits);
+
+/* Reads from `&child->out` or `&child->err` without waiting. 0 if there is
+ * nothing now, or never again: then the pipe is closed. */
+size_t child_read(int *pipe, char *bytes, size_t room);
+
+/* Closes one of its pipes, unless it is closed. */
+void child_close(int *pipe);
+
+/* Its processor time until now; 0 where the system does not tell. */
+uint64_t child_cpu_us(const struct child *child);
+
+/* Kills it, if it is there, with its group. The first reason given becomes the
+ * kind of its end. */
+void child_kill(struct child *child, enum child_end_kind reason);
+
+/* Waits up to `patience_us` for its end. True if it has ended: then it is
+ * reaped, what is left of its group is killed, and `child->end` is final. What
+ * it printed can still be read. */
+bool child_wait(struct child *child, uint64_t patience_us);
+
+/* Kills it for `reason` unless it was reaped, reaps it, and closes all pipes.
+ */
+void child_finish(struct child *child, enum child_end_kind reason);
+
+/* Zeroed memory that this process shares with the copies of it that are started
+ * from now on. */
+void *child_share(size_t size);
+void child_unshare(void *memory, size_t size);
+
+/* "SIGSEGV"; NULL for one without a name here. Safe in a signal handler. */
+const char *child_signal_name(int number);
+
+/* Appends that name, or "signal 10". */
+void child_add_signal(struct sim_text *text, int number);
+
+#endif
