@@ -9,6 +9,7 @@ command_sources += files(
   'help.c',
   'help_complete.c',
   'help_man.c',
+  'help_table.c',
   'help_text.c',
   'input.c',
   'json_tree.c',

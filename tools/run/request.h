@@ -168,9 +168,9 @@ static const struct option_row run_request_rows[] = {
      .preset = "10",
      .reach = REACH_WORKERS,
      .commands = "run sweep merge",
-     .help = "List and save at most N failures of the same kind for each "
-             "scenario that runs with many seeds. The others are only counted, "
-             "and are in the reports of a sweep."},
+     .help = "Of many seeds, list at most N failures of the same kind for each "
+             "scenario, and save no more. The others are only counted, and are "
+             "in the reports of a sweep."},
     {.name = "strict",
      .type = &option_flag,
      .offset = offsetof(struct run_request, strict),

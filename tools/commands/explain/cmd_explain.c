@@ -86,8 +86,8 @@ static const struct option_row options[] = {
      .offset = offsetof(struct explanation, format),
      .choices = formats,
      .help = "Print the explanation as 'text' (default), as 'json', which is "
-             "--json, or as 'mermaid': a sequence diagram that GitHub and "
-             "GitLab draw in issues and pull requests, between lines with "
+             "--json, or as 'mermaid', a sequence diagram. GitHub and GitLab "
+             "draw it in issues and pull requests, between lines with "
              "```mermaid and ```."},
     {0},
 };

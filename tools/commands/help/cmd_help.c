@@ -100,6 +100,11 @@ static void print_overview_more(const struct help_format *format, FILE *out)
     }
 }
 
+static void print_option_table(FILE *out)
+{
+    help_print_option_table(help_topics, out);
+}
+
 const struct help_topic help_overview = {
     .name = "",
     .chapter = '1',
@@ -110,12 +115,13 @@ const struct help_topic help_overview = {
     .size = sizeof(bool),
     .sections = overview_sections,
     .more = print_overview_more,
+    .markdown = print_option_table,
 };
 
 /* --- raftsim help --------------------------------------------------------- */
 
 struct command {
-    bool man, complete;
+    bool man, markdown, complete;
 };
 
 static const struct option_row options[] = {
@@ -124,6 +130,11 @@ static const struct option_row options[] = {
      .offset = offsetof(struct command, man),
      .help = "Print the page as the source of a man page: raftsim help --man "
              "run | man -l -"},
+    {.name = "table",
+     .type = &option_flag,
+     .offset = offsetof(struct command, markdown),
+     .help = "Print the table that the manual has for PAGE, as Markdown. "
+             "Without PAGE, it is that of all options."},
     {.name = "complete",
      .type = &option_flag,
      .offset = offsetof(struct command, complete),
@@ -172,7 +183,16 @@ static enum exit_code cmd_help(const struct command_line *line)
         help_refuse(line->operands[0], false);
         return EXIT_BAD_INPUT;
     }
-    help_print(topic, command->man ? &help_as_man : &help_as_text, stdout);
+    if (!command->markdown) {
+        help_print(topic, command->man ? &help_as_man : &help_as_text, stdout);
+    } else if (topic->markdown != NULL) {
+        topic->markdown(stdout);
+    } else {
+        fprintf(stderr,
+                "raftsim: the page '%s' has no table; leave --table out\n",
+                topic->name);
+        return EXIT_BAD_INPUT;
+    }
     return EXIT_AS_EXPECTED;
 }
 

@@ -17,8 +17,8 @@
 
 static const struct help_line synopsis[] = {
     {"raftsim run FILE... --node NAME|FILE.so|PROGRAM|'COMMAND ...'", NULL},
-    {NULL, "The commands sweep, replay, shrink, explain and compare have the "
-           "same option."},
+    {NULL, "The other commands that run a scenario or a saved failure have the "
+           "same option, except for hunt."},
     {NULL, NULL},
 };
 

@@ -77,8 +77,9 @@ static const struct option_row options[] = {
      .type = &start_from_type,
      .offset = offsetof(struct command, start),
      .choices = starts,
-     .help = "First seed. 'git' derives it from the hash of the checked-out "
-             "commit: each commit tests different seeds, and always the same "
+     .help = "Begin at this seed; 'git' derives it from the hash of the "
+             "checked-out commit. Each commit tests different seeds, and "
+             "always the same "
              "ones."},
     {.name = "shard",
      .value = "I/N",
@@ -202,7 +203,9 @@ static bool prepare(struct command *command, const struct command_line *line)
 {
     struct run_request *request = &command->sweep.request;
     if (request->max_steps.given && request->max_steps.value == 0) {
-        return options_refuse("max-steps", "0", "expected a number from 1");
+        return options_refuse("max-steps", "0",
+                              "expected a number from 1, because runs without "
+                              "a step test nothing");
     }
     if (command->corpus != NULL && request->failures != NULL) {
         return complain("--corpus and --failures both say where failures are "
