@@ -2,11 +2,11 @@
 #include "sim/check/checks.h"
 
 #include <assert.h>
-#include <stddef.h>
+#include <string.h>
 
 static const struct {
     const char *name;
-    enum sim_property property; /* SIM_PROPERTY_COUNT: the contract */
+    enum sim_property property;
     const char *released;       /* the words of revision 7f2cc16, which saved
                                    failures hold: never change them; NULL if
                                    the check is newer */
@@ -258,149 +258,143 @@ static const struct {
     [SIM_CHECK_LEADERS_DO_NOT_STAY] = {"progress.leaders_do_not_stay",
                                        SIM_PROGRESS, NULL},
     [SIM_CHECK_TIME_STANDS_STILL] =
-        {"contract.time_stands_still", SIM_PROPERTY_COUNT,
+        {"contract.time_stands_still", SIM_CONTRACT,
          "virtual time stands still at _ us: clients, links and disks answer, "
          "or timers come, without any delay"},
     [SIM_CHECK_TIMER_NEVER_ADVANCES] =
-        {"contract.timer_never_advances", SIM_PROPERTY_COUNT,
+        {"contract.timer_never_advances", SIM_CONTRACT,
          "node _: TIMER is set more than _ times for the moment at which it is "
          "due: time stands still"},
     [SIM_CHECK_BOOTSTRAP_TOO_LARGE] = {"contract.bootstrap_too_large",
-                                       SIM_PROPERTY_COUNT,
+                                       SIM_CONTRACT,
                                        "bootstrap() wants _ bytes"},
     [SIM_CHECK_REFUSED_DURABLE_STATE] =
-        {"contract.refused_durable_state", SIM_PROPERTY_COUNT,
+        {"contract.refused_durable_state", SIM_CONTRACT,
          "node _: create() refused what was durable"},
     [SIM_CHECK_STEP_WITHOUT_MEMORY] = {"contract.step_without_memory",
-                                       SIM_PROPERTY_COUNT, "node _: step() _"},
+                                       SIM_CONTRACT, "node _: step() _"},
     [SIM_CHECK_STEP_REFUSED_INPUT] = {"contract.step_refused_input",
-                                      SIM_PROPERTY_COUNT, "node _: step() _"},
+                                      SIM_CONTRACT, "node _: step() _"},
     [SIM_CHECK_STOPPED_WITHOUT_WRITE_ERROR] =
-        {"contract.stopped_without_write_error", SIM_PROPERTY_COUNT,
+        {"contract.stopped_without_write_error", SIM_CONTRACT,
          "node _: step() _"},
     [SIM_CHECK_STEP_UNKNOWN_STATUS] = {"contract.step_unknown_status",
-                                       SIM_PROPERTY_COUNT, "node _: step() _"},
+                                       SIM_CONTRACT, "node _: step() _"},
     [SIM_CHECK_OUTPUTS_WHEN_STOPPED] = {"contract.outputs_when_stopped",
-                                        SIM_PROPERTY_COUNT,
+                                        SIM_CONTRACT,
                                         "node _: stopped, and answered"},
-    [SIM_CHECK_OUTPUTS_NULL] = {"contract.outputs_null", SIM_PROPERTY_COUNT,
+    [SIM_CHECK_OUTPUTS_NULL] = {"contract.outputs_null", SIM_CONTRACT,
                                 "node _: step() answers with _"},
-    [SIM_CHECK_TOO_MANY_OUTPUTS] = {"contract.too_many_outputs",
-                                    SIM_PROPERTY_COUNT,
+    [SIM_CHECK_TOO_MANY_OUTPUTS] = {"contract.too_many_outputs", SIM_CONTRACT,
                                     "node _: step() answers with _"},
     [SIM_CHECK_UNKNOWN_OUTPUT_KIND] = {"contract.unknown_output_kind",
-                                       SIM_PROPERTY_COUNT, "node _: _ with _"},
-    [SIM_CHECK_NULL_BYTES] = {"contract.null_bytes", SIM_PROPERTY_COUNT,
+                                       SIM_CONTRACT, "node _: _ with _"},
+    [SIM_CHECK_NULL_BYTES] = {"contract.null_bytes", SIM_CONTRACT,
                               "node _: _ with _"},
-    [SIM_CHECK_TOO_MANY_BYTES] = {"contract.too_many_bytes", SIM_PROPERTY_COUNT,
+    [SIM_CHECK_TOO_MANY_BYTES] = {"contract.too_many_bytes", SIM_CONTRACT,
                                   "node _: _ with _"},
-    [SIM_CHECK_NULL_ENTRIES] = {"contract.null_entries", SIM_PROPERTY_COUNT,
+    [SIM_CHECK_NULL_ENTRIES] = {"contract.null_entries", SIM_CONTRACT,
                                 "node _: _ with _"},
-    [SIM_CHECK_TOO_MANY_ENTRIES] = {"contract.too_many_entries",
-                                    SIM_PROPERTY_COUNT, "node _: _ with _"},
+    [SIM_CHECK_TOO_MANY_ENTRIES] = {"contract.too_many_entries", SIM_CONTRACT,
+                                    "node _: _ with _"},
     [SIM_CHECK_UNKNOWN_ENTRY_KIND] = {"contract.unknown_entry_kind",
-                                      SIM_PROPERTY_COUNT, "node _: _ with _"},
+                                      SIM_CONTRACT, "node _: _ with _"},
     [SIM_CHECK_OMITTED_PAYLOAD_PRESENT] = {"contract.omitted_payload_present",
-                                           SIM_PROPERTY_COUNT,
-                                           "node _: _ with _"},
-    [SIM_CHECK_UNKNOWN_VOTE] = {"contract.unknown_vote", SIM_PROPERTY_COUNT,
+                                           SIM_CONTRACT, "node _: _ with _"},
+    [SIM_CHECK_UNKNOWN_VOTE] = {"contract.unknown_vote", SIM_CONTRACT,
                                 "node _: _ with _"},
-    [SIM_CHECK_UNKNOWN_REASON] = {"contract.unknown_reason", SIM_PROPERTY_COUNT,
+    [SIM_CHECK_UNKNOWN_REASON] = {"contract.unknown_reason", SIM_CONTRACT,
                                   "node _: _ with _"},
-    [SIM_CHECK_UNKNOWN_LEADER] = {"contract.unknown_leader", SIM_PROPERTY_COUNT,
+    [SIM_CHECK_UNKNOWN_LEADER] = {"contract.unknown_leader", SIM_CONTRACT,
                                   "node _: _ with _"},
-    [SIM_CHECK_VIEW_UNKNOWN_ROLE] = {"contract.view_unknown_role",
-                                     SIM_PROPERTY_COUNT,
+    [SIM_CHECK_VIEW_UNKNOWN_ROLE] = {"contract.view_unknown_role", SIM_CONTRACT,
                                      "node _: inspect() shows _"},
     [SIM_CHECK_VIEW_UNKNOWN_LEADER] = {"contract.view_unknown_leader",
-                                       SIM_PROPERTY_COUNT,
+                                       SIM_CONTRACT,
                                        "node _: inspect() shows _"},
-    [SIM_CHECK_VIEW_UNKNOWN_VOTE] = {"contract.view_unknown_vote",
-                                     SIM_PROPERTY_COUNT,
+    [SIM_CHECK_VIEW_UNKNOWN_VOTE] = {"contract.view_unknown_vote", SIM_CONTRACT,
                                      "node _: inspect() shows _"},
     [SIM_CHECK_UNKNOWN_MEMBERS] =
-        {"contract.unknown_members", SIM_PROPERTY_COUNT,
+        {"contract.unknown_members", SIM_CONTRACT,
          "node _: members() has nodes that there are not"},
     [SIM_CHECK_UNKNOWN_MESSAGE_KIND] =
-        {"contract.unknown_message_kind", SIM_PROPERTY_COUNT,
+        {"contract.unknown_message_kind", SIM_CONTRACT,
          "node _: classify() knows a kind of message that there is not"},
-    [SIM_CHECK_SEND_TO_NON_PEER] = {"contract.send_to_non_peer",
-                                    SIM_PROPERTY_COUNT,
+    [SIM_CHECK_SEND_TO_NON_PEER] = {"contract.send_to_non_peer", SIM_CONTRACT,
                                     "node _: SEND to _, which is no peer"},
     [SIM_CHECK_SEND_AFTER_UNKNOWN_WRITE] =
-        {"contract.send_after_unknown_write", SIM_PROPERTY_COUNT,
+        {"contract.send_after_unknown_write", SIM_CONTRACT,
          "node _: SEND after write _, the last one is _"},
     [SIM_CHECK_MESSAGES_WITHOUT_END] =
-        {"contract.messages_without_end", SIM_PROPERTY_COUNT,
+        {"contract.messages_without_end", SIM_CONTRACT,
          "node _: SEND, with _ messages under way: they make each other, "
          "without end"},
     [SIM_CHECK_TWO_WRITES_IN_STEP] = {"contract.two_writes_in_step",
-                                      SIM_PROPERTY_COUNT,
+                                      SIM_CONTRACT,
                                       "node _: two WRITEs in a step"},
-    [SIM_CHECK_WRONG_WRITE_ID] = {"contract.wrong_write_id", SIM_PROPERTY_COUNT,
+    [SIM_CHECK_WRONG_WRITE_ID] = {"contract.wrong_write_id", SIM_CONTRACT,
                                   "node _: WRITE has id _, expected _"},
     [SIM_CHECK_SNAPSHOT_OF_UNKNOWN_LOG] =
-        {"contract.snapshot_of_unknown_log", SIM_PROPERTY_COUNT,
+        {"contract.snapshot_of_unknown_log", SIM_CONTRACT,
          "node _: WRITE has a snapshot of entry _ of term _, which no log has"},
     [SIM_CHECK_SNAPSHOT_BESIDE_OTHER_LOG] =
-        {"contract.snapshot_beside_other_log", SIM_PROPERTY_COUNT,
+        {"contract.snapshot_beside_other_log", SIM_CONTRACT,
          "node _: WRITE has a snapshot of entry _ of term _, which its log "
          "does not contain, and keeps the log"},
     [SIM_CHECK_TRUNCATES_BEYOND_LOG] =
-        {"contract.truncates_beyond_log", SIM_PROPERTY_COUNT,
+        {"contract.truncates_beyond_log", SIM_CONTRACT,
          "node _: WRITE truncates from _, its log ends at _"},
     [SIM_CHECK_TRUNCATES_BEFORE_LOG] =
-        {"contract.truncates_before_log", SIM_PROPERTY_COUNT,
+        {"contract.truncates_before_log", SIM_CONTRACT,
          "node _: WRITE truncates from _, its log begins at _"},
     [SIM_CHECK_DROPS_BEYOND_SNAPSHOT] =
-        {"contract.drops_beyond_snapshot", SIM_PROPERTY_COUNT,
+        {"contract.drops_beyond_snapshot", SIM_CONTRACT,
          "node _: WRITE drops entries before _, its snapshot ends at _"},
     [SIM_CHECK_ENTRIES_AFTER_REPLACED_LOG] =
-        {"contract.entries_after_replaced_log", SIM_PROPERTY_COUNT,
+        {"contract.entries_after_replaced_log", SIM_CONTRACT,
          "node _: WRITE has entries, and does not truncate the log that its "
          "snapshot replaced, of which the disk still has some"},
-    [SIM_CHECK_GAP_IN_LOG] = {"contract.gap_in_log", SIM_PROPERTY_COUNT,
+    [SIM_CHECK_GAP_IN_LOG] = {"contract.gap_in_log", SIM_CONTRACT,
                               "node _: WRITE begins at _, its log ends at _"},
     [SIM_CHECK_RESTORE_WITHOUT_PAYLOAD] =
-        {"contract.restore_without_payload", SIM_PROPERTY_COUNT,
+        {"contract.restore_without_payload", SIM_CONTRACT,
          "node _: _ _ without its payload, and the node is no witness"},
     [SIM_CHECK_RESTORE_UNREADABLE_IMAGE] =
-        {"contract.restore_unreadable_image", SIM_PROPERTY_COUNT,
+        {"contract.restore_unreadable_image", SIM_CONTRACT,
          "node _: RESTORE up to _ with _ bytes that are no image"},
     [SIM_CHECK_RESTORE_WENT_BACK] =
-        {"contract.restore_went_back", SIM_PROPERTY_COUNT,
+        {"contract.restore_went_back", SIM_CONTRACT,
          "node _: RESTORE up to _, applied was up to _"},
     [SIM_CHECK_RESTORE_OF_UNKNOWN_LOG] =
-        {"contract.restore_of_unknown_log", SIM_PROPERTY_COUNT,
+        {"contract.restore_of_unknown_log", SIM_CONTRACT,
          "node _: RESTORE of entry _ of term _, which no log has"},
     [SIM_CHECK_RESTORE_BEFORE_DURABLE] =
-        {"contract.restore_before_durable", SIM_PROPERTY_COUNT,
+        {"contract.restore_before_durable", SIM_CONTRACT,
          "node _: RESTORE of entry _ of term _, which is not durable on its "
          "disk"},
     [SIM_CHECK_APPLY_WITHOUT_PAYLOAD] =
-        {"contract.apply_without_payload", SIM_PROPERTY_COUNT,
+        {"contract.apply_without_payload", SIM_CONTRACT,
          "node _: _ _ without its payload, and the node is no witness"},
     [SIM_CHECK_APPLY_OUT_OF_ORDER] =
-        {"contract.apply_out_of_order", SIM_PROPERTY_COUNT,
+        {"contract.apply_out_of_order", SIM_CONTRACT,
          "node _: APPLY begins at _, the last one ended at _"},
     [SIM_CHECK_APPLY_BEFORE_DURABLE] =
-        {"contract.apply_before_durable", SIM_PROPERTY_COUNT,
+        {"contract.apply_before_durable", SIM_CONTRACT,
          "node _: APPLY up to _, which is not durable on its disk"},
-    [SIM_CHECK_ANSWER_NOT_ASKED] = {"contract.answer_not_asked",
-                                    SIM_PROPERTY_COUNT, "node _: _ _ _"},
-    [SIM_CHECK_ANSWERED_TWICE] = {"contract.answered_twice", SIM_PROPERTY_COUNT,
+    [SIM_CHECK_ANSWER_NOT_ASKED] = {"contract.answer_not_asked", SIM_CONTRACT,
+                                    "node _: _ _ _"},
+    [SIM_CHECK_ANSWERED_TWICE] = {"contract.answered_twice", SIM_CONTRACT,
                                   "node _: _ _ _"},
     [SIM_CHECK_NO_ANSWER] =
-        {"contract.no_answer", SIM_PROPERTY_COUNT,
+        {"contract.no_answer", SIM_CONTRACT,
          "node _: neither ACCEPTED nor REJECTED what it was asked with tag _"},
     [SIM_CHECK_READY_BEFORE_APPLIED] =
-        {"contract.ready_before_applied", SIM_PROPERTY_COUNT,
+        {"contract.ready_before_applied", SIM_CONTRACT,
          "node _: READY at _, applied is up to _"},
     [SIM_CHECK_READY_WITHOUT_STATE] =
-        {"contract.ready_without_state", SIM_PROPERTY_COUNT,
+        {"contract.ready_without_state", SIM_CONTRACT,
          "node _: READY _, but its state lacks commands, as a witness'"},
-    [SIM_CHECK_READY_NOT_ASKED] = {"contract.ready_not_asked",
-                                   SIM_PROPERTY_COUNT,
+    [SIM_CHECK_READY_NOT_ASKED] = {"contract.ready_not_asked", SIM_CONTRACT,
                                    "node _: READY _, which nobody waits for"},
 };
 
@@ -408,6 +402,16 @@ const char *sim_check_name(enum sim_check check)
 {
     assert((unsigned)check < SIM_CHECK_COUNT);
     return checks[check].name;
+}
+
+enum sim_check sim_check_named(const char *name)
+{
+    for (int i = 0; name != NULL && i < SIM_CHECK_COUNT; i++) {
+        if (strcmp(checks[i].name, name) == 0) {
+            return (enum sim_check)i;
+        }
+    }
+    return SIM_CHECK_COUNT;
 }
 
 enum sim_property sim_check_property(enum sim_check check)

@@ -7,7 +7,7 @@
  * something else. Messages can be reworded at any time.
  *
  * To add a check, add it to both lists, here and in checks.c, without released
- * words.
+ * words. Only a check that is written in properties.c names itself there.
  */
 #ifndef SIM_CHECKS_H
 #define SIM_CHECKS_H
@@ -136,8 +136,11 @@ enum sim_check {
  * what happened. */
 const char *sim_check_name(enum sim_check check);
 
-/* The property that is violated when the check fails; SIM_PROPERTY_COUNT if the
- * check belongs to the contract. */
+/* The reverse; SIM_CHECK_COUNT for any other name, and for NULL. */
+enum sim_check sim_check_named(const char *name);
+
+/* The property that is violated when the check fails, or SIM_CONTRACT. */
+#define SIM_CONTRACT ((enum sim_property)SIM_MAX_PROPERTIES)
 enum sim_property sim_check_property(enum sim_check check);
 
 /* What identified the failure before there were identifiers: the message of
@@ -151,6 +154,7 @@ void sim_checker_unserved(struct sim_checker *checker, enum sim_check check,
                           const char *text);
 
 /* The check that failed first. Only after a violation. */
+const char *sim_checker_failed_name(const struct sim_checker *checker);
 enum sim_check sim_checker_failed(const struct sim_checker *checker);
 
 #endif

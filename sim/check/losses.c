@@ -1,7 +1,6 @@
 /* Disks that lose what they had reported as durable. A host promises that they
  * do not (raft/raft.h); what follows is not the nodes' fault. */
 #include <inttypes.h>
-#include <stdio.h>
 
 #include "sim/check/internal.h"
 
@@ -43,43 +42,30 @@ void sim_checker_lose(struct sim_checker *checker, uint32_t node,
     loser->emptied = durable == SIM_ROOT && hard_state.term == 0;
 }
 
-/* "entries 4 to 17 and term 3 with a vote for node 1" */
-static void describe(const struct checker_loss *loss, char *text, size_t size)
-{
-    int used = 0;
-    text[0] = '\0';
-    if (loss->first == loss->last) {
-        used = snprintf(text, size, "entry %" PRIu64, loss->first);
-    } else if (loss->first < loss->last) {
-        used = snprintf(text, size, "entries %" PRIu64 " to %" PRIu64,
-                        loss->first, loss->last);
-    }
-    if (loss->before.term > 0) {
-        snprintf(text + used, size - (size_t)used, "%s%s",
-                 used > 0 ? ", and " : "",
-                 checker__hard_state(loss->before).text);
-    }
-}
-
-int checker__tell_losses(const struct sim_checker *checker, char *text,
-                         size_t size)
+void checker__tell_losses(const struct sim_checker *checker,
+                          struct sim_text *text)
 {
     const struct checker_loss *loss = &checker->loss;
-    char what[160];
-    char others[64] = "";
     uint32_t n = sim_set_count(&checker->losers);
     if (n == 0) {
-        return 0;
+        return;
     }
+    sim_text_add(text, "the disk of node %" PRIu32, loss->node);
     if (n > 1) {
-        snprintf(others, sizeof others, ", like %" PRIu32 " other%s,", n - 1,
-                 n > 2 ? "s" : "");
+        sim_text_add(text, ", like %" PRIu32 " other%s,", n - 1,
+                     n > 2 ? "s" : "");
     }
-    describe(loss, what, sizeof what);
-    return snprintf(text, size,
-                    "the disk of node %" PRIu32
-                    "%s lost what it had reported as durable (at %s: %s), "
-                    "which Raft does not survive. After that, ",
-                    loss->node, others, checker__seconds(loss->time_us).text,
-                    what);
+    sim_text_add(text, " lost what it had reported as durable (at %s: ",
+                 sim_seconds(loss->time_us).text);
+    if (loss->first == loss->last) {
+        sim_text_add(text, "entry %" PRIu64, loss->first);
+    } else if (loss->first < loss->last) {
+        sim_text_add(text, "entries %" PRIu64 " to %" PRIu64, loss->first,
+                     loss->last);
+    }
+    if (loss->before.term > 0) {
+        sim_text_add(text, "%s%s", loss->first <= loss->last ? ", and " : "",
+                     checker__hard_state(loss->before).text);
+    }
+    sim_text_put(text, "), which Raft does not survive. After that, ");
 }

@@ -46,13 +46,11 @@ static uint32_t message_of(const struct sim_recorder *rec,
     uint32_t last = REC_NONE;
     for (uint32_t i = (uint32_t)rec->n_messages; i > 0; i--) {
         const struct rec_message *sent = &rec->messages[i - 1];
-        char room[SIM_WHY_LINE_SIZE];
-        struct sim_text text = sim_text_in(room, sizeof room);
         if (sent->from != violation->nodes[0] || sent->left_us == SIM_NEVER ||
             sent->left_step != violation->step) {
             continue;
         }
-        if (why__breach_of_message(rec, i - 1, &text) != WHY_KEEPS_RULES) {
+        if (sim_rules_check_message(rec, i - 1, NULL) != NULL) {
             found = i - 1;
         }
         if (last == REC_NONE && violation->n_nodes > 1 &&
@@ -338,7 +336,9 @@ void why__find_roots(struct why_walk *walk,
         break;
     case SIM_LINEARIZABILITY:
     case SIM_PROGRESS:
-    case SIM_PROPERTY_COUNT:
+        break;
+    default: /* a property without a story of its own */
+        why__rest_on_step(walk, 0, record);
         break;
     }
 }

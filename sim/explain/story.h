@@ -4,13 +4,20 @@
 #define SIM_WHY_STORY_H
 
 #include "sim/explain/why.h"
-#include "sim/record/recorder.h"
+#include "sim/rules/rules.h"
 
-void why__tell(struct sim_recorder *rec, const struct sim_violation *violation,
+/* After sim_recorder_end(). */
+void why__tell(const struct sim_recorder *rec,
+               const struct sim_violation *violation,
                const struct sim_clients *clients, size_t max_lines,
                struct sim_why_story *story);
 
-void why__add_breach(struct sim_recorder *rec, bool safety_only,
+void why__add_breach(const struct sim_recorder *rec, bool safety_only,
                      struct sim_why_story *story);
+
+/* The line about the step, or the message, that breaks a rule. */
+void why__tell_breach(const struct sim_recorder *rec,
+                      const struct sim_breach *breach,
+                      struct sim_why_line *line);
 
 #endif

@@ -82,12 +82,6 @@ bool rec__is_apart(const struct sim_recorder *rec,
 
 /* --- roles ---------------------------------------------------------------- */
 
-static bool has_role(const struct sim_view *view, enum sim_role role,
-                     uint64_t term)
-{
-    return view->role == role && view->hard_state.term == term;
-}
-
 static uint32_t became(const struct sim_recorder *rec, uint32_t node,
                        enum sim_role role, uint64_t term, uint32_t record)
 {
@@ -95,8 +89,8 @@ static uint32_t became(const struct sim_recorder *rec, uint32_t node,
          at = rec__get(rec, at)->before) {
         struct sim_view before = rec__view_before(rec, at);
         const struct rec_record *r = rec__get(rec, at);
-        if (r->kind == REC_STEP && has_role(&r->view, role, term) &&
-            !has_role(&before, role, term)) {
+        if (r->kind == REC_STEP && rec__has_role(&r->view, role, term) &&
+            !rec__has_role(&before, role, term)) {
             return at;
         }
     }
@@ -108,7 +102,7 @@ bool rec__leads(const struct sim_recorder *rec, uint32_t record)
     struct sim_view before = rec__view_before(rec, record);
     const struct sim_view *after = &rec__get(rec, record)->view;
     return after->role == SIM_LEADER ||
-           has_role(&before, SIM_LEADER, after->hard_state.term);
+           rec__has_role(&before, SIM_LEADER, after->hard_state.term);
 }
 
 bool rec__commits_first(const struct sim_recorder *rec, uint32_t record)
@@ -303,6 +297,20 @@ sim_tip rec__commit_tip(const struct sim_recorder *rec, uint32_t record)
     return tip == SIM_NO_TIP ? r->tip : tip;
 }
 
+struct sim_position rec__last_committed(const struct sim_recorder *rec,
+                                        uint32_t record)
+{
+    return sim_log_tree_position(rec->tree, rec__commit_tip(rec, record));
+}
+
+bool rec__has_entry(const struct sim_recorder *rec, sim_tip tip,
+                    struct sim_position place)
+{
+    sim_tip own = sim_log_tree_ancestor(rec->tree, tip, place.index);
+    return own != SIM_NO_TIP &&
+           sim_log_tree_position(rec->tree, own).term == place.term;
+}
+
 const struct sim_configuration *rec__members(const struct sim_recorder *rec,
                                              sim_tip tip)
 {
@@ -368,8 +376,8 @@ struct sim_set rec__acknowledged(const struct sim_recorder *rec,
     for (uint32_t at = record; at != REC_NONE; at = rec__get(rec, at)->before) {
         const struct rec_record *step = rec__get(rec, at);
         struct sim_view before = rec__view_before(rec, at);
-        bool leads = has_role(&step->view, SIM_LEADER, term) ||
-                     has_role(&before, SIM_LEADER, term);
+        bool leads = rec__has_role(&step->view, SIM_LEADER, term) ||
+                     rec__has_role(&before, SIM_LEADER, term);
         if (!leads ||
             sim_log_tree_position(rec->tree, step->tip).index < index) {
             break; /* it did not lead, or did not have that entry */

@@ -5,11 +5,42 @@
 
 #include "sim/record/recorder.h"
 
+/* What a record is in a story: one side of a step, or what it stands for. */
+enum rec_aspect {
+    REC_OF_START,
+    REC_OF_CRASH,
+    REC_OF_ROLE, /* a candidate, a leader, none any more; a term */
+    REC_OF_VOTE, /* for another */
+    REC_OF_LOG,  /* entries appended, stored, cut off; `entry` is the one it is
+                    about */
+    REC_OF_COMMIT,
+    REC_OF_APPLY,
+    REC_OF_SNAPSHOT,  /* made, sent by another, or taken over */
+    REC_OF_QUESTION,  /* a read is asked for */
+    REC_OF_ANSWER,    /* reads may be answered */
+    REC_OF_BREACH,    /* nothing but that */
+    REC_OF_MESSAGE,   /* `number`: a message leaves */
+    REC_OF_OPERATION, /* `number`: of the history, answered */
+    REC_OF_EVENT,
+    REC_OF_STATE, /* `number`: what a node is at the end */
+    REC_ASPECT_COUNT
+};
+
 static inline const struct rec_record *rec__get(const struct sim_recorder *rec,
                                                 uint32_t record)
 {
     return &rec->records[record];
 }
+
+static inline bool rec__has_role(const struct sim_view *view,
+                                 enum sim_role role, uint64_t term)
+{
+    return view->role == role && view->hard_state.term == term;
+}
+
+/* Whether the log `tip` has an entry with that index and term. */
+bool rec__has_entry(const struct sim_recorder *rec, sim_tip tip,
+                    struct sim_position place);
 
 /* The last START, CRASH or STEP of the node that is not after `record`, which
  * may be any; REC_NONE. */
@@ -113,6 +144,8 @@ struct sim_set rec__acknowledged(const struct sim_recorder *rec,
 
 /* The last entry of the log in memory after the record that is committed. */
 sim_tip rec__commit_tip(const struct sim_recorder *rec, uint32_t record);
+struct sim_position rec__last_committed(const struct sim_recorder *rec,
+                                        uint32_t record);
 
 /* The members by the log `tip`; NULL: nobody can read them. */
 const struct sim_configuration *rec__members(const struct sim_recorder *rec,

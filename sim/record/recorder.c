@@ -107,6 +107,7 @@ struct sim_recorder *sim_recorder_new(const struct sim_log_tree *tree,
     rec->memberships = memberships;
     rec->n = n_nodes;
     rec->leases = leases;
+    rec->check = SIM_CHECK_COUNT;
     rec->failed = REC_NONE;
     rec->latest = sim_calloc((size_t)n_nodes + 1, sizeof *rec->latest);
     rec->stored = sim_calloc((size_t)n_nodes + 1, sizeof *rec->stored);
@@ -152,6 +153,24 @@ void sim_recorder_set_time(struct sim_recorder *rec, uint64_t step,
 {
     rec->step = step;
     rec->time_us = time_us;
+}
+
+/* The step that failed is of the first node that the violation names. */
+void sim_recorder_end(struct sim_recorder *rec, enum sim_check check,
+                      const struct sim_violation *violation)
+{
+    rec->check = check;
+    rec->refused = violation == NULL;
+    rec->failed = REC_NONE;
+    for (size_t at = rec->n_records; at > 0 && rec->failed == REC_NONE; at--) {
+        const struct rec_record *r = &rec->records[at - 1];
+        if (r->kind == REC_STEP &&
+            (violation == NULL ||
+             (violation->n_nodes > 0 && violation->nodes[0] == r->node &&
+              violation->step == r->step))) {
+            rec->failed = (uint32_t)at - 1;
+        }
+    }
 }
 
 /* --- lives of nodes ------------------------------------------------------- */

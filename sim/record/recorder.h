@@ -15,7 +15,7 @@
 #ifndef SIM_RECORDER_H
 #define SIM_RECORDER_H
 
-#include "sim/check/checker.h"
+#include "sim/check/checks.h"
 #include "sim/clients/clients.h"
 #include "sim/trace/event.h"
 
@@ -140,7 +140,7 @@ struct sim_recorder {
     size_t n_tags, tags_capacity;
     char *texts;
     size_t n_texts, texts_capacity;
-    const char *check;                 /* that ended the run; NULL: none */
+    enum sim_check check; /* that ended the run; SIM_CHECK_COUNT: none */
     uint32_t failed;                   /* the step that failed it; REC_NONE */
     struct rec_conditions *conditions; /* by time */
     size_t n_conditions, conditions_capacity;
@@ -200,5 +200,10 @@ void sim_recorder_ask(struct sim_recorder *rec,
 /* The conditions are these from now on. */
 void sim_recorder_note_conditions(struct sim_recorder *rec,
                                   const struct rec_conditions *conditions);
+
+/* The run ended because `check` failed: with that violation, or, for NULL,
+ * because its last step broke the contract. */
+void sim_recorder_end(struct sim_recorder *rec, enum sim_check check,
+                      const struct sim_violation *violation);
 
 #endif

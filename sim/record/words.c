@@ -114,8 +114,7 @@ void rec__add_way(struct sim_text *text, const struct sim_recorder *rec,
         rec__get(rec, record)->time_us < sent->left_us + LONG_WAY_US) {
         return;
     }
-    sim_text_add(text, ", %s at ", words);
-    sim_text_put(text, sim_seconds(sent->left_us).text);
+    sim_text_add(text, ", %s at %s", words, sim_seconds(sent->left_us).text);
 }
 
 void rec__add_indexes(struct sim_text *text, uint64_t first, uint64_t last)

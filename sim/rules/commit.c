@@ -1,7 +1,34 @@
-/* Commits, applied entries and snapshots that the paper forbids. */
+/* Rules about commits, applied entries and snapshots. */
 #include <inttypes.h>
 
-#include "sim/rules/rules.h"
+#include "sim/rules/internal.h"
+
+static bool commits(const struct rule_step *s)
+{
+    return s->after->commit_index > s->before->commit_index;
+}
+
+static bool commit_falls(const struct rule_step *s)
+{
+    return s->after->commit_index < s->before->commit_index &&
+           rules__say(s->how, ", though its commit index was %" PRIu64,
+                      s->before->commit_index);
+}
+
+static bool is_uncommitted(const struct rule_step *s, uint64_t index)
+{
+    return index > s->after->commit_index &&
+           rules__say(s->how, ", though its commit index is only %" PRIu64,
+                      s->after->commit_index);
+}
+
+static bool applies_uncommitted(const struct rule_step *s)
+{
+    return s->r->n_applied > 0 &&
+           is_uncommitted(s, s->r->applied_from + s->r->n_applied - 1);
+}
+
+/* --- leaders ------------------------------------------------------------- */
 
 /* The members that count are those of before the step; those of what the leader
  * appends in it only if the configuration before was committed by then. */
@@ -22,25 +49,45 @@ static bool is_quorum(const struct sim_recorder *rec, uint32_t record,
     return is_over && after != NULL && sim_configuration_is_quorum(after, set);
 }
 
-static enum why_rule of_leader(const struct sim_recorder *rec, uint32_t record,
-                               struct sim_text *text)
+static bool commits_by_minority(const struct rule_step *s)
 {
-    const struct rec_record *r = rec__get(rec, record);
-    struct sim_position last =
-        sim_log_tree_position(rec->tree, rec__commit_tip(rec, record));
-    struct sim_set set = rec__acknowledged(rec, record, r->view.commit_index);
-    if (!is_quorum(rec, record, &set)) {
-        sim_text_add(text, ", which is not a majority of ");
-        rec__add_voters(text, rec__members(rec, rec__ruling_tip(rec, record)));
-        return WHY_MAJORITY_COMMITS;
+    const struct sim_recorder *rec = s->rec;
+    if (!commits(s) || !rec__leads(rec, s->record)) {
+        return false;
     }
-    if (last.term != r->view.hard_state.term) {
-        sim_text_add(text, ", though that is an entry of term %" PRIu64,
-                     last.term);
-        return WHY_OWN_TERM_COMMITS;
+    struct sim_set set =
+        rec__acknowledged(rec, s->record, s->after->commit_index);
+    if (is_quorum(rec, s->record, &set)) {
+        return false;
     }
-    return WHY_KEEPS_RULES;
+    sim_text_put(s->how, ", which is not a majority of ");
+    rec__add_voters(s->how, rec__members(rec, rec__ruling_tip(rec, s->record)));
+    return true;
 }
+
+static bool commits_old_term(const struct rule_step *s)
+{
+    if (!commits(s) || !rec__leads(s->rec, s->record)) {
+        return false;
+    }
+    uint64_t term = rec__last_committed(s->rec, s->record).term;
+    return term != s->after->hard_state.term &&
+           rules__say(s->how, ", though that is an entry of term %" PRIu64,
+                      term);
+}
+
+bool rules__lacks_own_commit(const struct rule_step *s)
+{
+    struct sim_position committed = rec__last_committed(s->rec, s->record);
+    if (committed.term == s->after->hard_state.term) {
+        return false;
+    }
+    sim_text_put(s->how, ", though its last committed entry is ");
+    rec__add_place(s->how, committed);
+    return true;
+}
+
+/* --- followers ----------------------------------------------------------- */
 
 /* How far a message of its leader lets a follower go. A request that does not
  * fit to its log, by the entry before, lets it go nowhere. */
@@ -58,132 +105,140 @@ static uint64_t covered(const struct sim_recorder *rec, uint32_t record)
     if (rec__is_apart(rec, sent)) {
         return message->commit_index;
     }
-    sim_tip own = sim_log_tree_ancestor(rec->tree, rec__tip_before(rec, record),
-                                        message->place.index);
-    if (message->kind != SIM_MESSAGE_APPEND_REQUEST || own == SIM_NO_TIP ||
-        sim_log_tree_position(rec->tree, own).term != message->place.term) {
+    if (message->kind != SIM_MESSAGE_APPEND_REQUEST ||
+        !rec__has_entry(rec, rec__tip_before(rec, record), message->place)) {
         return 0;
     }
     uint64_t end = message->place.index + message->n_entries;
     return message->commit_index < end ? message->commit_index : end;
 }
 
-/* The furthest that any message of its life let it go. */
-static enum why_rule of_follower(const struct sim_recorder *rec,
-                                 uint32_t record, struct sim_text *text)
+/* Beyond the furthest that any message since its start let it go. */
+static bool commits_beyond_request(const struct rule_step *s)
 {
-    const struct rec_record *r = rec__get(rec, record);
-    /* All members of a new cluster begin with the entry that says who they are.
-     */
-    uint64_t best = rec__assumes(rec, r->node, SIM_ASSUMES_FIRST_ENTRY) ? 1 : 0;
-    for (uint32_t at = record; at != REC_NONE; at = rec__get(rec, at)->before) {
-        const struct rec_record *step = rec__get(rec, at);
-        if (step->kind == REC_START) {
-            best =
-                step->view.commit_index > best ? step->view.commit_index : best;
-            break;
-        }
-        uint64_t end = covered(rec, at);
+    const struct sim_recorder *rec = s->rec;
+    uint64_t index = s->after->commit_index;
+    if (index > s->after->last.index) {
+        return rules__say(s->how, ", though its log ends at %" PRIu64,
+                          s->after->last.index);
+    }
+    if (!commits(s) || rec__leads(rec, s->record)) {
+        return false;
+    }
+    /* All members of a new cluster begin with the entry that names them. */
+    uint64_t best =
+        rec__assumes(rec, s->r->node, SIM_ASSUMES_FIRST_ENTRY) ? 1 : 0;
+    for (uint32_t at = s->record; at != REC_NONE && best < index;) {
+        const struct rec_record *r = rec__get(rec, at);
+        bool starts = r->kind == REC_START;
+        uint64_t end = starts ? r->view.commit_index : covered(rec, at);
         best = end > best ? end : best;
-        if (best >= r->view.commit_index) {
-            return WHY_KEEPS_RULES;
-        }
+        at = starts ? REC_NONE : r->before;
     }
-    if (best >= r->view.commit_index) {
-        return WHY_KEEPS_RULES;
-    }
-    sim_text_add(
-        text, ", though the requests that it received cover at most %" PRIu64,
-        best);
-    return WHY_COMMIT_WITHIN_REQUEST;
+    return best < index &&
+           rules__say(
+               s->how,
+               ", though the requests that it received cover at most %" PRIu64,
+               best);
 }
 
-static enum why_rule of_snapshot(const struct sim_recorder *rec,
-                                 uint32_t record, struct sim_text *text)
+/* --- snapshots ----------------------------------------------------------- */
+
+static bool snapshots_uncommitted(const struct rule_step *s)
 {
-    const struct rec_record *r = rec__get(rec, record);
-    const struct rec_message *sent = rec__input(rec, record);
-    bool is_sent = sent != NULL &&
-                   sent->message.kind == SIM_MESSAGE_INSTALL_REQUEST &&
-                   sent->message.place.index == r->snapshot.index;
-    if (is_sent || r->snapshot.index <= r->view.commit_index) {
-        return WHY_KEEPS_RULES;
-    }
-    sim_text_add(text, ", though its commit index is only %" PRIu64,
-                 r->view.commit_index);
-    return WHY_SNAPSHOT_OF_APPLIED;
+    uint64_t index = s->r->snapshot.index;
+    bool is_sent = rules__receives(s, SIM_MESSAGE_INSTALL_REQUEST) &&
+                   s->input->message.place.index == index;
+    return !is_sent && is_uncommitted(s, index);
 }
 
 /* A snapshot is taken to be in the log by its index alone. */
-static enum why_rule of_install(const struct sim_recorder *rec, uint32_t record,
-                                struct sim_text *text)
+static bool installs_by_index(const struct rule_step *s)
 {
-    const struct rec_record *r = rec__get(rec, record);
-    const struct rec_message *sent = rec__input(rec, record);
-    if (sent == NULL || sent->message.kind != SIM_MESSAGE_INSTALL_REQUEST ||
-        sent->message.term != r->view.hard_state.term ||
-        r->view.commit_index < sent->message.place.index) {
-        return WHY_KEEPS_RULES;
+    if (!rules__receives(s, SIM_MESSAGE_INSTALL_REQUEST)) {
+        return false;
     }
-    sim_tip own =
-        sim_log_tree_ancestor(rec->tree, r->tip, sent->message.place.index);
-    if (own == SIM_NO_TIP || sim_log_tree_position(rec->tree, own).term ==
-                                 sent->message.place.term) {
-        return WHY_KEEPS_RULES;
+    struct sim_position place = s->input->message.place;
+    if (s->input->message.term != s->after->hard_state.term ||
+        s->after->commit_index < place.index ||
+        sim_log_tree_ancestor(s->rec->tree, s->r->tip, place.index) ==
+            SIM_NO_TIP ||
+        rec__has_entry(s->rec, s->r->tip, place)) {
+        return false;
     }
-    sim_text_add(text, ", though the snapshot from %" PRIu32 " ends with ",
-                 sent->from);
-    rec__add_place(text, sent->message.place);
-    sim_text_add(text, ", and its own log has ");
-    rec__add_entry_at(text, rec, r->tip, sent->message.place.index);
-    return WHY_SNAPSHOT_BY_TERM;
+    sim_text_add(s->how, ", though the snapshot from %" PRIu32 " ends with ",
+                 s->input->from);
+    rec__add_place(s->how, place);
+    sim_text_put(s->how, ", and its own log has ");
+    rec__add_entry_at(s->how, s->rec, s->r->tip, place.index);
+    return true;
 }
 
-/* The state that a life begins with. */
-static enum why_rule of_start(const struct sim_recorder *rec, uint32_t record,
-                              struct sim_text *text)
+static bool begins_with_other_state(const struct rule_step *s)
 {
-    const struct rec_record *r = rec__get(rec, record);
-    uint64_t had = rec__view_before(rec, record).snapshot.index;
-    if (r->input != SIM_INPUT_START || r->restored.index == had ||
-        r->restored.index + had == 0) {
-        return WHY_KEEPS_RULES;
+    uint64_t had = s->before->snapshot.index;
+    if (s->r->input != SIM_INPUT_START || s->r->restored.index == had) {
+        return false;
     }
-    if (r->restored.index == 0 || had == 0) { /* or the line says so */
-        sim_text_add(text, ", though its snapshot ends at %" PRIu64, had);
+    if (s->r->restored.index == 0 || had == 0) { /* or the line says so */
+        sim_text_add(s->how, ", though its snapshot ends at %" PRIu64, had);
     }
-    return WHY_BEGINS_WITH_SNAPSHOT;
+    return true;
 }
 
-enum why_rule why__breach_of_commit(const struct sim_recorder *rec,
-                                    uint32_t record, struct sim_text *text)
-{
-    const struct rec_record *r = rec__get(rec, record);
-    uint64_t before = rec__view_before(rec, record).commit_index;
-    enum why_rule rule = WHY_KEEPS_RULES;
-    if (r->view.commit_index < before) {
-        sim_text_add(text, ", though its commit index was %" PRIu64, before);
-        return WHY_COMMIT_NEVER_FALLS;
-    }
-    if (r->view.commit_index > r->view.last.index) {
-        sim_text_add(text, ", though its log ends at %" PRIu64,
-                     r->view.last.index);
-        return WHY_COMMIT_WITHIN_REQUEST;
-    }
-    rule = of_install(rec, record, text);
-    if (rule == WHY_KEEPS_RULES) {
-        rule = of_start(rec, record, text);
-    }
-    if (rule == WHY_KEEPS_RULES && r->view.commit_index > before) {
-        rule = rec__leads(rec, record) ? of_leader(rec, record, text)
-                                       : of_follower(rec, record, text);
-    }
-    uint64_t applied = r->applied_from + r->n_applied;
-    if (rule == WHY_KEEPS_RULES && r->n_applied > 0 &&
-        applied > r->view.commit_index + 1) {
-        sim_text_add(text, ", though its commit index is only %" PRIu64,
-                     r->view.commit_index);
-        rule = WHY_APPLIES_COMMITTED;
-    }
-    return rule == WHY_KEEPS_RULES ? of_snapshot(rec, record, text) : rule;
-}
+static const struct sim_rule rules[] = {
+    {"commit_never_falls", SIM_SAFETY, REC_OF_COMMIT,
+     "A server's commit index increases monotonically (paper, Figure 2).",
+     .step = commit_falls},
+    {"snapshot_by_term", SIM_SAFETY, REC_OF_COMMIT,
+     "A server that receives a snapshot keeps its log only if the log has the "
+     "snapshot's last entry, with the same index and term (dissertation, 5.3).",
+     .step = installs_by_index},
+    {"begins_with_snapshot", SIM_SAFETY, REC_OF_SNAPSHOT,
+     "A server that starts restores the state of its snapshot and applies its "
+     "log from there on (dissertation, 5.1).",
+     .step = begins_with_other_state},
+    {"commit_within_request", SIM_SAFETY, REC_OF_COMMIT,
+     "A follower sets its commit index to the leader's, but not beyond the "
+     "last entry that the leader's request covers (paper, Figure 2).",
+     .step = commits_beyond_request, .hidden_by = SIM_ASSUMES_LATE_MESSAGES},
+    {"majority_commits", SIM_SAFETY, REC_OF_COMMIT,
+     "A leader commits an entry once it is stored on a majority of the voters "
+     "(paper, 5.3), and during joint consensus also on a majority of the old "
+     "voters (dissertation, 4.3).",
+     .step = commits_by_minority, .hidden_by = SIM_ASSUMES_MEMBERS_AT_COMMIT},
+    {"own_term_commits", SIM_SAFETY, REC_OF_COMMIT,
+     "A leader commits by counting replicas only an entry of its own term; "
+     "earlier entries are committed with it (paper, 5.4.2).",
+     .step = commits_old_term},
+    {"applies_committed", SIM_SAFETY, REC_OF_APPLY,
+     "A server applies an entry only once it is committed (paper, 5.3).",
+     .step = applies_uncommitted},
+    {"snapshot_of_applied", SIM_SAFETY, REC_OF_SNAPSHOT,
+     "A server's snapshot covers only entries that it has applied "
+     "(dissertation, 5.1).",
+     .step = snapshots_uncommitted, .hidden_by = SIM_ASSUMES_LATE_MESSAGES},
+    {"snapshot_is_replay", SIM_SAFETY, REC_OF_SNAPSHOT,
+     "A snapshot is the state, with members and sessions, that results from "
+     "the committed log up to its position (dissertation, 5.1).",
+     .checks = {{SIM_CHECK_SNAPSHOT_HAS_DIFFERENT_MEMBERS,
+                 ", though that has other members than the log gives"},
+                {SIM_CHECK_SNAPSHOT_HAS_DIFFERENT_STATE,
+                 ", though that has another state than the log gives"},
+                {SIM_CHECK_RESTORED_DIFFERENT_STATE,
+                 ", though that is another state than the log gives"}}},
+    {"sessions_are_replicated", SIM_SAFETY, REC_OF_APPLY,
+     "Each server keeps the sessions and their latest numbers as part of the "
+     "replicated state, also as a follower and across snapshots, so all "
+     "servers agree on whether a command was applied before (dissertation, "
+     "6.3).",
+     .checks = {{SIM_CHECK_CLOSED_UNKNOWN_SESSION,
+                 ", though there is no such session"},
+                {SIM_CHECK_CLOSED_DIFFERENT_SESSION,
+                 ", though another session was used least recently"},
+                {SIM_CHECK_WRONG_COMMAND_STATUS,
+                 ", though the log says otherwise of a command"}}},
+};
+
+const struct sim_rule_topic rules__commit = {"Commits and snapshots", rules,
+                                             sizeof rules / sizeof *rules};

@@ -1,7 +1,15 @@
-/* What followers owe a leader that they hear, and others. */
+/* Rules about what followers owe a leader that they hear, and others. */
 #include <inttypes.h>
 
-#include "sim/rules/rules.h"
+#include "sim/rules/internal.h"
+
+static bool is_asked_for_vote(const struct rule_step *s)
+{
+    return rules__receives(s, SIM_MESSAGE_PRE_VOTE_REQUEST) ||
+           rules__receives(s, SIM_MESSAGE_VOTE_REQUEST);
+}
+
+/* --- while a leader is heard --------------------------------------------- */
 
 static bool is_request(const struct rec_message *sent, uint64_t term)
 {
@@ -9,24 +17,6 @@ static bool is_request(const struct rec_message *sent, uint64_t term)
            (sent->message.kind == SIM_MESSAGE_APPEND_REQUEST ||
             sent->message.kind == SIM_MESSAGE_INSTALL_REQUEST);
 }
-
-/* A vote or pre-vote that the step gives to the sender of its message. */
-static const struct rec_message *grant_of(const struct sim_recorder *rec,
-                                          uint32_t record)
-{
-    for (uint32_t i = rec__sent_from(rec, record);
-         i < rec->n_messages && rec->messages[i].made == record; i++) {
-        const struct rec_message *sent = &rec->messages[i];
-        if (sent->message.granted &&
-            (sent->message.kind == SIM_MESSAGE_VOTE_RESPONSE ||
-             sent->message.kind == SIM_MESSAGE_PRE_VOTE_RESPONSE)) {
-            return sent;
-        }
-    }
-    return NULL;
-}
-
-/* --- while a leader is heard ---------------------------------------------- */
 
 static bool was_told(const struct sim_recorder *rec, uint32_t node,
                      uint64_t term, uint32_t record)
@@ -39,17 +29,14 @@ static bool was_told(const struct sim_recorder *rec, uint32_t node,
 
 /* Whether the node may not forget the leader: it knows it in its term; or
  * leases count on it, also after a crash (dissertation, 6.4.1). */
-static bool is_bound(const struct sim_recorder *rec, uint32_t record,
-                     const struct rec_message *request)
+static bool is_bound(const struct rule_step *s)
 {
-    uint32_t node = rec__get(rec, record)->node;
-    struct sim_view before = rec__view_before(rec, record);
-    const struct sim_node_options *options = rec->machines[node].options;
+    const struct sim_node_options *options = s->machine->options;
     return options->lease_reads ||
-           (before.leader != SIM_NONE &&
-            (request->message.kind == SIM_MESSAGE_PRE_VOTE_REQUEST ||
+           (s->before->leader != SIM_NONE &&
+            (rules__receives(s, SIM_MESSAGE_PRE_VOTE_REQUEST) ||
              (options->check_quorum &&
-              request->message.term > before.hard_state.term)));
+              s->input->message.term > s->before->hard_state.term)));
 }
 
 /* How long ago the node heard a leader of its term then, by its own clock,
@@ -71,86 +58,62 @@ static uint64_t since_leader_us(const struct sim_recorder *rec, uint32_t record)
 }
 
 /* A vote that the request's sender has already: the request came twice. */
-static bool is_repeated(const struct sim_recorder *rec, uint32_t record,
-                        const struct rec_message *request)
+static bool is_repeated(const struct rule_step *s)
 {
-    struct sim_hard_state had = rec__view_before(rec, record).hard_state;
-    return request->message.kind == SIM_MESSAGE_VOTE_REQUEST &&
-           had.term == request->message.term && had.vote == request->from;
+    return rules__receives(s, SIM_MESSAGE_VOTE_REQUEST) &&
+           s->before->hard_state.term == s->input->message.term &&
+           s->before->hard_state.vote == s->input->from;
 }
 
-static enum why_rule of_grant(const struct sim_recorder *rec, uint32_t record,
-                              struct sim_text *text)
+static bool ignores_leader(const struct rule_step *s)
 {
-    const struct rec_record *r = rec__get(rec, record);
-    const struct rec_message *request = rec__input(rec, record);
-    const struct rec_machine *machine = &rec->machines[r->node];
-    if (request == NULL || machine->options == NULL ||
-        (machine->type->features & SIM_FEATURE_CHECK_QUORUM) == 0 ||
-        (request->message.kind != SIM_MESSAGE_PRE_VOTE_REQUEST &&
-         request->message.kind != SIM_MESSAGE_VOTE_REQUEST) ||
-        grant_of(rec, record) == NULL || !is_bound(rec, record, request) ||
-        request->message.granted || is_repeated(rec, record, request) ||
-        was_told(rec, request->from, request->message.term, record)) {
-        return WHY_KEEPS_RULES;
+    const struct sim_node_options *options = s->machine->options;
+    if (!is_asked_for_vote(s) || options == NULL ||
+        (s->machine->type->features & SIM_FEATURE_CHECK_QUORUM) == 0 ||
+        !(rules__grants(s, SIM_MESSAGE_VOTE_RESPONSE) ||
+          rules__grants(s, SIM_MESSAGE_PRE_VOTE_RESPONSE)) ||
+        !is_bound(s) || s->input->message.granted || is_repeated(s) ||
+        was_told(s->rec, s->input->from, s->input->message.term, s->record)) {
+        return false;
     }
-    uint64_t since_us = since_leader_us(rec, record);
-    if (since_us >= machine->options->election_timeout_min_us) {
-        return WHY_KEEPS_RULES;
-    }
-    sim_text_add(text, ", %s, though it heard from a leader ",
-                 request->message.kind == SIM_MESSAGE_PRE_VOTE_REQUEST
-                     ? "and grants the pre-vote"
-                     : "and grants the vote");
-    sim_text_put(text, sim_seconds(since_us).text);
-    sim_text_add(text, " before, and its shortest election timeout is ");
-    sim_text_put(text,
-                 sim_seconds(machine->options->election_timeout_min_us).text);
-    return WHY_HEEDS_LEADER;
+    uint64_t since_us = since_leader_us(s->rec, s->record);
+    return since_us < options->election_timeout_min_us &&
+           rules__say(s->how,
+                      ", and grants the %s, though it heard from a leader %s "
+                      "before, and its shortest election timeout is %s",
+                      rules__receives(s, SIM_MESSAGE_VOTE_REQUEST) ? "vote"
+                                                                   : "pre-vote",
+                      sim_seconds(since_us).text,
+                      sim_seconds(options->election_timeout_min_us).text);
 }
 
-/* --- timeouts ------------------------------------------------------------- */
+/* --- timeouts ------------------------------------------------------------ */
 
-/* Ticks are no timeouts. */
-static enum why_rule of_timer(const struct sim_recorder *rec, uint32_t record,
-                              struct sim_text *text)
+/* Ticks are not timeouts. */
+static bool restarts_timer(const struct rule_step *s)
 {
-    const struct rec_record *r = rec__get(rec, record);
-    const struct rec_message *request = rec__input(rec, record);
-    struct sim_view before = rec__view_before(rec, record);
-    const struct sim_node_type *type = rec->machines[r->node].type;
-    if (request == NULL || type == NULL ||
-        (type->assumes & SIM_ASSUMES_TICKS) != 0 ||
-        (request->message.kind != SIM_MESSAGE_PRE_VOTE_REQUEST &&
-         request->message.kind != SIM_MESSAGE_VOTE_REQUEST) ||
-        before.role != SIM_FOLLOWER || r->view.role != SIM_FOLLOWER ||
-        rec__get(rec, r->before)->deadline_us >= r->deadline_us) {
-        return WHY_KEEPS_RULES;
-    }
-    const struct rec_message *grant = grant_of(rec, record);
-    if (grant != NULL && grant->message.kind == SIM_MESSAGE_VOTE_RESPONSE) {
-        return WHY_KEEPS_RULES;
-    }
-    sim_text_add(text, ", and waits anew for a leader, though it %s",
-                 grant != NULL ? "only granted a pre-vote"
-                               : "refused the vote");
-    return WHY_TIMER_RUNS_ON;
+    const struct sim_node_type *type = s->machine->type;
+    return is_asked_for_vote(s) && type != NULL &&
+           (type->assumes & SIM_ASSUMES_TICKS) == 0 &&
+           s->before->role == SIM_FOLLOWER && s->after->role == SIM_FOLLOWER &&
+           rec__get(s->rec, s->r->before)->deadline_us < s->r->deadline_us &&
+           !rules__grants(s, SIM_MESSAGE_VOTE_RESPONSE) &&
+           rules__say(s->how, ", and waits anew for a leader, though it %s",
+                      rules__grants(s, SIM_MESSAGE_PRE_VOTE_RESPONSE)
+                          ? "only granted a pre-vote"
+                          : "refused the vote");
 }
 
-/* -------------------------------------------------------------------------- */
-
-static enum why_rule of_order(const struct sim_recorder *rec, uint32_t record,
-                              struct sim_text *text)
+static bool ignores_transfer(const struct rule_step *s)
 {
-    const struct rec_message *sent = rec__input(rec, record);
-    if (sent == NULL || sent->message.kind != SIM_MESSAGE_TIMEOUT_NOW ||
-        rec__get(rec, record)->view.role != SIM_PRE_CANDIDATE ||
-        rec__view_before(rec, record).role != SIM_FOLLOWER) {
-        return WHY_KEEPS_RULES;
-    }
-    sim_text_add(text, ", though %" PRIu32 " tells it to campaign", sent->from);
-    return WHY_CAMPAIGNS_WHEN_TOLD;
+    return rules__receives(s, SIM_MESSAGE_TIMEOUT_NOW) &&
+           s->after->role == SIM_PRE_CANDIDATE &&
+           s->before->role == SIM_FOLLOWER &&
+           rules__say(s->how, ", though %" PRIu32 " tells it to campaign",
+                      s->input->from);
 }
+
+/* --- snapshots ----------------------------------------------------------- */
 
 /* The snapshot's next part that the sender sends when it has the answer: the
  * first one once more, if the node said that it has nothing. NULL: none. */
@@ -168,46 +131,50 @@ static const struct rec_message *next_part(const struct sim_recorder *rec,
     return NULL;
 }
 
-static enum why_rule of_snapshot(const struct sim_recorder *rec,
-                                 uint32_t record, struct sim_text *text)
+static bool ignores_snapshot(const struct rule_step *s)
 {
-    const struct rec_message *request = rec__input(rec, record);
-    struct sim_view before = rec__view_before(rec, record);
-    if (request == NULL ||
-        request->message.kind != SIM_MESSAGE_INSTALL_REQUEST ||
-        request->message.chunk_size == 0 || request->message.offset > 0 ||
-        request->message.place.index <= before.commit_index) {
-        return WHY_KEEPS_RULES;
+    if (!rules__receives(s, SIM_MESSAGE_INSTALL_REQUEST)) {
+        return false;
     }
-    uint32_t first = rec__sent_from(rec, record);
-    const struct rec_message *answer = &rec->messages[first];
-    if (first == rec->n_messages || answer->made != record ||
-        answer->message.kind != SIM_MESSAGE_INSTALL_RESPONSE ||
+    const struct sim_message *request = &s->input->message;
+    const struct rec_message *answer =
+        rules__makes(s->rec, s->record, SIM_MESSAGE_INSTALL_RESPONSE);
+    if (request->chunk_size == 0 || request->offset > 0 ||
+        request->place.index <= s->before->commit_index || answer == NULL ||
         answer->message.granted || answer->arrived == REC_NONE) {
-        return WHY_KEEPS_RULES;
+        return false;
     }
-    const struct rec_message *next = next_part(rec, answer);
-    if (next == NULL || next->message.offset > 0 ||
-        next->message.term != request->message.term ||
-        next->message.place.index != request->message.place.index) {
-        return WHY_KEEPS_RULES;
-    }
-    sim_text_add(text,
-                 ", and stores nothing of the snapshot up to %" PRIu64
-                 ", though it has committed only up to %" PRIu64,
-                 request->message.place.index, before.commit_index);
-    return WHY_SNAPSHOT_IS_INSTALLED;
+    const struct rec_message *next = next_part(s->rec, answer);
+    return next != NULL && next->message.offset == 0 &&
+           next->message.term == request->term &&
+           next->message.place.index == request->place.index &&
+           rules__say(s->how,
+                      ", and stores nothing of the snapshot up to %" PRIu64
+                      ", though it has committed only up to %" PRIu64,
+                      request->place.index, s->before->commit_index);
 }
 
-enum why_rule why__breach_of_follower(const struct sim_recorder *rec,
-                                      uint32_t record, struct sim_text *text)
-{
-    enum why_rule rule = of_grant(rec, record, text);
-    if (rule == WHY_KEEPS_RULES) {
-        rule = of_timer(rec, record, text);
-    }
-    if (rule == WHY_KEEPS_RULES) {
-        rule = of_order(rec, record, text);
-    }
-    return rule == WHY_KEEPS_RULES ? of_snapshot(rec, record, text) : rule;
-}
+static const struct sim_rule rules[] = {
+    {"heeds_leader", SIM_SAFETY, REC_OF_BREACH,
+     "A server that has heard from its leader within the shortest election "
+     "timeout grants no vote and no pre-vote, unless that leader transfers its "
+     "leadership (dissertation, 4.2.3 and 9.6). Leases rely on that, also "
+     "across crashes (6.4.1).",
+     .step = ignores_leader, .leases_rely = true,
+     .hidden_by = SIM_ASSUMES_TICKS},
+    {"timer_runs_on", SIM_AVAILABILITY, REC_OF_BREACH,
+     "A follower's election timeout starts again only when it hears from the "
+     "current leader or grants a vote (paper, Figure 2).",
+     .step = restarts_timer},
+    {"campaigns_when_told", SIM_AVAILABILITY, REC_OF_ROLE,
+     "A server that its leader tells to campaign starts an election at once "
+     "(dissertation, 3.10).",
+     .step = ignores_transfer},
+    {"snapshot_is_installed", SIM_AVAILABILITY, REC_OF_BREACH,
+     "A follower stores the snapshot that its leader sends, if that covers "
+     "more than it has committed (paper, Figure 13).",
+     .step = ignores_snapshot},
+};
+
+const struct sim_rule_topic rules__followers = {"What followers owe", rules,
+                                                sizeof rules / sizeof *rules};

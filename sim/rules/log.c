@@ -1,95 +1,10 @@
-/* Changes of a log, and of the members by it, that the paper forbids. */
+/* Rules about changes of a log, and of the members by it. */
 #include <inttypes.h>
 #include <string.h>
 
-#include "sim/rules/rules.h"
+#include "sim/rules/internal.h"
 
-/* --- by a leader's request ------------------------------------------------ */
-
-/* A request of the node's own term, and its log as the request would have it.
- */
-struct request {
-    struct sim_position prev;
-    uint64_t end;     /* the last index that it covers */
-    sim_tip expected; /* the sender's log up to there */
-    sim_tip before, after;
-};
-
-/* False if the step is not about one that is of its term. */
-static bool find_request(const struct sim_recorder *rec, uint32_t record,
-                         struct request *request)
-{
-    const struct rec_message *sent = rec__input(rec, record);
-    const struct rec_record *r = rec__get(rec, record);
-    if (sent == NULL || sent->message.kind != SIM_MESSAGE_APPEND_REQUEST ||
-        sent->message.term != r->view.hard_state.term ||
-        r->view.role != SIM_FOLLOWER || why__is_misplaced(rec, sent)) {
-        return false;
-    }
-    *request = (struct request){
-        .prev = sent->message.place,
-        .end = sent->message.place.index + sent->message.n_entries,
-        .before = rec__tip_before(rec, record),
-        .after = r->tip,
-    };
-    request->expected = sim_log_tree_ancestor(
-        rec->tree, rec__get(rec, sent->made)->tip, request->end);
-    return request->expected != SIM_NO_TIP;
-}
-
-static bool has_previous(const struct sim_recorder *rec,
-                         const struct request *request)
-{
-    sim_tip own =
-        sim_log_tree_ancestor(rec->tree, request->before, request->prev.index);
-    return own != SIM_NO_TIP &&
-           sim_log_tree_position(rec->tree, own).term == request->prev.term;
-}
-
-/* Whether the log before and what was sent differ where both have an entry. */
-static bool conflicts(const struct sim_recorder *rec,
-                      const struct request *request)
-{
-    uint64_t end = sim_log_tree_position(rec->tree, request->before).index;
-    end = request->end < end ? request->end : end;
-    return sim_log_tree_ancestor(rec->tree, request->before, end) !=
-           sim_log_tree_ancestor(rec->tree, request->expected, end);
-}
-
-/* The first index at which the log after is not as the request would have it.
- */
-static uint64_t first_difference(const struct sim_recorder *rec,
-                                 const struct request *request)
-{
-    uint64_t index = request->end;
-    while (index > 1 &&
-           sim_log_tree_ancestor(rec->tree, request->after, index - 1) !=
-               sim_log_tree_ancestor(rec->tree, request->expected, index - 1)) {
-        index--;
-    }
-    return index;
-}
-
-/* What the leader has at the first difference; what the node kept before what
- * it got, if it is that. */
-static void add_difference(const struct sim_recorder *rec,
-                           const struct request *request, struct sim_text *text)
-{
-    uint64_t index = first_difference(rec, request);
-    sim_tip own = sim_log_tree_ancestor(rec->tree, request->after, index);
-    sim_tip other = sim_log_tree_ancestor(rec->tree, request->expected, index);
-    bool alike =
-        own != SIM_NO_TIP &&
-        sim_position_compare(sim_log_tree_position(rec->tree, own),
-                             sim_log_tree_position(rec->tree, other)) == 0;
-    if (index < request->end) {
-        sim_text_add(text, "it keeps ");
-        rec__add_entry_at(text, rec, request->after, index);
-        sim_text_add(text, " where ");
-    }
-    sim_text_add(text, "the leader has %s", alike ? "another " : "");
-    rec__add_entry_at(text, rec, request->expected, index);
-}
+/* --- by a leader's request ----------------------------------------------- */
 
 /* Whether the last entries of two logs are the same, whatever is before them.
  */
@@ -113,8 +28,8 @@ static bool are_alike(const struct sim_recorder *rec, sim_tip a, sim_tip b,
     return true;
 }
 
-bool why__is_misplaced(const struct sim_recorder *rec,
-                       const struct rec_message *sent)
+bool rules__is_misplaced(const struct sim_recorder *rec,
+                         const struct rec_message *sent)
 {
     const struct sim_message *message = &sent->message;
     if (message->kind != SIM_MESSAGE_APPEND_REQUEST ||
@@ -145,166 +60,224 @@ bool why__is_misplaced(const struct sim_recorder *rec,
     return false;
 }
 
-static enum why_rule of_changed_log(const struct sim_recorder *rec,
-                                    const struct request *request,
-                                    struct sim_text *text)
+struct rule_request rules__find_request(const struct rule_step *s)
 {
-    if (!has_previous(rec, request)) {
-        sim_text_add(text, ", though the request follows ");
-        rec__add_place(text, request->prev);
-        sim_text_add(text, ", where its own log had ");
-        rec__add_entry_at(text, rec, request->before, request->prev.index);
-        return WHY_CONSISTENCY_CHECK;
+    const struct rec_message *sent = s->input;
+    if (!rules__receives(s, SIM_MESSAGE_APPEND_REQUEST) ||
+        !rec__has_role(s->after, SIM_FOLLOWER, sent->message.term) ||
+        rules__is_misplaced(s->rec, sent)) {
+        return (struct rule_request){.expected = SIM_NO_TIP};
     }
-    if (!sim_log_tree_contains(rec->tree, request->after, request->expected)) {
-        sim_text_add(text, ", though ");
-        add_difference(rec, request, text);
-        return WHY_CONFLICT_IS_DELETED;
-    }
-    uint64_t last = sim_log_tree_position(rec->tree, request->after).index;
-    if (last > request->end &&
-        last > sim_log_tree_position(rec->tree, request->before).index) {
-        sim_text_add(text,
-                     ", though the request has entries up to %" PRIu64 " only",
-                     request->end);
-        return WHY_APPENDS_WHAT_IS_SENT;
-    }
-    if (!sim_log_tree_contains(rec->tree, request->after, request->before) &&
-        !conflicts(rec, request)) {
-        sim_text_add(text, ", though none of them conflicted with the request");
-        return WHY_NO_MATCH_IS_DELETED;
-    }
-    return WHY_KEEPS_RULES;
+    uint64_t end = sent->message.place.index + sent->message.n_entries;
+    sim_tip source = rec__get(s->rec, sent->made)->tip;
+    return (struct rule_request){
+        sent->message.place, end,
+        sim_log_tree_ancestor(s->rec->tree, source, end)};
 }
 
-/* The log stays as it is: an answer that it matches has to be right. */
-static enum why_rule of_same_log(const struct sim_recorder *rec,
-                                 uint32_t record, const struct request *request,
-                                 struct sim_text *text)
+static bool changes_log(const struct rule_step *s)
 {
-    for (uint32_t i = rec__sent_from(rec, record);
-         i < rec->n_messages && rec->messages[i].made == record; i++) {
-        const struct sim_message *answer = &rec->messages[i].message;
-        if (answer->kind != SIM_MESSAGE_APPEND_RESPONSE || !answer->granted) {
-            continue;
+    return s->r->tip != s->tip_before;
+}
+
+/* Whether the step stores entries of a request, or answers that the log has
+ * them. */
+static bool takes_request(const struct rule_step *s)
+{
+    return changes_log(s) || rules__grants(s, SIM_MESSAGE_APPEND_RESPONSE);
+}
+
+static void say_match(const struct rule_step *s, uint64_t index)
+{
+    sim_text_put(s->how, ", and reports a matching log, though it has ");
+    rec__add_entry_at(s->how, s->rec, s->r->tip, index);
+    sim_text_put(s->how, " where the leader has ");
+}
+
+static bool skips_consistency_check(const struct rule_step *s)
+{
+    struct sim_position prev = s->request.prev;
+    if (s->request.expected == SIM_NO_TIP ||
+        rec__has_entry(s->rec, s->tip_before, prev) || !takes_request(s)) {
+        return false;
+    }
+    if (changes_log(s)) {
+        sim_text_put(s->how, ", though the request follows ");
+        rec__add_place(s->how, prev);
+        sim_text_put(s->how, ", where its own log had ");
+        rec__add_entry_at(s->how, s->rec, s->tip_before, prev.index);
+    } else {
+        say_match(s, prev.index);
+        rec__add_place(s->how, prev);
+    }
+    return true;
+}
+
+/* The first index at which the log after is not as the request would have it.
+ */
+static uint64_t first_difference(const struct rule_step *s)
+{
+    const struct sim_log_tree *tree = s->rec->tree;
+    uint64_t index = s->request.end;
+    while (index > 1 &&
+           sim_log_tree_ancestor(tree, s->r->tip, index - 1) !=
+               sim_log_tree_ancestor(tree, s->request.expected, index - 1)) {
+        index--;
+    }
+    return index;
+}
+
+static bool keeps_conflict(const struct rule_step *s)
+{
+    const struct sim_recorder *rec = s->rec;
+    sim_tip expected = s->request.expected;
+    if (expected == SIM_NO_TIP ||
+        sim_log_tree_contains(rec->tree, s->r->tip, expected) ||
+        !takes_request(s)) {
+        return false;
+    }
+    uint64_t index = first_difference(s);
+    if (changes_log(s)) {
+        sim_tip other = sim_log_tree_ancestor(rec->tree, expected, index);
+        bool alike = rec__has_entry(rec, s->r->tip,
+                                    sim_log_tree_position(rec->tree, other));
+        sim_text_put(s->how, ", though ");
+        if (index < s->request.end) {
+            sim_text_put(s->how, "it keeps ");
+            rec__add_entry_at(s->how, rec, s->r->tip, index);
+            sim_text_put(s->how, " where ");
         }
-        if (!has_previous(rec, request)) {
-            sim_text_add(text, ", and reports a matching log, though it has ");
-            rec__add_entry_at(text, rec, request->before, request->prev.index);
-            sim_text_add(text, " where the leader has ");
-            rec__add_place(text, request->prev);
-            return WHY_CONSISTENCY_CHECK;
+        sim_text_add(s->how, "the leader has %s", alike ? "another " : "");
+    } else {
+        say_match(s, index);
+    }
+    rec__add_entry_at(s->how, rec, expected, index);
+    return true;
+}
+
+static bool appends_more(const struct rule_step *s)
+{
+    if (s->request.expected == SIM_NO_TIP || !changes_log(s)) {
+        return false;
+    }
+    uint64_t last = sim_log_tree_position(s->rec->tree, s->r->tip).index;
+    return last > s->request.end &&
+           last > sim_log_tree_position(s->rec->tree, s->tip_before).index &&
+           rules__say(s->how,
+                      ", though the request has entries up to %" PRIu64 " only",
+                      s->request.end);
+}
+
+/* The log before and what was sent are the same where both have an entry. */
+static bool deletes_match(const struct rule_step *s)
+{
+    const struct sim_log_tree *tree = s->rec->tree;
+    if (s->request.expected == SIM_NO_TIP ||
+        sim_log_tree_contains(tree, s->r->tip, s->tip_before)) {
+        return false;
+    }
+    uint64_t end = sim_log_tree_position(tree, s->tip_before).index;
+    end = s->request.end < end ? s->request.end : end;
+    return sim_log_tree_ancestor(tree, s->tip_before, end) ==
+               sim_log_tree_ancestor(tree, s->request.expected, end) &&
+           rules__say(s->how,
+                      ", though none of them conflicted with the request");
+}
+
+/* --- by itself ----------------------------------------------------------- */
+
+static bool leader_deletes(const struct rule_step *s)
+{
+    return changes_log(s) && s->after->role == SIM_LEADER &&
+           rec__has_role(s->before, SIM_LEADER, s->after->hard_state.term) &&
+           !sim_log_tree_contains(s->rec->tree, s->r->tip, s->tip_before) &&
+           rules__say(s->how, ", though it is the leader");
+}
+
+static bool deletes_committed(const struct rule_step *s)
+{
+    if (!changes_log(s) || s->before->commit_index == 0) {
+        return false;
+    }
+    sim_tip held = rec__commit_tip(s->rec, s->r->before);
+    if (sim_log_tree_contains(s->rec->tree, s->r->tip, held)) {
+        return false;
+    }
+    sim_text_put(s->how, ", though ");
+    rec__add_place(s->how, sim_log_tree_position(s->rec->tree, held));
+    return rules__say(s->how, " was already committed");
+}
+
+/* --- members ------------------------------------------------------------- */
+
+/* A configuration in a log, and the one before it. */
+struct change {
+    sim_tip former;
+    const struct sim_configuration *from, *to; /* NULL: it cannot be read */
+};
+
+/* False if only learners change with `entry`: they decide nothing. */
+static bool changes_voters(const struct sim_recorder *rec, sim_tip entry,
+                           struct change *change)
+{
+    change->former = sim_log_tree_configuration(
+        rec->tree, sim_log_tree_parent(rec->tree, entry));
+    change->from = rec__members(rec, change->former);
+    change->to = rec__members(rec, entry);
+    return change->from == NULL || change->to == NULL ||
+           !sim_configuration_same_voters(change->from, change->to);
+}
+
+/* Whether a leader begins a change of the voters in the step. */
+static bool begins_change(const struct rule_step *s, struct change *change)
+{
+    if (!changes_log(s) || s->after->role != SIM_LEADER) {
+        return false;
+    }
+    sim_tip latest = sim_log_tree_configuration(s->rec->tree, s->r->tip);
+    return latest != sim_log_tree_configuration(s->rec->tree, s->tip_before) &&
+           latest != SIM_ROOT && changes_voters(s->rec, latest, change);
+}
+
+static bool changes_too_much(const struct rule_step *s)
+{
+    struct change change;
+    if (!begins_change(s, &change) || change.from == NULL ||
+        change.to == NULL) {
+        return false;
+    }
+    const char *wrong = sim_configuration_misstep(change.from, change.to);
+    if (wrong == NULL) {
+        return false;
+    }
+    sim_text_put(s->how, ", though the previous members are ");
+    rec__add_members(s->how, change.from);
+    return rules__say(s->how, ": %s", wrong);
+}
+
+static bool overlaps_change(const struct rule_step *s)
+{
+    struct change change;
+    if (!begins_change(s, &change)) {
+        return false;
+    }
+    struct sim_position place;
+    do {
+        place = sim_log_tree_position(s->rec->tree, change.former);
+        if (place.index <= s->after->commit_index) {
+            return false;
         }
-        if (!sim_log_tree_contains(rec->tree, request->after,
-                                   request->expected)) {
-            uint64_t index = first_difference(rec, request);
-            sim_text_add(text, ", and reports a matching log, though it has ");
-            rec__add_entry_at(text, rec, request->after, index);
-            sim_text_add(text, " where the leader has ");
-            rec__add_entry_at(text, rec, request->expected, index);
-            return WHY_CONFLICT_IS_DELETED;
-        }
-    }
-    return WHY_KEEPS_RULES;
+    } while (!changes_voters(s->rec, change.former, &change));
+    sim_text_put(s->how, ", though the previous change, ");
+    rec__add_place(s->how, place);
+    return rules__say(s->how, ", is not committed (commit index %" PRIu64 ")",
+                      s->after->commit_index);
 }
 
-/* --- by itself ------------------------------------------------------------ */
-
-static enum why_rule of_leader(const struct sim_recorder *rec, uint32_t record,
-                               struct sim_text *text)
+static bool changes_before_own_entry(const struct rule_step *s)
 {
-    const struct rec_record *r = rec__get(rec, record);
-    struct sim_view before = rec__view_before(rec, record);
-    if (before.role == SIM_LEADER && r->view.role == SIM_LEADER &&
-        before.hard_state.term == r->view.hard_state.term &&
-        !sim_log_tree_contains(rec->tree, r->tip,
-                               rec__tip_before(rec, record))) {
-        sim_text_add(text, ", though it is the leader");
-        return WHY_LEADER_APPENDS;
-    }
-    return WHY_KEEPS_RULES;
-}
-
-/* What the node holds committed is in its log from then on. */
-static enum why_rule of_committed(const struct sim_recorder *rec,
-                                  uint32_t record, struct sim_text *text)
-{
-    const struct rec_record *r = rec__get(rec, record);
-    if (r->before == REC_NONE) {
-        return WHY_KEEPS_RULES;
-    }
-    sim_tip held = rec__commit_tip(rec, r->before);
-    if (rec__view_before(rec, record).commit_index == 0 ||
-        sim_log_tree_contains(rec->tree, r->tip, held)) {
-        return WHY_KEEPS_RULES;
-    }
-    sim_text_add(text, ", though ");
-    rec__add_place(text, sim_log_tree_position(rec->tree, held));
-    sim_text_add(text, " was already committed");
-    return WHY_COMMITTED_STAYS;
-}
-
-/* The entry that made the voters what they are in the configuration `entry`, or
- * one that is committed up to `commit_index`. */
-static sim_tip last_change(const struct sim_recorder *rec, sim_tip entry,
-                           uint64_t commit_index)
-{
-    while (sim_log_tree_position(rec->tree, entry).index > commit_index) {
-        sim_tip former = sim_log_tree_configuration(
-            rec->tree, sim_log_tree_parent(rec->tree, entry));
-        const struct sim_configuration *from = rec__members(rec, former);
-        const struct sim_configuration *to = rec__members(rec, entry);
-        if (from == NULL || to == NULL ||
-            !sim_configuration_same_voters(from, to)) {
-            break;
-        }
-        entry = former;
-    }
-    return entry;
-}
-
-static enum why_rule of_change(const struct sim_recorder *rec, uint32_t record,
-                               struct sim_text *text)
-{
-    const struct rec_record *r = rec__get(rec, record);
-    sim_tip latest = sim_log_tree_configuration(rec->tree, r->tip);
-    sim_tip before =
-        sim_log_tree_configuration(rec->tree, rec__tip_before(rec, record));
-    if (r->view.role != SIM_LEADER || latest == before || latest == SIM_ROOT) {
-        return WHY_KEEPS_RULES;
-    }
-    sim_tip former = sim_log_tree_configuration(
-        rec->tree, sim_log_tree_parent(rec->tree, latest));
-    const struct sim_configuration *from = rec__members(rec, former);
-    const struct sim_configuration *to = rec__members(rec, latest);
-    if (from != NULL && to != NULL && sim_configuration_same_voters(from, to)) {
-        return WHY_KEEPS_RULES; /* learners decide nothing */
-    }
-    const char *wrong =
-        from == NULL || to == NULL ? NULL : sim_configuration_misstep(from, to);
-    if (wrong != NULL) {
-        sim_text_add(text, ", though the previous members are ");
-        rec__add_members(text, from);
-        sim_text_add(text, ": %s", wrong);
-        return WHY_CHANGE_BY_MAJORITIES;
-    }
-    struct sim_position place = sim_log_tree_position(
-        rec->tree, last_change(rec, former, r->view.commit_index));
-    if (place.index > r->view.commit_index) {
-        sim_text_add(text, ", though the previous change, ");
-        rec__add_place(text, place);
-        sim_text_add(text, ", is not committed (commit index %" PRIu64 ")",
-                     r->view.commit_index);
-        return WHY_CHANGES_ONE_BY_ONE;
-    }
-    struct sim_position committed =
-        sim_log_tree_position(rec->tree, rec__commit_tip(rec, record));
-    if (committed.term != r->view.hard_state.term) {
-        sim_text_add(text, ", though its last committed entry is ");
-        rec__add_place(text, committed);
-        return WHY_CHANGE_AFTER_OWN_ENTRY;
-    }
-    return WHY_KEEPS_RULES;
+    struct change change;
+    return begins_change(s, &change) && rules__lacks_own_commit(s);
 }
 
 static void add_members_place(struct sim_text *text, struct sim_position place)
@@ -316,56 +289,77 @@ static void add_members_place(struct sim_text *text, struct sim_position place)
     }
 }
 
-static enum why_rule of_members(const struct sim_recorder *rec, uint32_t record,
-                                struct sim_text *text)
+static bool uses_other_members(const struct rule_step *s)
 {
-    const struct rec_record *r = rec__get(rec, record);
-    struct sim_position shown = r->view.configuration;
+    struct sim_position shown = s->after->configuration;
     struct sim_position latest = sim_log_tree_position(
-        rec->tree, sim_log_tree_configuration(rec->tree, r->tip));
+        s->rec->tree, sim_log_tree_configuration(s->rec->tree, s->r->tip));
     if (sim_position_compare(shown, latest) == 0) {
-        return WHY_KEEPS_RULES;
+        return false;
     }
-    sim_text_add(text, ", and uses the configuration of ");
-    add_members_place(text, shown);
-    sim_text_add(text, ", though the latest one in its log is that of ");
-    add_members_place(text, latest);
-    return WHY_LATEST_MEMBERS;
+    sim_text_put(s->how, ", and uses the configuration of ");
+    add_members_place(s->how, shown);
+    sim_text_put(s->how, ", though the latest one in its log is that of ");
+    add_members_place(s->how, latest);
+    return true;
 }
 
-enum why_rule why__breach_of_end(const struct sim_recorder *rec,
-                                 uint32_t record, struct sim_text *text)
-{
-    const struct rec_record *r = rec__get(rec, record);
-    struct sim_position end = sim_log_tree_position(rec->tree, r->tip);
-    bool collects =
-        r->view.role == SIM_LEADER && r->view.last.index > end.index;
-    if (collects || sim_position_compare(r->view.last, end) == 0 ||
-        (rec->refused && r->step == rec->step)) {
-        return WHY_KEEPS_RULES;
-    }
-    sim_text_add(text, ", and shows ");
-    rec__add_place(text, r->view.last);
-    sim_text_add(text, " as its last entry, though the last one it wrote is ");
-    rec__add_place(text, end);
-    return WHY_LOG_AS_WRITTEN;
-}
+static const struct sim_rule rules[] = {
+    {"leader_appends", SIM_SAFETY, REC_OF_LOG,
+     "A leader never overwrites or deletes entries in its own log (paper, "
+     "5.3).",
+     .step = leader_deletes},
+    {"consistency_check", SIM_SAFETY, REC_OF_LOG,
+     "A follower rejects new entries if its log has no entry at the preceding "
+     "index with the term that the leader names (paper, 5.3).",
+     .step = skips_consistency_check},
+    {"conflict_is_deleted", SIM_SAFETY, REC_OF_LOG,
+     "A follower deletes an entry that conflicts with a new one, and all that "
+     "follow it, and appends the entries that it lacks (paper, Figure 2).",
+     .step = keeps_conflict, .hidden_by = SIM_ASSUMES_LATE_MESSAGES},
+    {"appends_what_is_sent", SIM_SAFETY, REC_OF_LOG,
+     "A follower appends the entries of a request that its log does not have, "
+     "each at its own index (paper, Figure 2).",
+     .step = appends_more},
+    {"no_match_is_deleted", SIM_SAFETY, REC_OF_LOG,
+     "A follower deletes entries only if one of them conflicts with a new one "
+     "(paper, Figure 2).",
+     .step = deletes_match},
+    {"committed_stays", SIM_SAFETY, REC_OF_LOG,
+     "A committed entry stays in the log, or in a snapshot that replaces it "
+     "(paper, 5.4; dissertation, 5.1).",
+     .step = deletes_committed},
+    {"change_by_majorities", SIM_SAFETY, REC_OF_LOG,
+     "A membership change adds or removes one voter (dissertation, 4.1), or "
+     "enters a joint configuration of the old and new voters and then leaves "
+     "it for the new ones (4.3).",
+     .step = changes_too_much},
+    {"changes_one_by_one", SIM_SAFETY, REC_OF_LOG,
+     "A leader begins a membership change only when the previous one is "
+     "committed (dissertation, 4.1).",
+     .step = overlaps_change},
+    {"change_after_own_entry", SIM_SAFETY, REC_OF_LOG,
+     "A leader begins a membership change only when an entry of its own term "
+     "is committed (the correction of 2015 to the dissertation, 4.1).",
+     .step = changes_before_own_entry,
+     .hidden_by = SIM_ASSUMES_MEMBERS_AT_COMMIT},
+    {"latest_members", SIM_SAFETY, REC_OF_LOG,
+     "A server uses the latest configuration in its log, committed or not "
+     "(dissertation, 4.1).",
+     .step = uses_other_members, .hidden_by = SIM_ASSUMES_MEMBERS_AT_COMMIT},
+    {"logs_what_is_asked", SIM_SAFETY, REC_OF_LOG,
+     "A leader appends a client's command as it was sent, with its session and "
+     "number, and appends none that it rejects (dissertation, 6.3).",
+     .checks = {{SIM_CHECK_LOGGED_WITHOUT_REQUEST,
+                 ", though no client requested that, or it was rejected"},
+                {SIM_CHECK_LOGGED_DIFFERENT_REQUEST,
+                 ", though the client requested something else"}}},
+    {"change_as_asked", SIM_SAFETY, REC_OF_LOG,
+     "A leader changes the members only as it was asked to (dissertation, "
+     "4.1).",
+     .checks = {{SIM_CHECK_UNREQUESTED_MEMBERS,
+                 ", though nobody requested these members"}}},
+};
 
-enum why_rule why__breach_of_log(const struct sim_recorder *rec,
-                                 uint32_t record, struct sim_text *text)
-{
-    struct request request;
-    enum why_rule rule = of_leader(rec, record, text);
-    if (rule == WHY_KEEPS_RULES && find_request(rec, record, &request)) {
-        rule = request.before != request.after
-                   ? of_changed_log(rec, &request, text)
-                   : of_same_log(rec, record, &request, text);
-    }
-    if (rule == WHY_KEEPS_RULES) {
-        rule = of_committed(rec, record, text);
-    }
-    if (rule == WHY_KEEPS_RULES) {
-        rule = of_change(rec, record, text);
-    }
-    return rule == WHY_KEEPS_RULES ? of_members(rec, record, text) : rule;
-}
+const struct sim_rule_topic rules__log = {"Logs and members", rules,
+                                          sizeof rules / sizeof *rules};

@@ -1,119 +1,135 @@
-/* Messages that leave with a promise that the paper forbids. */
+/* Rules about what a message promises, and what a leader sends. */
 #include <inttypes.h>
 
-#include "sim/rules/rules.h"
+#include "sim/rules/internal.h"
 
-static void add_disk(struct sim_text *text, const struct rec_record *disk)
+/* So many answers show that a follower is there. */
+#define ENOUGH_ANSWERS 3u
+
+/* --- promises ------------------------------------------------------------ */
+
+bool rules__say_disk(const struct rule_message *m)
 {
-    if (disk->disk.vote == SIM_NONE) {
-        sim_text_add(text, "term %" PRIu64 " and no vote", disk->disk.term);
-    } else {
-        sim_text_add(text, "term %" PRIu64 " and a vote for %" PRIu32,
-                     disk->disk.term, disk->disk.vote);
-    }
+    struct sim_hard_state disk = m->disk->disk;
+    sim_text_add(m->how, ", though its disk has term %" PRIu64, disk.term);
+    return disk.vote == SIM_NONE
+               ? rules__say(m->how, " and no vote")
+               : rules__say(m->how, " and a vote for %" PRIu32, disk.vote);
 }
 
 /* A vote that leaves in a later term is of the one in which it was given. */
-static enum why_rule of_vote(const struct sim_recorder *rec,
-                             const struct rec_message *sent,
-                             const struct rec_record *disk, uint32_t candidate,
-                             struct sim_text *text)
+bool rules__lacks_vote(const struct rule_message *m)
 {
+    const struct rec_message *sent = m->sent;
+    bool asks = sent->message.kind == SIM_MESSAGE_VOTE_REQUEST;
+    if (!asks && (sent->message.kind != SIM_MESSAGE_VOTE_RESPONSE ||
+                  !sent->message.granted)) {
+        return false;
+    }
+    struct sim_hard_state disk = m->disk->disk;
     uint64_t term = sent->message.term;
-    bool is_late = disk->disk.term > term &&
-                   (rec__get(rec, sent->made)->view.hard_state.term == term ||
-                    rec__assumes(rec, sent->from, SIM_ASSUMES_LATE_MESSAGES));
-    if (is_late || (disk->disk.term == term && disk->disk.vote == candidate)) {
-        return WHY_KEEPS_RULES;
-    }
-    sim_text_add(text, ", though its disk has ");
-    add_disk(text, disk);
-    return disk->disk.term == term && disk->disk.vote != SIM_NONE
-               ? WHY_ONE_VOTE
-               : WHY_DURABLE_FIRST;
+    bool is_late =
+        disk.term > term &&
+        (m->made->view.hard_state.term == term ||
+         rec__assumes(m->rec, sent->from, SIM_ASSUMES_LATE_MESSAGES));
+    return !is_late &&
+           (disk.term != term || disk.vote != (asks ? sent->from : sent->to));
 }
 
-static bool has_led(const struct sim_recorder *rec, uint32_t record,
-                    uint64_t term)
+/* A refusal promises nothing. */
+static bool is_acknowledgement(const struct sim_message *message)
 {
-    const struct sim_view *view = &rec__get(rec, record)->view;
-    return view->role == SIM_LEADER && view->hard_state.term == term;
+    return message->granted && (message->kind == SIM_MESSAGE_APPEND_RESPONSE ||
+                                message->kind == SIM_MESSAGE_INSTALL_RESPONSE);
 }
 
-static enum why_rule of_match(const struct sim_recorder *rec,
-                              const struct rec_message *sent,
-                              const struct rec_record *disk,
-                              struct sim_text *text)
+static bool promises_term(const struct sim_message *message)
 {
-    sim_tip tip = rec__get(rec, sent->made)->tip;
-    uint64_t match = sent->message.match_index;
-    sim_tip entry = sim_log_tree_ancestor(rec->tree, tip, match);
-    if (entry == SIM_NO_TIP ||
-        !sim_log_tree_contains(rec->tree, disk->tip, entry)) {
-        sim_text_add(text, ", though its disk has ");
-        rec__add_entry_at(text, rec, disk->tip, match);
-        return WHY_DURABLE_FIRST;
-    }
-    uint32_t at = rec__at(rec, sent->to, sent->left);
-    if (at == REC_NONE || !has_led(rec, at, sent->message.term) ||
-        sim_log_tree_contains(rec->tree, rec__get(rec, at)->tip, entry)) {
-        return WHY_KEEPS_RULES;
-    }
-    sim_text_add(text, ", though it has ");
-    rec__add_entry_at(text, rec, tip, match);
-    sim_text_add(text, " where the leader has ");
-    rec__add_entry_at(text, rec, rec__get(rec, at)->tip, match);
-    return WHY_ACKNOWLEDGES_MATCH;
+    return is_acknowledgement(message) ||
+           message->kind == SIM_MESSAGE_APPEND_REQUEST ||
+           message->kind == SIM_MESSAGE_INSTALL_REQUEST ||
+           message->kind == SIM_MESSAGE_READ_REQUEST ||
+           message->kind == SIM_MESSAGE_READ_RESPONSE;
 }
+
+/* Not of messages that come late: a later leader may have replaced the entries.
+ */
+static bool promises_entries(const struct rule_message *m)
+{
+    return is_acknowledgement(&m->sent->message) &&
+           m->sent->message.match_index > 0 &&
+           !rec__assumes(m->rec, m->sent->from, SIM_ASSUMES_LATE_MESSAGES);
+}
+
+/* Whether the log `tip` has the entry that the message acknowledges. */
+static bool has_match(const struct rule_message *m, sim_tip tip)
+{
+    sim_tip entry = sim_log_tree_ancestor(m->rec->tree, m->made->tip,
+                                          m->sent->message.match_index);
+    return entry != SIM_NO_TIP &&
+           sim_log_tree_contains(m->rec->tree, tip, entry);
+}
+
+static bool leaves_too_early(const struct rule_message *m)
+{
+    const struct sim_message *message = &m->sent->message;
+    if (rules__lacks_vote(m) ||
+        (m->disk->disk.term < message->term && promises_term(message))) {
+        return rules__say_disk(m);
+    }
+    if (!promises_entries(m) || has_match(m, m->disk->tip)) {
+        return false;
+    }
+    sim_text_put(m->how, ", though its disk has ");
+    rec__add_entry_at(m->how, m->rec, m->disk->tip, message->match_index);
+    return true;
+}
+
+static bool acknowledges_other_entry(const struct rule_message *m)
+{
+    const struct rec_message *sent = m->sent;
+    uint32_t at =
+        promises_entries(m) ? rec__at(m->rec, sent->to, sent->left) : REC_NONE;
+    if (at == REC_NONE) {
+        return false;
+    }
+    const struct rec_record *leader = rec__get(m->rec, at);
+    if (!rec__has_role(&leader->view, SIM_LEADER, sent->message.term) ||
+        has_match(m, leader->tip)) {
+        return false;
+    }
+    sim_text_put(m->how, ", though it has ");
+    rec__add_entry_at(m->how, m->rec, m->made->tip, sent->message.match_index);
+    sim_text_put(m->how, " where the leader has ");
+    rec__add_entry_at(m->how, m->rec, leader->tip, sent->message.match_index);
+    return true;
+}
+
+/* --- requests of a leader ------------------------------------------------ */
 
 /* The target's acknowledgements are what the leader can know. One that was
  * removed may be in a hurry: there the committed entries are enough. */
-static enum why_rule of_transfer(const struct sim_recorder *rec,
-                                 const struct rec_message *sent,
-                                 struct sim_text *text)
+static bool transfers_too_early(const struct rule_message *m)
 {
-    const struct rec_record *made = rec__get(rec, sent->made);
-    struct sim_position last =
-        made->view.role == SIM_LEADER
-            ? made->view.last
-            : sim_log_tree_position(rec->tree,
-                                    rec__commit_tip(rec, sent->made));
-    struct sim_set has = rec__acknowledged(rec, sent->made, last.index);
-    if (last.index == 0 || sim_set_has(&has, sent->to)) {
-        return WHY_KEEPS_RULES;
+    if (m->sent->message.kind != SIM_MESSAGE_TIMEOUT_NOW) {
+        return false;
     }
-    sim_text_add(text, ", which has not acknowledged ");
-    rec__add_place(text, last);
-    sim_text_add(text, ", the last entry in this log");
-    return WHY_TRANSFER_TO_COMPLETE_LOG;
+    struct sim_position last = m->made->view.role == SIM_LEADER
+                                   ? m->made->view.last
+                                   : rec__last_committed(m->rec, m->sent->made);
+    struct sim_set has = rec__acknowledged(m->rec, m->sent->made, last.index);
+    if (last.index == 0 || sim_set_has(&has, m->sent->to)) {
+        return false;
+    }
+    sim_text_put(m->how, ", which has not acknowledged ");
+    rec__add_place(m->how, last);
+    return rules__say(m->how, ", the last entry in this log");
 }
 
-static enum why_rule of_term(const struct rec_message *sent,
-                             const struct rec_record *disk,
-                             struct sim_text *text)
+static bool names_other_entry(const struct rule_message *m)
 {
-    if (disk->disk.term >= sent->message.term) {
-        return WHY_KEEPS_RULES;
-    }
-    sim_text_add(text, ", though its disk has ");
-    add_disk(text, disk);
-    return WHY_DURABLE_FIRST;
-}
-
-static enum why_rule of_response(const struct sim_recorder *rec,
-                                 const struct rec_message *sent,
-                                 const struct rec_record *disk,
-                                 struct sim_text *text)
-{
-    if (!sent->message.granted) {
-        return WHY_KEEPS_RULES; /* it promises nothing */
-    }
-    enum why_rule rule = of_term(sent, disk, text);
-    bool is_late = rec__assumes(rec, sent->from, SIM_ASSUMES_LATE_MESSAGES);
-    return rule == WHY_KEEPS_RULES && sent->message.match_index > 0 &&
-                   !is_late /* or a later leader may have replaced it since */
-               ? of_match(rec, sent, disk, text)
-               : rule;
+    return rules__is_misplaced(m->rec, m->sent) &&
+           rules__say(m->how, ", though its own log has them elsewhere");
 }
 
 /* Whether the disk of a voter that stores commands has the entry. */
@@ -134,138 +150,155 @@ static bool has_full_copy(const struct sim_recorder *rec, uint32_t record,
     return false;
 }
 
-static enum why_rule of_witness(const struct sim_recorder *rec,
-                                const struct rec_message *sent,
-                                struct sim_text *text)
+static bool sends_witness_first(const struct rule_message *m)
 {
+    const struct sim_recorder *rec = m->rec;
+    const struct sim_message *message = &m->sent->message;
+    if (message->kind != SIM_MESSAGE_APPEND_REQUEST ||
+        message->n_entries == 0) {
+        return false;
+    }
     sim_tip last = sim_log_tree_ancestor(
-        rec->tree, rec__get(rec, sent->made)->tip,
-        sent->message.place.index + sent->message.n_entries);
+        rec->tree, m->made->tip, message->place.index + message->n_entries);
     const struct sim_configuration *members =
         last == SIM_NO_TIP ? NULL : rec__members(rec, last);
-    if (sent->message.n_entries == 0 || members == NULL ||
-        !sim_set_has(&members->witnesses, sent->to) ||
-        has_full_copy(rec, sent->made, members, last)) {
-        return WHY_KEEPS_RULES;
+    if (members == NULL || !sim_set_has(&members->witnesses, m->sent->to) ||
+        has_full_copy(rec, m->sent->made, members, last)) {
+        return false;
     }
-    sim_text_add(text, ", a witness, though no voter with the whole log has ");
-    rec__add_place(text, sim_log_tree_position(rec->tree, last));
-    sim_text_add(text, " on its disk");
-    return WHY_WITNESS_FOLLOWS;
+    sim_text_put(m->how,
+                 ", a witness, though no voter with the whole log has ");
+    rec__add_place(m->how, sim_log_tree_position(rec->tree, last));
+    return rules__say(m->how, " on its disk");
 }
 
-/* The step in which the leader got the question, which is when it looks at what
- * is committed. */
-static uint32_t asked_by(const struct sim_recorder *rec,
-                         const struct rec_message *answer)
+/* --- a follower that lacks entries --------------------------------------- */
+
+/* The answer to an append_request, if it came by the record; NULL. */
+static const struct rec_message *answer_to(const struct sim_recorder *rec,
+                                           const struct rec_message *request,
+                                           uint32_t record)
 {
-    for (uint32_t at = answer->made; at != REC_NONE;
-         at = rec__get(rec, at)->before) {
-        const struct rec_message *sent = rec__input(rec, at);
-        if (sent != NULL && sent->from == answer->to &&
-            sent->message.kind == SIM_MESSAGE_READ_REQUEST) {
-            return at;
+    if (request->arrived == REC_NONE || request->arrived > record) {
+        return NULL;
+    }
+    for (uint32_t i = rec__sent_from(rec, request->arrived);
+         i < rec->n_messages && rec->messages[i].made == request->arrived;
+         i++) {
+        const struct rec_message *answer = &rec->messages[i];
+        if (answer->to == request->from && answer->arrived <= record &&
+            answer->message.term == request->message.term &&
+            answer->message.kind == SIM_MESSAGE_APPEND_RESPONSE) {
+            return answer;
         }
     }
-    return answer->made;
+    return NULL;
 }
 
-/* A leader may confirm a read before it has committed anything in its term if
- * the other server waits for that. */
-static enum why_rule of_allowance(const struct sim_recorder *rec,
-                                  const struct rec_message *sent,
-                                  struct sim_text *text)
+/* Up to where the other node is to get the log: a witness only what is
+ * committed. */
+static uint64_t end_for(const struct sim_recorder *rec, uint32_t record,
+                        uint32_t to)
 {
-    uint64_t term = sent->message.term;
-    if (!sent->message.granted || sent->arrived == REC_NONE ||
-        !has_led(rec, sent->made, term)) {
-        return WHY_KEEPS_RULES;
-    }
-    struct sim_position committed = sim_log_tree_position(
-        rec->tree, rec__commit_tip(rec, asked_by(rec, sent)));
-    const struct rec_record *answer = rec__get(rec, sent->arrived);
-    sim_tip applied = sim_log_tree_ancestor(rec->tree, answer->tip,
-                                            answer->view.last_applied);
-    if (committed.term == term || answer->n_ready == 0 ||
-        applied == SIM_NO_TIP ||
-        sim_log_tree_position(rec->tree, applied).term >= term) {
-        return WHY_KEEPS_RULES;
-    }
-    sim_text_add(text,
-                 ", though the last entry that it had committed when it was "
-                 "asked is ");
-    rec__add_place(text, committed);
-    return WHY_READ_AFTER_OWN_ENTRY;
+    const struct rec_record *r = rec__get(rec, record);
+    const struct sim_configuration *members = rec__members_of(rec, record);
+    return members != NULL && sim_set_has(&members->witnesses, to)
+               ? r->view.commit_index
+               : r->view.last.index;
 }
 
-static enum why_rule of_entries(const struct sim_recorder *rec,
-                                const struct rec_message *sent,
-                                const struct rec_record *disk,
-                                struct sim_text *text)
+/* For long nothing but requests after the same entry: heartbeats that the
+ * follower accepted, or anything that it rejected. */
+static bool repeats_in_vain(const struct rule_step *s, uint32_t number)
 {
-    if (why__is_misplaced(rec, sent)) {
-        sim_text_add(text, ", though its own log has them elsewhere");
-        return WHY_NAMES_PREVIOUS;
+    const struct sim_recorder *rec = s->rec;
+    const struct rec_message *last = &rec->messages[number];
+    uint32_t granted = 0;
+    uint32_t rejected = 0;
+    for (uint32_t i = number + 1; i > 0; i--) {
+        const struct rec_message *sent = &rec->messages[i - 1];
+        if (sent->from != last->from || sent->to != last->to) {
+            continue;
+        }
+        const struct rec_message *answer = answer_to(rec, sent, last->made);
+        bool accepts = answer != NULL && answer->message.granted;
+        granted += accepts ? 1 : 0;
+        rejected += answer != NULL && !accepts ? 1 : 0;
+        if (sent->message.kind != SIM_MESSAGE_APPEND_REQUEST ||
+            sent->message.term != last->message.term ||
+            sent->message.place.index != last->message.place.index ||
+            (sent->message.n_entries > 0 && (answer == NULL || accepts)) ||
+            (granted > 0 && rejected > 0) ||
+            end_for(rec, sent->made, sent->to) <= sent->message.place.index) {
+            break;
+        }
+        uint64_t since_us =
+            s->r->local_us - rec__get(rec, sent->made)->local_us;
+        if (since_us <= 4 * s->machine->options->election_timeout_max_us) {
+            continue;
+        }
+        if (granted + rejected < ENOUGH_ANSWERS) {
+            break;
+        }
+        sim_text_add(s->how, ", and has sent %" PRIu32 " only %s after ",
+                     last->to, granted > 0 ? "heartbeats" : "requests");
+        rec__add_place(s->how, last->message.place);
+        return rules__say(s->how, " for %s, though that %s",
+                          sim_seconds(since_us).text,
+                          granted > 0 ? "lacks what follows" : "rejects them");
     }
-    enum why_rule rule = of_witness(rec, sent, text);
-    return rule == WHY_KEEPS_RULES ? of_term(sent, disk, text) : rule;
+    return false;
 }
 
-static enum why_rule of_message(const struct sim_recorder *rec, uint32_t number,
-                                struct sim_text *text)
+static bool withholds_entries(const struct rule_step *s)
 {
-    const struct rec_message *sent = &rec->messages[number];
-    const struct sim_message *message = &sent->message;
-    const struct rec_record *disk = NULL;
-    if (sent->left_us != SIM_NEVER) {
-        disk = rec__disk(rec, sent->from, sent->left);
+    const struct sim_recorder *rec = s->rec;
+    if (s->r->input != SIM_INPUT_TIMER || s->after->role != SIM_LEADER ||
+        s->machine->options == NULL) {
+        return false;
     }
-    if (disk == NULL) {
-        return WHY_KEEPS_RULES;
+    for (uint32_t i = rec__sent_from(rec, s->record);
+         i < rec->n_messages && rec->messages[i].made == s->record; i++) {
+        const struct rec_message *sent = &rec->messages[i];
+        if (sent->message.kind == SIM_MESSAGE_APPEND_REQUEST &&
+            sent->message.n_entries == 0 && !rec__is_apart(rec, sent) &&
+            sent->message.place.index < end_for(rec, s->record, sent->to) &&
+            repeats_in_vain(s, i)) {
+            return true;
+        }
     }
-    switch (message->kind) {
-    case SIM_MESSAGE_VOTE_REQUEST:
-        return of_vote(rec, sent, disk, sent->from, text);
-    case SIM_MESSAGE_VOTE_RESPONSE:
-        return message->granted ? of_vote(rec, sent, disk, sent->to, text)
-                                : WHY_KEEPS_RULES;
-    case SIM_MESSAGE_APPEND_RESPONSE:
-    case SIM_MESSAGE_INSTALL_RESPONSE:
-        return of_response(rec, sent, disk, text);
-    case SIM_MESSAGE_TIMEOUT_NOW:
-        return of_transfer(rec, sent, text);
-    case SIM_MESSAGE_APPEND_REQUEST:
-        return of_entries(rec, sent, disk, text);
-    case SIM_MESSAGE_INSTALL_REQUEST:
-    case SIM_MESSAGE_READ_REQUEST:
-        return of_term(sent, disk, text);
-    case SIM_MESSAGE_READ_RESPONSE: {
-        enum why_rule rule = of_allowance(rec, sent, text);
-        return rule == WHY_KEEPS_RULES ? of_term(sent, disk, text) : rule;
-    }
-    case SIM_MESSAGE_OTHER:
-    case SIM_MESSAGE_PRE_VOTE_REQUEST:
-    case SIM_MESSAGE_PRE_VOTE_RESPONSE:
-    case SIM_MESSAGE_KIND_COUNT:
-        break;
-    }
-    return WHY_KEEPS_RULES;
+    return false;
 }
 
-/* What follows from a step that is wrong is no fault of its own. */
-enum why_rule why__breach_of_message(const struct sim_recorder *rec,
-                                     uint32_t number, struct sim_text *text)
-{
-    char room[RULES_TEXT_SIZE];
-    struct sim_text of_step = sim_text_in(room, sizeof room);
-    size_t used = text->size;
-    enum why_rule rule = of_message(rec, number, text);
-    if (rule != WHY_KEEPS_RULES &&
-        why__breach_of_step(rec, rec->messages[number].made, &of_step) !=
-            WHY_KEEPS_RULES) {
-        text->size = used;
-        text->bytes[used] = '\0';
-        return WHY_KEEPS_RULES;
-    }
-    return rule;
-}
+static const struct sim_rule rules[] = {
+    {"names_previous", SIM_SAFETY, REC_OF_MESSAGE,
+     "A leader's request names the entry that immediately precedes those it "
+     "carries (paper, Figure 2).",
+     .message = names_other_entry},
+    {"witness_follows", SIM_AVAILABILITY, REC_OF_MESSAGE,
+     "A witness has no commands to pass on, so a leader sends it only entries "
+     "that a voter with the whole log has stored: else they could be lost "
+     "while the witness still refuses its vote to everyone without them "
+     "(paper, 5.4.1).",
+     .message = sends_witness_first},
+    {"transfer_to_complete_log", SIM_AVAILABILITY, REC_OF_MESSAGE,
+     "A leader tells a server to campaign only when that server's log is as "
+     "long as its own (dissertation, 3.10).",
+     .message = transfers_too_early},
+    {"durable_first", SIM_SAFETY, REC_OF_MESSAGE,
+     "A server updates its term, vote and log on stable storage before it "
+     "answers (paper, Figure 2).",
+     .message = leaves_too_early},
+    {"acknowledges_match", SIM_SAFETY, REC_OF_MESSAGE,
+     "A follower acknowledges only entries that its log shares with the "
+     "leader's: those covered by a request that passed the consistency check "
+     "(paper, 5.3).",
+     .message = acknowledges_other_entry},
+    {"sends_what_is_missing", SIM_AVAILABILITY, REC_OF_BREACH,
+     "A leader sends a follower the entries that it lacks until it has stored "
+     "them, and goes further back after each rejection (paper, 5.3).",
+     .step = withholds_entries},
+};
+
+const struct sim_rule_topic rules__messages = {"Messages", rules,
+                                               sizeof rules / sizeof *rules};

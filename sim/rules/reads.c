@@ -1,7 +1,23 @@
-/* Reads that the dissertation forbids to answer. */
+/* Rules about reads. */
 #include <inttypes.h>
 
-#include "sim/rules/rules.h"
+#include "sim/rules/internal.h"
+
+/* Whether the node was not the leader when the read arrived. */
+static bool is_forwarded(const struct rule_step *s, uint32_t asked)
+{
+    return rec__get(s->rec, asked)->view.role != SIM_LEADER;
+}
+
+/* Whether it was, and still leads that term. */
+static bool still_leads(const struct rule_step *s, uint32_t asked)
+{
+    return s->after->role == SIM_LEADER &&
+           rec__has_role(&rec__get(s->rec, asked)->view, SIM_LEADER,
+                         s->after->hard_state.term);
+}
+
+/* --- leases -------------------------------------------------------------- */
 
 /* Another node that leads a later term by then; SIM_NONE. */
 static uint32_t later_leader(const struct sim_recorder *rec, uint32_t record,
@@ -81,21 +97,24 @@ static void add_basis(struct sim_text *text, const struct sim_recorder *rec,
 {
     const struct rec_record *r = rec__get(rec, record);
     uint32_t basis = find_basis(rec, record);
-    char room[RULES_TEXT_SIZE] = "";
-    struct sim_text words = sim_text_in(room, sizeof room);
+    char clock[128];
+    struct sim_text words = sim_text_in(clock, sizeof clock);
     if (basis == REC_NONE) {
         return;
     }
     rec__add_clock(&words, rec, r->node, r->time_us);
     sim_text_add(text,
-                 "; it had sent the latest message that a majority answered ");
-    sim_text_put(text,
-                 sim_seconds(r->time_us - rec__get(rec, basis)->time_us).text);
-    sim_text_add(text, " earlier (");
-    sim_text_put(
-        text, sim_seconds(r->local_us - rec__get(rec, basis)->local_us).text);
-    sim_text_add(text, " by its own clock%s%s)",
-                 room[0] != '\0' ? ", which " : "", room);
+                 "; it had sent the latest message that a majority answered %s "
+                 "earlier (%s by its own clock%s%s)",
+                 sim_seconds(r->time_us - rec__get(rec, basis)->time_us).text,
+                 sim_seconds(r->local_us - rec__get(rec, basis)->local_us).text,
+                 words.size > 0 ? ", which " : "", clock);
+}
+
+static bool spoils_leases(const struct sim_recorder *rec, uint32_t record)
+{
+    const struct sim_rule *rule = sim_rules_check_record(rec, record, NULL);
+    return rule != NULL && rule->leases_rely;
 }
 
 /* Whether leases count on it that a vote of the election was refused, or not
@@ -104,38 +123,78 @@ static bool was_elected_early(const struct sim_recorder *rec, uint32_t elected)
 {
     for (uint32_t at = elected; at != REC_NONE;
          at = rec__get(rec, at)->before) {
-        const struct rec_message *sent = rec__input(rec, at);
-        char room[RULES_TEXT_SIZE];
-        struct sim_text text = sim_text_in(room, sizeof room);
+        const struct rec_message *vote = rec__input(rec, at);
         if (rec__get(rec, at)->view.hard_state.term !=
             rec__get(rec, elected)->view.hard_state.term) {
             break;
         }
-        if (why__breach_of_step(rec, at, &text) == WHY_TOLD_BY_LEADER) {
-            return true;
-        }
-        if (sent != NULL && sent->message.granted &&
-            sent->message.kind == SIM_MESSAGE_VOTE_RESPONSE &&
-            why__breach_of_step(rec, sent->made, &text) == WHY_HEEDS_LEADER) {
+        if (spoils_leases(rec, at) ||
+            (vote != NULL && vote->message.granted &&
+             vote->message.kind == SIM_MESSAGE_VOTE_RESPONSE &&
+             spoils_leases(rec, vote->made))) {
             return true;
         }
     }
     return false;
 }
 
-static enum why_rule of_lease(const struct sim_recorder *rec, uint32_t record,
-                              struct sim_text *text)
+static bool outlasts_lease(const struct rule_step *s, uint32_t asked)
 {
-    uint64_t term;
-    uint32_t other = later_leader(rec, record, &term);
-    if (other == SIM_NONE ||
-        was_elected_early(rec, rec__led(rec, other, term, record))) {
-        return WHY_KEEPS_RULES;
+    if (asked != s->record || !s->r->lease || !still_leads(s, asked)) {
+        return false;
     }
-    sim_text_add(text, ", though %" PRIu32 " already leads term %" PRIu64,
+    uint64_t term;
+    uint32_t other = later_leader(s->rec, asked, &term);
+    if (other == SIM_NONE ||
+        was_elected_early(s->rec, rec__led(s->rec, other, term, asked))) {
+        return false;
+    }
+    sim_text_add(s->how, ", though %" PRIu32 " already leads term %" PRIu64,
                  other, term);
-    add_basis(text, rec, record);
-    return WHY_LEASE_EXCLUDES_LEADERS;
+    add_basis(s->how, s->rec, asked);
+    return true;
+}
+
+/* --- what has to be applied ---------------------------------------------- */
+
+/* What was committed at the leader when the first such request came there;
+ * 0: none came. */
+static uint64_t least_committed(const struct sim_recorder *rec, uint32_t record,
+                                uint32_t asked)
+{
+    uint64_t least = UINT64_MAX;
+    for (uint32_t i = rec__sent_from(rec, asked);
+         i < rec->n_messages && rec->messages[i].made < record; i++) {
+        const struct rec_message *sent = &rec->messages[i];
+        if (sent->from == rec__get(rec, record)->node &&
+            sent->message.kind == SIM_MESSAGE_READ_REQUEST &&
+            sent->arrived != REC_NONE && sent->arrived < record) {
+            uint64_t committed =
+                rec__view_before(rec, sent->arrived).commit_index;
+            least = committed < least ? committed : least;
+        }
+    }
+    return least == UINT64_MAX ? 0 : least;
+}
+
+static bool reads_unapplied(const struct rule_step *s, uint32_t asked)
+{
+    uint64_t applied = s->after->last_applied;
+    if (is_forwarded(s, asked)) {
+        uint64_t least = least_committed(s->rec, s->record, asked);
+        return applied < least &&
+               rules__say(
+                   s->how,
+                   "; but it has applied only up to %" PRIu64
+                   ", and the leader it asked had committed up to %" PRIu64,
+                   applied, least);
+    }
+    uint64_t committed = rec__get(s->rec, asked)->view.commit_index;
+    return applied < committed && still_leads(s, asked) &&
+           rules__say(s->how,
+                      "; but it has applied only up to %" PRIu64
+                      ", and %" PRIu64 " was committed when the read arrived",
+                      applied, committed);
 }
 
 /* The least term of the leaders that allowed a read of the node meanwhile;
@@ -156,133 +215,129 @@ static uint64_t allowing_term(const struct sim_recorder *rec, uint32_t record,
     return least;
 }
 
-/* What was committed at the leader when the first such request came there;
- * UINT64_MAX: none came. */
-static uint64_t least_committed(const struct sim_recorder *rec, uint32_t record,
-                                uint32_t asked)
+/* Whether the node has applied no entry of that term by the record. */
+static bool is_behind_term(const struct sim_recorder *rec,
+                           const struct rec_record *r, uint64_t term)
 {
-    uint64_t least = UINT64_MAX;
-    for (uint32_t i = rec__sent_from(rec, asked);
-         i < rec->n_messages && rec->messages[i].made < record; i++) {
-        const struct rec_message *sent = &rec->messages[i];
-        if (sent->from == rec__get(rec, record)->node &&
-            sent->message.kind == SIM_MESSAGE_READ_REQUEST &&
-            sent->arrived != REC_NONE && sent->arrived < record) {
-            uint64_t committed =
-                rec__view_before(rec, sent->arrived).commit_index;
-            least = committed < least ? committed : least;
-        }
-    }
-    return least;
-}
-
-/* The leader said so before it knew what is committed. */
-static bool was_confirmed_early(const struct sim_recorder *rec, uint32_t record)
-{
-    const struct rec_message *sent = rec__input(rec, record);
-    char room[RULES_TEXT_SIZE];
-    struct sim_text text = sim_text_in(room, sizeof room);
-    return sent != NULL && sent->message.kind == SIM_MESSAGE_READ_RESPONSE &&
-           why__breach_of_message(rec, rec__get(rec, record)->received,
-                                  &text) != WHY_KEEPS_RULES;
-}
-
-/* A follower forwards the read. It may be allowed before the leader has
- * committed an entry of its own term, if it waits for that one to be applied
- * here. */
-static enum why_rule of_forwarded(const struct sim_recorder *rec,
-                                  uint32_t record, uint32_t asked,
-                                  struct sim_text *text)
-{
-    const struct rec_record *r = rec__get(rec, record);
-    struct sim_set doubtful;
-    struct sim_set heard = rec__heard_from(rec, asked, record, &doubtful);
-    heard = sim_set_union(&heard, &doubtful);
-    if (sim_set_count(&heard) == 1 && r->view.role != SIM_LEADER &&
-        rec__get(rec, asked)->view.hard_state.term == r->view.hard_state.term) {
-        sim_text_add(
-            text, ", though it has heard from no other server since the read "
-                  "arrived");
-        return WHY_FOLLOWER_ASKS;
-    }
-    uint64_t least = least_committed(rec, record, asked);
-    if (least != UINT64_MAX && r->view.last_applied < least) {
-        sim_text_add(text,
-                     "; but it has applied only up to %" PRIu64
-                     ", and the leader it asked had committed up to %" PRIu64,
-                     r->view.last_applied, least);
-        return WHY_READ_OF_APPLIED;
-    }
-    uint64_t term = allowing_term(rec, record, asked);
     sim_tip applied =
         sim_log_tree_ancestor(rec->tree, r->tip, r->view.last_applied);
-    if (term == UINT64_MAX || applied == SIM_NO_TIP ||
-        sim_log_tree_position(rec->tree, applied).term >= term ||
-        was_confirmed_early(rec, record)) {
-        return WHY_KEEPS_RULES;
-    }
-    sim_text_add(text,
-                 ", though it has applied no entry of term %" PRIu64
-                 ", whose leader confirmed the read",
-                 term);
-    return WHY_READ_AFTER_OWN_ENTRY;
+    return applied != SIM_NO_TIP &&
+           sim_log_tree_position(rec->tree, applied).term < term;
 }
 
-/* Whether a majority had answered the leader at some moment since it was asked,
- * by the members in its log then: they may have changed before it could answer.
- */
-static bool was_confirmed(const struct sim_recorder *rec, uint32_t record,
-                          uint32_t asked)
+/* A forwarded read may be allowed before the leader has committed an entry of
+ * its own term, if it waits for that one to be applied here. Where it does not
+ * even wait for what was committed, or the leader's message is wrong, that is
+ * the breach. */
+static bool reads_before_own_entry(const struct rule_step *s, uint32_t asked)
 {
-    for (uint32_t at = record; at != REC_NONE && at >= asked;
+    const struct sim_recorder *rec = s->rec;
+    if (!is_forwarded(s, asked)) {
+        return still_leads(s, asked) && rules__lacks_own_commit(s);
+    }
+    uint64_t term = allowing_term(rec, s->record, asked);
+    return term != UINT64_MAX && is_behind_term(rec, s->r, term) &&
+           s->after->last_applied >= least_committed(rec, s->record, asked) &&
+           !(rules__receives(s, SIM_MESSAGE_READ_RESPONSE) &&
+             sim_rules_check_message(rec, s->r->received, NULL) != NULL) &&
+           rules__say(s->how,
+                      ", though it has applied no entry of term %" PRIu64
+                      ", whose leader confirmed the read",
+                      term);
+}
+
+/* The step in which the leader got the question, which is when it looks at what
+ * is committed. */
+static uint32_t asked_by(const struct sim_recorder *rec,
+                         const struct rec_message *answer)
+{
+    for (uint32_t at = answer->made; at != REC_NONE;
          at = rec__get(rec, at)->before) {
-        struct sim_set doubtful;
-        struct sim_set heard = rec__heard_from(rec, asked, at, &doubtful);
-        struct sim_set most = sim_set_union(&heard, &doubtful);
-        const struct sim_configuration *members = rec__members_of(rec, at);
-        if (members == NULL || sim_configuration_is_quorum(members, &most)) {
-            return true;
+        const struct rec_message *sent = rec__input(rec, at);
+        if (sent != NULL && sent->from == answer->to &&
+            sent->message.kind == SIM_MESSAGE_READ_REQUEST) {
+            return at;
         }
     }
-    return false;
+    return answer->made;
 }
 
-static enum why_rule of_one(const struct sim_recorder *rec, uint32_t record,
-                            uint32_t asked, struct sim_text *text)
+static bool confirms_before_own_entry(const struct rule_message *m)
 {
-    const struct rec_record *r = rec__get(rec, record);
-    const struct rec_record *question = rec__get(rec, asked);
-    if (question->view.role != SIM_LEADER) {
-        return of_forwarded(rec, record, asked, text);
+    const struct rec_message *sent = m->sent;
+    uint64_t term = sent->message.term;
+    if (sent->message.kind != SIM_MESSAGE_READ_RESPONSE ||
+        !sent->message.granted || sent->arrived == REC_NONE ||
+        !rec__has_role(&m->made->view, SIM_LEADER, term)) {
+        return false;
     }
-    if (r->view.role != SIM_LEADER ||
-        question->view.hard_state.term != r->view.hard_state.term) {
-        return WHY_KEEPS_RULES;
+    struct sim_position committed =
+        rec__last_committed(m->rec, asked_by(m->rec, sent));
+    const struct rec_record *answer = rec__get(m->rec, sent->arrived);
+    if (committed.term == term || answer->n_ready == 0 ||
+        !is_behind_term(m->rec, answer, term)) {
+        return false;
     }
-    if (sim_log_tree_position(rec->tree, rec__commit_tip(rec, record)).term !=
-        r->view.hard_state.term) {
-        sim_text_add(text, ", though its last committed entry is ");
-        rec__add_place(text, sim_log_tree_position(
-                                 rec->tree, rec__commit_tip(rec, record)));
-        return WHY_READ_AFTER_OWN_ENTRY;
+    sim_text_put(
+        m->how,
+        ", though the last entry that it had committed when it was asked is ");
+    rec__add_place(m->how, committed);
+    return true;
+}
+
+/* --- which nodes have to be heard ---------------------------------------- */
+
+/* All that may have answered a message sent since the read arrived. */
+static struct sim_set heard_at_most(const struct sim_recorder *rec,
+                                    uint32_t asked, uint32_t record)
+{
+    struct sim_set doubtful;
+    struct sim_set heard = rec__heard_from(rec, asked, record, &doubtful);
+    return sim_set_union(&heard, &doubtful);
+}
+
+static bool reads_alone(const struct rule_step *s, uint32_t asked)
+{
+    if (!is_forwarded(s, asked) || s->after->role == SIM_LEADER ||
+        rec__get(s->rec, asked)->view.hard_state.term !=
+            s->after->hard_state.term) {
+        return false;
     }
-    if (r->view.last_applied < question->view.commit_index) {
-        sim_text_add(text,
-                     "; but it has applied only up to %" PRIu64 ", and %" PRIu64
-                     " was committed when the read arrived",
-                     r->view.last_applied, question->view.commit_index);
-        return WHY_READ_OF_APPLIED;
+    struct sim_set heard = heard_at_most(s->rec, asked, s->record);
+    return sim_set_count(&heard) == 1 &&
+           rules__say(s->how, ", though it has heard from no other server "
+                              "since the read arrived");
+}
+
+/* A majority has to have answered at some moment since the read arrived, by the
+ * members in the log then: they may have changed before it could be answered.
+ */
+static bool reads_unconfirmed(const struct rule_step *s, uint32_t asked)
+{
+    const struct sim_recorder *rec = s->rec;
+    if (!still_leads(s, asked) || rec__get(rec, asked)->lease) {
+        return false;
     }
-    if (question->lease) {
-        return asked == record ? of_lease(rec, record, text) : WHY_KEEPS_RULES;
+    for (uint32_t at = s->record; at != REC_NONE && at >= asked;
+         at = rec__get(rec, at)->before) {
+        struct sim_set heard = heard_at_most(rec, asked, at);
+        const struct sim_configuration *members = rec__members_of(rec, at);
+        if (members == NULL || sim_configuration_is_quorum(members, &heard)) {
+            return false;
+        }
     }
-    if (was_confirmed(rec, record, asked)) {
-        return WHY_KEEPS_RULES;
-    }
-    sim_text_add(text,
-                 ", though no majority has answered a message that it sent "
-                 "after the read arrived");
-    return WHY_READ_CONFIRMED;
+    return rules__say(s->how, ", though no majority has answered a message "
+                              "that it sent after the read arrived");
+}
+
+/* --- answers ------------------------------------------------------------- */
+
+static bool witness_reads(const struct rule_step *s)
+{
+    const struct sim_configuration *members =
+        s->r->n_ready > 0 ? rec__members_of(s->rec, s->record) : NULL;
+    return members != NULL && sim_set_has(&members->witnesses, s->r->node) &&
+           rules__say(s->how, ", though it is a witness");
 }
 
 /* Whether the read could have been answered by the record: its leader has what
@@ -306,40 +361,53 @@ static bool was_possible(const struct sim_recorder *rec, uint32_t asked,
 }
 
 /* Nothing came of the read, though the node went on for long. */
-static enum why_rule of_silence(const struct sim_recorder *rec, uint32_t record,
-                                struct sim_text *text)
+static bool never_answers(const struct rule_step *s)
 {
-    const struct rec_record *r = rec__get(rec, record);
-    const struct sim_node_options *options = rec->machines[r->node].options;
-    uint32_t last = rec->latest[r->node];
-    if (r->input != SIM_INPUT_READ || r->answered || options == NULL ||
-        rec__get(rec, last)->local_us <
-            r->local_us + 4 * options->election_timeout_max_us ||
-        rec__crash_between(rec, r->node, record, last) != REC_NONE ||
-        !was_possible(rec, record, last)) {
-        return WHY_KEEPS_RULES;
+    const struct sim_node_options *options = s->machine->options;
+    if (s->r->input != SIM_INPUT_READ || s->r->answered || options == NULL) {
+        return false;
     }
-    sim_text_add(text, ", and never answers it");
-    return WHY_ANSWERS_READS;
+    uint32_t last = s->rec->latest[s->r->node];
+    return rec__get(s->rec, last)->local_us >=
+               s->r->local_us + 4 * options->election_timeout_max_us &&
+           rec__crash_between(s->rec, s->r->node, s->record, last) ==
+               REC_NONE &&
+           was_possible(s->rec, s->record, last) &&
+           rules__say(s->how, ", and never answers it");
 }
 
-enum why_rule why__breach_of_read(const struct sim_recorder *rec,
-                                  uint32_t record, struct sim_text *text)
-{
-    const struct rec_record *r = rec__get(rec, record);
-    const struct sim_configuration *members = rec__members_of(rec, record);
-    if (r->n_ready > 0 && members != NULL &&
-        sim_set_has(&members->witnesses, r->node)) {
-        sim_text_add(text, ", though it is a witness");
-        return WHY_WITNESS_HAS_NO_STATE;
-    }
-    enum why_rule rule = of_silence(rec, record, text);
-    for (size_t i = 0;
-         i < rec__get(rec, record)->n_ready && rule == WHY_KEEPS_RULES; i++) {
-        uint32_t asked = rec__asked(rec, record, i);
-        if (asked != REC_NONE) {
-            rule = of_one(rec, record, asked, text);
-        }
-    }
-    return rule;
-}
+static const struct sim_rule rules[] = {
+    {"witness_has_no_state", SIM_SAFETY, REC_OF_ANSWER,
+     "Reads are answered from the state machine (dissertation, 6.4), which a "
+     "witness does not have.",
+     .step = witness_reads,
+     .checks = {{SIM_CHECK_READY_WITHOUT_STATE,
+                 ", though it does not have all commands, like a witness"}}},
+    {"answers_reads", SIM_AVAILABILITY, REC_OF_QUESTION,
+     "A server answers a read once a leader has confirmed it, or rejects it "
+     "(dissertation, 6.4).",
+     .step = never_answers},
+    {"follower_asks", SIM_SAFETY, REC_OF_ANSWER,
+     "A follower answers a read only after it has asked the leader how far it "
+     "has to apply the log for that (dissertation, 6.4).",
+     .read = reads_alone},
+    {"read_after_own_entry", SIM_SAFETY, REC_OF_ANSWER,
+     "A leader serves reads only once an entry of its own term is committed "
+     "(dissertation, 6.4).",
+     .read = reads_before_own_entry, .message = confirms_before_own_entry},
+    {"read_of_applied", SIM_SAFETY, REC_OF_ANSWER,
+     "A read waits until the state machine has applied everything that was "
+     "committed when the read arrived (dissertation, 6.4).",
+     .read = reads_unapplied},
+    {"lease_excludes_leaders", SIM_SAFETY, REC_OF_ANSWER,
+     "A lease lasts no longer than other servers certainly refuse to elect "
+     "another leader (dissertation, 6.4.1).",
+     .read = outlasts_lease},
+    {"read_confirmed", SIM_SAFETY, REC_OF_ANSWER,
+     "A leader answers a read only after a majority has answered a message "
+     "that it sent after the read arrived (dissertation, 6.4).",
+     .read = reads_unconfirmed},
+};
+
+const struct sim_rule_topic rules__reads = {"Reads", rules,
+                                            sizeof rules / sizeof *rules};

@@ -1,31 +1,43 @@
-/* Terms, votes and elections that the paper forbids. */
+/* Rules about terms, votes and elections. */
 #include <inttypes.h>
 
-#include "sim/rules/rules.h"
+#include "sim/rules/internal.h"
+
+/* --- terms --------------------------------------------------------------- */
+
+static bool term_falls_at_start(const struct rule_step *s)
+{
+    return s->after->hard_state.term < s->r->disk.term &&
+           rules__say(s->how, ", but starts with term %" PRIu64,
+                      s->after->hard_state.term);
+}
+
+static bool term_falls(const struct rule_step *s)
+{
+    return s->after->hard_state.term < s->before->hard_state.term &&
+           rules__say(s->how, ", though it was in term %" PRIu64,
+                      s->before->hard_state.term);
+}
 
 /* Whether the node may ignore a candidate, because it leads or hears a leader
  * (dissertation, 4.2.3), or may have made a promise that leases count on. */
-static bool may_ignore_candidates(const struct sim_recorder *rec,
-                                  uint32_t record)
+static bool may_ignore_candidates(const struct rule_step *s)
 {
-    const struct rec_machine *machine =
-        &rec->machines[rec__get(rec, record)->node];
-    struct sim_view before = rec__view_before(rec, record);
-    bool never = machine->options != NULL &&
-                 (machine->type->features & SIM_FEATURE_CHECK_QUORUM) != 0 &&
-                 !machine->options->check_quorum;
+    const struct sim_node_options *options = s->machine->options;
+    bool never = options != NULL && !options->check_quorum &&
+                 (s->machine->type->features & SIM_FEATURE_CHECK_QUORUM) != 0;
     return !never &&
-           (before.role == SIM_LEADER || before.leader != SIM_NONE ||
-            machine->options == NULL || machine->options->lease_reads);
+           (s->before->role == SIM_LEADER || s->before->leader != SIM_NONE ||
+            options == NULL || options->lease_reads);
 }
 
 /* Whether the message makes the node, which is in an older term, adopt that of
  * the message. A pre-vote is about a term that nobody is in yet, and its
  * refusal may name the same term; an order to campaign counts only from the
  * leader that the node knows. */
-static bool tells_term(const struct sim_recorder *rec, uint32_t record,
-                       const struct sim_message *message)
+static bool tells_term(const struct rule_step *s)
 {
+    const struct sim_message *message = &s->input->message;
     switch (message->kind) {
     case SIM_MESSAGE_APPEND_REQUEST:
     case SIM_MESSAGE_APPEND_RESPONSE:
@@ -36,10 +48,10 @@ static bool tells_term(const struct sim_recorder *rec, uint32_t record,
     case SIM_MESSAGE_READ_RESPONSE:
         return true;
     case SIM_MESSAGE_VOTE_REQUEST:
-        return !may_ignore_candidates(rec, record);
+        return !may_ignore_candidates(s);
     case SIM_MESSAGE_PRE_VOTE_RESPONSE:
         return !message->granted &&
-               message->term > rec__get(rec, record)->view.hard_state.term + 1;
+               message->term > s->after->hard_state.term + 1;
     case SIM_MESSAGE_OTHER:
     case SIM_MESSAGE_PRE_VOTE_REQUEST:
     case SIM_MESSAGE_TIMEOUT_NOW:
@@ -49,190 +61,214 @@ static bool tells_term(const struct sim_recorder *rec, uint32_t record,
     return false;
 }
 
-static enum why_rule of_term(const struct sim_recorder *rec, uint32_t record,
-                             struct sim_text *text)
+static bool ignores_higher_term(const struct rule_step *s)
 {
-    const struct rec_message *sent = rec__input(rec, record);
-    uint64_t before = rec__view_before(rec, record).hard_state.term;
-    uint64_t after = rec__get(rec, record)->view.hard_state.term;
-    if (after < before) {
-        sim_text_add(text, ", though it was in term %" PRIu64, before);
-        return WHY_TERM_NEVER_FALLS;
-    }
-    if (sent != NULL && sent->message.term > after &&
-        tells_term(rec, record, &sent->message)) {
-        sim_text_add(text,
-                     ", and stays in term %" PRIu64
-                     ", though the message from %" PRIu32
-                     " is of term %" PRIu64,
-                     after, sent->from, sent->message.term);
-        return WHY_HIGHER_TERM_WINS;
-    }
-    return WHY_KEEPS_RULES;
+    uint64_t term = s->after->hard_state.term;
+    return s->input != NULL && s->input->message.term > term && tells_term(s) &&
+           rules__say(s->how,
+                      ", and stays in term %" PRIu64
+                      ", though the message from %" PRIu32
+                      " is of term %" PRIu64,
+                      term, s->input->from, s->input->message.term);
 }
 
-static enum why_rule of_vote(const struct sim_recorder *rec, uint32_t record,
-                             struct sim_text *text)
+/* --- votes --------------------------------------------------------------- */
+
+static bool forgets_vote_at_start(const struct rule_step *s)
 {
-    const struct rec_record *r = rec__get(rec, record);
-    struct sim_view before = rec__view_before(rec, record);
-    struct sim_hard_state had = before.hard_state;
-    struct sim_hard_state has = r->view.hard_state;
-    if (had.term == has.term && had.vote == has.vote) {
-        return WHY_KEEPS_RULES;
-    }
-    if (had.term == has.term && had.vote != SIM_NONE) {
-        sim_text_add(text,
-                     has.vote == SIM_NONE
-                         ? ", and forgets that it voted for %" PRIu32
-                           " in this term"
-                         : ", though it had voted for %" PRIu32 " in this term",
-                     had.vote);
-        return WHY_ONE_VOTE;
-    }
-    const struct rec_message *sent = rec__input(rec, record);
-    if (has.term > had.term && has.vote != SIM_NONE && has.vote != r->node &&
-        (sent == NULL || sent->from != has.vote)) {
-        sim_text_add(text,
-                     ", and %s for %" PRIu32
-                     ", which did not request one in that term",
-                     has.vote == had.vote ? "keeps its old vote" : "has a vote",
-                     has.vote);
-        return WHY_NO_VOTE_IN_NEW_TERM;
-    }
-    if (sent != NULL && sent->message.kind == SIM_MESSAGE_VOTE_REQUEST &&
-        has.vote == sent->from &&
-        sim_position_compare(sent->message.place, before.last) < 0) {
-        sim_text_add(text, ", though its own log is more up-to-date");
-        return WHY_VOTE_FOR_NEWER_LOG;
-    }
-    return WHY_KEEPS_RULES;
+    return s->after->hard_state.term == s->r->disk.term &&
+           s->after->hard_state.vote != s->r->disk.vote &&
+           rules__say(s->how, ", but starts without that vote");
 }
 
-/* A candidate that says that a leader told it to campaign, so that voters
- * forget the leader that they hear. */
-static enum why_rule of_campaign(const struct sim_recorder *rec,
-                                 uint32_t record, struct sim_text *text)
+static bool changes_vote(const struct rule_step *s)
 {
-    uint32_t first = rec__sent_from(rec, record);
-    if (first == rec->n_messages) {
-        return WHY_KEEPS_RULES;
-    }
-    const struct rec_message *request = &rec->messages[first];
-    const struct rec_message *order = rec__input(rec, record);
-    if (request->made != record ||
-        request->message.kind != SIM_MESSAGE_VOTE_REQUEST ||
-        !request->message.granted ||
-        (order != NULL && order->message.kind == SIM_MESSAGE_TIMEOUT_NOW)) {
-        return WHY_KEEPS_RULES;
-    }
-    sim_text_add(text,
-                 "; it tells the voters that its leader told it to campaign, "
-                 "though none did");
-    return WHY_TOLD_BY_LEADER;
+    struct sim_hard_state had = s->before->hard_state;
+    struct sim_hard_state has = s->after->hard_state;
+    return had.vote != has.vote && had.term == has.term &&
+           had.vote != SIM_NONE &&
+           rules__say(s->how, ", %s voted for %" PRIu32 " in this term",
+                      has.vote == SIM_NONE ? "and forgets that it"
+                                           : "though it had",
+                      had.vote);
 }
 
-static bool asks_for_pre_votes(const struct sim_recorder *rec, uint32_t record)
+static bool sends_second_vote(const struct rule_message *m)
+{
+    return rules__lacks_vote(m) &&
+           m->disk->disk.term == m->sent->message.term &&
+           m->disk->disk.vote != SIM_NONE && rules__say_disk(m);
+}
+
+static bool has_unrequested_vote(const struct rule_step *s)
+{
+    struct sim_hard_state had = s->before->hard_state;
+    struct sim_hard_state has = s->after->hard_state;
+    return has.term > had.term && has.vote != SIM_NONE &&
+           has.vote != s->r->node &&
+           (s->input == NULL || s->input->from != has.vote) &&
+           rules__say(s->how,
+                      ", and %s for %" PRIu32
+                      ", which did not request one in that term",
+                      has.vote == had.vote ? "keeps its old vote"
+                                           : "has a vote",
+                      has.vote);
+}
+
+static bool votes_for_older_log(const struct rule_step *s)
+{
+    struct sim_hard_state had = s->before->hard_state;
+    struct sim_hard_state has = s->after->hard_state;
+    return rules__receives(s, SIM_MESSAGE_VOTE_REQUEST) &&
+           (had.term != has.term || had.vote != has.vote) &&
+           has.vote == s->input->from &&
+           sim_position_compare(s->input->message.place, s->before->last) < 0 &&
+           rules__say(s->how, ", though its own log is more up-to-date");
+}
+
+/* --- elections ----------------------------------------------------------- */
+
+/* The message with which the record begins, if it is of this kind; NULL. */
+static const struct rec_message *begins_with(const struct sim_recorder *rec,
+                                             uint32_t record,
+                                             enum sim_message_kind kind)
 {
     uint32_t first = rec__sent_from(rec, record);
     return first < rec->n_messages && rec->messages[first].made == record &&
-           rec->messages[first].message.kind == SIM_MESSAGE_PRE_VOTE_REQUEST;
+                   rec->messages[first].message.kind == kind
+               ? &rec->messages[first]
+               : NULL;
 }
 
-/* Pre-votes of a majority, and no campaign. */
-static enum why_rule of_pre_candidate(const struct sim_recorder *rec,
-                                      uint32_t record, struct sim_text *text)
+/* Voters forget the leader that they hear if a candidate says so. */
+static bool claims_transfer(const struct rule_step *s)
 {
-    const struct rec_record *r = rec__get(rec, record);
-    const struct sim_configuration *members = rec__members_of(rec, record);
+    if (s->after->role != SIM_CANDIDATE ||
+        rules__receives(s, SIM_MESSAGE_TIMEOUT_NOW)) {
+        return false;
+    }
+    const struct rec_message *request =
+        begins_with(s->rec, s->record, SIM_MESSAGE_VOTE_REQUEST);
+    return request != NULL && request->message.granted &&
+           rules__say(s->how,
+                      "; it tells the voters that its leader told it to "
+                      "campaign, though none did");
+}
+
+/* Whether the votes are those of a majority; `words` lead up to them. */
+static bool suffice(const struct rule_step *s, const struct sim_set *votes,
+                    const char *words)
+{
+    const struct sim_configuration *members =
+        rec__members_of(s->rec, s->record);
+    if (members == NULL || !sim_configuration_is_quorum(members, votes)) {
+        return false;
+    }
+    sim_text_put(s->how, words);
+    rec__add_set(s->how, votes);
+    sim_text_put(s->how, " (");
+    rec__add_share(s->how, votes, members);
+    return rules__say(s->how, ")");
+}
+
+static bool stays_candidate(const struct rule_step *s)
+{
+    if (!rules__receives(s, SIM_MESSAGE_VOTE_RESPONSE) ||
+        !s->input->message.granted ||
+        s->input->message.term != s->after->hard_state.term) {
+        return false;
+    }
+    struct sim_set stale;
+    struct sim_set votes = rec__votes(s->rec, s->record, &stale);
+    return suffice(s, &votes,
+                   ", and does not become leader, though it has the votes of ");
+}
+
+static bool miscounts_votes(const struct rule_step *s)
+{
+    if (s->after->role != SIM_LEADER) {
+        return s->after->role == SIM_CANDIDATE && stays_candidate(s);
+    }
+    if (rec__has_role(s->before, SIM_LEADER, s->after->hard_state.term)) {
+        return false;
+    }
+    struct sim_set stale;
+    struct sim_set votes = rec__votes(s->rec, s->record, &stale);
+    const struct sim_configuration *members =
+        rec__members_before(s->rec, s->record);
+    if (members == NULL || sim_configuration_is_quorum(members, &votes)) {
+        return false;
+    }
+    sim_text_put(s->how, ", which is not a majority of ");
+    rec__add_voters(s->how, members);
+    if (!sim_set_is_empty(&stale)) {
+        sim_text_put(s->how, "; ");
+        rec__add_set(s->how, &stale);
+        sim_text_put(s->how, " answered for an older term");
+    }
+    return true;
+}
+
+static bool stays_pre_candidate(const struct rule_step *s)
+{
+    const struct sim_recorder *rec = s->rec;
+    if (s->after->role != SIM_PRE_CANDIDATE ||
+        s->before->role != SIM_PRE_CANDIDATE) {
+        return false;
+    }
     struct sim_set votes = {{0}};
-    sim_set_add(&votes, r->node);
-    for (uint32_t at = record; at != REC_NONE && !asks_for_pre_votes(rec, at);
+    sim_set_add(&votes, s->r->node);
+    for (uint32_t at = s->record;
+         at != REC_NONE &&
+         begins_with(rec, at, SIM_MESSAGE_PRE_VOTE_REQUEST) == NULL;
          at = rec__get(rec, at)->before) {
         const struct rec_message *sent = rec__input(rec, at);
         if (sent != NULL && sent->message.granted &&
             sent->message.kind == SIM_MESSAGE_PRE_VOTE_RESPONSE &&
-            sent->message.term == r->view.hard_state.term + 1) {
+            sent->message.term == s->after->hard_state.term + 1) {
             sim_set_add(&votes, sent->from);
         }
     }
-    if (members == NULL || !sim_configuration_is_quorum(members, &votes)) {
-        return WHY_KEEPS_RULES;
-    }
-    sim_text_add(text,
-                 ", and does not campaign, though it has the pre-votes of ");
-    rec__add_set(text, &votes);
-    sim_text_add(text, " (");
-    rec__add_share(text, &votes, members);
-    sim_text_add(text, ")");
-    return WHY_PRE_VOTES_SUFFICE;
+    return suffice(s, &votes,
+                   ", and does not campaign, though it has the pre-votes of ");
 }
 
-/* Votes of a majority, and no leader. */
-static enum why_rule of_candidate(const struct sim_recorder *rec,
-                                  uint32_t record, struct sim_text *text)
-{
-    const struct rec_record *r = rec__get(rec, record);
-    const struct rec_message *sent = rec__input(rec, record);
-    const struct sim_configuration *members = rec__members_of(rec, record);
-    struct sim_set stale;
-    if (sent == NULL || sent->message.kind != SIM_MESSAGE_VOTE_RESPONSE ||
-        !sent->message.granted ||
-        sent->message.term != r->view.hard_state.term || members == NULL) {
-        return WHY_KEEPS_RULES;
-    }
-    struct sim_set votes = rec__votes(rec, record, &stale);
-    if (!sim_configuration_is_quorum(members, &votes)) {
-        return WHY_KEEPS_RULES;
-    }
-    sim_text_add(text,
-                 ", and does not become leader, though it has the votes of ");
-    rec__add_set(text, &votes);
-    sim_text_add(text, " (");
-    rec__add_share(text, &votes, members);
-    sim_text_add(text, ")");
-    return WHY_MAJORITY_ELECTS;
-}
+static const struct sim_rule rules[] = {
+    {"term_never_falls", SIM_SAFETY, REC_OF_BREACH,
+     "A server's current term increases monotonically (paper, 5.1).",
+     .start = term_falls_at_start, .step = term_falls},
+    {"higher_term_wins", SIM_SAFETY, REC_OF_BREACH,
+     "A server that learns of a higher term adopts it and becomes a follower "
+     "(paper, 5.1).",
+     .step = ignores_higher_term, .hidden_by = SIM_ASSUMES_LATE_MESSAGES},
+    {"one_vote", SIM_SAFETY, REC_OF_VOTE,
+     "A server votes for at most one candidate in a term, also across crashes "
+     "(paper, 5.2).",
+     .start = forgets_vote_at_start, .step = changes_vote,
+     .message = sends_second_vote},
+    {"no_vote_in_new_term", SIM_SAFETY, REC_OF_ROLE,
+     "A server that adopts a new term has not voted in it yet (paper, 5.2).",
+     .step = has_unrequested_vote, .hidden_by = SIM_ASSUMES_LATE_MESSAGES},
+    {"vote_for_newer_log", SIM_SAFETY, REC_OF_VOTE,
+     "A server denies its vote if its own log is more up-to-date than the "
+     "candidate's: if it ends with a later term, or with the same term and is "
+     "longer (paper, 5.4.1).",
+     .step = votes_for_older_log},
+    {"told_by_leader", SIM_SAFETY, REC_OF_ROLE,
+     "A candidate asks voters to forget the leader that they hear only if its "
+     "leader told it to campaign (dissertation, 3.10 and 4.2.3).",
+     .step = claims_transfer, .leases_rely = true,
+     .hidden_by = SIM_ASSUMES_LATE_MESSAGES},
+    {"majority_elects", SIM_SAFETY, REC_OF_ROLE,
+     "A candidate wins an election with votes of its term from a majority of "
+     "the voters (paper, 5.2), and during joint consensus also from a majority "
+     "of the old voters (dissertation, 4.3).",
+     .step = miscounts_votes, .hidden_by = SIM_ASSUMES_LATE_MESSAGES},
+    {"pre_votes_suffice", SIM_AVAILABILITY, REC_OF_BREACH,
+     "A server that has the pre-votes of a majority of the voters campaigns "
+     "(dissertation, 9.6).",
+     .step = stays_pre_candidate},
+};
 
-static enum why_rule of_election(const struct sim_recorder *rec,
-                                 uint32_t record, struct sim_text *text)
-{
-    const struct rec_record *r = rec__get(rec, record);
-    struct sim_view before = rec__view_before(rec, record);
-    if (r->view.role == SIM_CANDIDATE) {
-        enum why_rule rule = of_campaign(rec, record, text);
-        return rule == WHY_KEEPS_RULES ? of_candidate(rec, record, text) : rule;
-    }
-    if (r->view.role == SIM_PRE_CANDIDATE && before.role == SIM_PRE_CANDIDATE) {
-        return of_pre_candidate(rec, record, text);
-    }
-    bool led = before.role == SIM_LEADER &&
-               before.hard_state.term == r->view.hard_state.term;
-    if (led || r->view.role != SIM_LEADER) {
-        return WHY_KEEPS_RULES;
-    }
-    struct sim_set stale;
-    struct sim_set votes = rec__votes(rec, record, &stale);
-    const struct sim_configuration *members = rec__members_before(rec, record);
-    if (members == NULL || sim_configuration_is_quorum(members, &votes)) {
-        return WHY_KEEPS_RULES;
-    }
-    sim_text_add(text, ", which is not a majority of ");
-    rec__add_voters(text, members);
-    if (!sim_set_is_empty(&stale)) {
-        sim_text_add(text, "; ");
-        rec__add_set(text, &stale);
-        sim_text_add(text, " answered for an older term");
-    }
-    return WHY_MAJORITY_ELECTS;
-}
-
-enum why_rule why__breach_of_vote(const struct sim_recorder *rec,
-                                  uint32_t record, struct sim_text *text)
-{
-    enum why_rule rule = of_term(rec, record, text);
-    if (rule == WHY_KEEPS_RULES) {
-        rule = of_vote(rec, record, text);
-    }
-    return rule == WHY_KEEPS_RULES ? of_election(rec, record, text) : rule;
-}
+const struct sim_rule_topic rules__votes = {"Terms and elections", rules,
+                                            sizeof rules / sizeof *rules};

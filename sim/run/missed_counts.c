@@ -274,7 +274,7 @@ void simulation__tell_counts(const struct sim_simulation *simulation,
         snprintf(text, size,
                  "the property was evaluated %" PRIu64
                  " times in this run, and held each time%s",
-                 result->evaluated[scenario->expect.property],
+                 sim_result_evaluated(result, scenario->expect.property),
                  scenario->expect.property == SIM_LINEARIZABILITY
                      ? words_of_leases(scenario)
                      : "");

@@ -56,7 +56,7 @@ static void print_property(FILE *out, const struct report *report,
     const char *hidden =
         sim_property_hidden(property, report->options->simulation.node_type);
     bool violated = result->violated && result->violation.property == property;
-    uint64_t evaluated = result->evaluated[property];
+    uint64_t evaluated = sim_result_evaluated(result, property);
     char text[REPORT_NUMBER_SIZE];
     fputs("    ", out);
     if (violated) {
@@ -88,7 +88,7 @@ static void print_properties(FILE *out, const struct report *report)
         return;
     }
     fprintf(out, "\n  %-62s%16s\n", "property", "times evaluated");
-    for (unsigned i = 0; i < SIM_PROPERTY_COUNT; i++) {
+    for (unsigned i = 0; i < sim_property_count(); i++) {
         print_property(out, report, (enum sim_property)i);
     }
 }

@@ -160,11 +160,12 @@ static void put_properties(struct sim_json_writer *json,
                            const struct sim_result *result)
 {
     sim_json_open_list(json, "properties");
-    for (unsigned i = 0; i < SIM_PROPERTY_COUNT; i++) {
+    for (unsigned i = 0; i < sim_property_count(); i++) {
         sim_json_open_object(json, NULL);
         sim_json_put_text(json, "name",
                           sim_property_name((enum sim_property)i));
-        sim_json_put_number(json, "evaluated", result->evaluated[i]);
+        sim_json_put_number(json, "evaluated",
+                            sim_result_evaluated(result, (enum sim_property)i));
         sim_json_close_object(json);
     }
     sim_json_close_list(json);

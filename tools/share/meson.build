@@ -7,7 +7,7 @@ manual = {
   '1': ['', 'check', 'check-history', 'compare', 'explain', 'help', 'hunt', 'merge', 'replay',
     'run', 'shrink', 'sweep', 'view'],
   '5': ['scenario'],
-  '7': ['nodes', 'situations'],
+  '7': ['nodes', 'properties', 'rules', 'situations'],
 }
 manual_pages = []
 if meson.can_run_host_binaries()

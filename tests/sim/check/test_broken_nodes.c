@@ -302,7 +302,7 @@ Test(broken_nodes, each_defect_breaks_its_property_first)
             cr_assert_eq(result.violation.property, defect->property,
                          "%s, seed %" PRIu64 ": %s", type->name, seed,
                          result.violation.text);
-            cr_assert_gt(result.evaluated[defect->property], 0);
+            cr_assert_gt(sim_result_evaluated(&result, defect->property), 0);
             /* It ends the run at once: after the step that a write which
              * became durable leads to, at most. */
             cr_assert_eq(result.violation.time_us, result.time_us);
@@ -349,7 +349,7 @@ Test(broken_nodes, a_correct_node_holds_in_the_same_runs)
                          "%s, seed %" PRIu64 ": %d %s %s %s", name, seed,
                          (int)result.verdict, result.contract,
                          result.unmet[0].pointer, result.unmet[0].text);
-            cr_assert_gt(result.evaluated[defect->property], 0,
+            cr_assert_gt(sim_result_evaluated(&result, defect->property), 0,
                          "%s, seed %" PRIu64 ": %s is not evaluated", name,
                          seed, sim_property_name(defect->property));
         }
@@ -426,17 +426,19 @@ Test(broken_nodes, defects_show_when_all_happens_at_once)
         cr_assert_eq(result.verdict, SIM_VERDICT_AS_EXPECTED,
                      "seed %" PRIu64 ": %s %s", seed, result.contract,
                      result.violation.text);
-        for (int property = 0; property < SIM_PROPERTY_COUNT; property++) {
-            cr_assert_gt(result.evaluated[property], 0,
-                         "seed %" PRIu64 ": %s is not evaluated", seed,
-                         sim_property_name((enum sim_property)property));
+        for (int property = 0; property < (int)sim_property_count();
+             property++) {
+            cr_assert_gt(
+                sim_result_evaluated(&result, (enum sim_property)property), 0,
+                "seed %" PRIu64 ": %s is not evaluated", seed,
+                sim_property_name((enum sim_property)property));
         }
     }
 }
 
 Test(broken_nodes, every_property_has_a_defect)
 {
-    for (int property = 0; property < SIM_PROPERTY_COUNT; property++) {
+    for (int property = 0; property < (int)sim_property_count(); property++) {
         bool found = false;
         for (size_t i = 0; i < N_DEFECTS; i++) {
             found = found || (int)defects[i].property == property;

@@ -3,6 +3,7 @@
 #include "tests/sim/check/checker_harness.h"
 
 #include <criterion/criterion.h>
+#include <string.h>
 
 /* --- what is legal -------------------------------------------------------- */
 
@@ -225,10 +226,12 @@ Test(checker, linearizability)
 
 Test(checker, names_every_property_once)
 {
-    for (int a = 0; a < SIM_PROPERTY_COUNT; a++) {
+    for (int a = 0; a < (int)sim_property_count(); a++) {
         const char *name = sim_property_name((enum sim_property)a);
         cr_assert_not_null(name);
         cr_assert_not_null(sim_property_title((enum sim_property)a));
+        const char *text = sim_property_text((enum sim_property)a);
+        cr_assert_eq(text[strlen(text) - 1], '.');
         for (int b = 0; b < a; b++) {
             cr_assert_str_neq(name, sim_property_name((enum sim_property)b));
         }

@@ -15,8 +15,7 @@
 static const char *owner_of(enum sim_check check)
 {
     enum sim_property property = sim_check_property(check);
-    return property == SIM_PROPERTY_COUNT ? "contract"
-                                          : sim_property_name(property);
+    return property == SIM_CONTRACT ? "contract" : sim_property_name(property);
 }
 
 /* The first check from `from` on that has the words; SIM_CHECK_COUNT if none
@@ -60,7 +59,7 @@ Test(checks, have_a_name_each)
 
 Test(checks, exist_for_each_property)
 {
-    for (int property = 0; property <= SIM_PROPERTY_COUNT; property++) {
+    for (int property = 0; property < SIM_PROPERTY_COUNT; property++) {
         int count = 0;
         for (int i = 0; i < SIM_CHECK_COUNT; i++) {
             count += (int)sim_check_property((enum sim_check)i) == property;

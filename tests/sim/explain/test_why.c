@@ -1,12 +1,8 @@
 /* Stories of broken nodes tell what is broken; of sound ones, nothing is. */
 #include <criterion/criterion.h>
-#include <inttypes.h>
-#include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
-#include "sim/rules/rules.h"
-#include "sim/run/internal.h"
+#include "sim/record/words.h"
 #include "tests/support/broken_node.h"
 #include "tests/support/broken_run.h"
 #include "tests/support/sim_harness.h"
@@ -123,7 +119,7 @@ static void expect_words(const struct sim_why_story *story,
     }
 }
 
-Test(rec, a_story_names_the_step_that_is_wrong)
+Test(why, a_story_names_the_step_that_is_wrong)
 {
     for (size_t i = 0; i < sizeof tales / sizeof *tales; i++) {
         const struct tale *tale = &tales[i];
@@ -152,7 +148,7 @@ Test(rec, a_story_names_the_step_that_is_wrong)
 }
 
 /* The leader that answers by its lease, and the voters, did nothing wrong. */
-Test(rec, who_trusts_a_false_claim_is_not_blamed)
+Test(why, who_trusts_a_false_claim_is_not_blamed)
 {
     struct told told =
         why_told(SHORT_LEASE, &broken_claims_an_order.base, 1, 0);
@@ -170,7 +166,7 @@ Test(rec, who_trusts_a_false_claim_is_not_blamed)
 }
 
 /* Node 1 claims the same in term 1, and nobody comes to harm. */
-Test(rec, the_broken_step_that_did_harm_is_named)
+Test(why, the_broken_step_that_did_harm_is_named)
 {
     struct told told =
         why_told(SHORT_LEASE, &broken_claims_an_order.base, 1, 24);
@@ -184,7 +180,7 @@ Test(rec, the_broken_step_that_did_harm_is_named)
 /* The few lines have the change of the members that a wrong majority is about,
  * and count by those that ruled when the leader committed: node 1 leaves the
  * joint configuration right after that. */
-Test(rec, the_members_that_decide_are_told)
+Test(why, the_members_that_decide_are_told)
 {
     struct told told =
         why_told("'nodes': 5, 'members': [1, 2, 3], 'duration': '3s',"
@@ -204,7 +200,7 @@ Test(rec, the_members_that_decide_are_told)
 
 /* --- how much is told ----------------------------------------------------- */
 
-Test(rec, few_lines_are_the_nearest_of_all)
+Test(why, few_lines_are_the_nearest_of_all)
 {
     const struct sim_node_type *type = &broken_applies_repetitions.base;
     const char *body =
@@ -228,7 +224,7 @@ Test(rec, few_lines_are_the_nearest_of_all)
     sim_why_story_free(&few.story);
 }
 
-Test(rec, a_run_as_expected_has_no_story)
+Test(why, a_run_as_expected_has_no_story)
 {
     struct told told = why_told(BROKEN_ELECTION, NULL, 1, 24);
     cr_assert_not(told.told);
@@ -236,7 +232,7 @@ Test(rec, a_run_as_expected_has_no_story)
     cr_assert_eq(told.story.n_lines, 0);
 }
 
-Test(rec, a_broken_contract_has_the_story_of_its_step)
+Test(why, a_broken_contract_has_the_story_of_its_step)
 {
     struct told told =
         why_told(BROKEN_BUSY, &broken_writes_with_a_gap.base, 1, 24);
@@ -252,7 +248,7 @@ Test(rec, a_broken_contract_has_the_story_of_its_step)
 
 /* The cut that keeps a node from knowing is a line, with its place in the
  * scenario; of its links only the number. */
-Test(rec, cuts_and_crashes_are_told_with_their_cause)
+Test(why, cuts_and_crashes_are_told_with_their_cause)
 {
     struct told told =
         why_told(BROKEN_STAGE ", 'faults': ["
@@ -270,7 +266,7 @@ Test(rec, cuts_and_crashes_are_told_with_their_cause)
 }
 
 /* Of a cut in one direction, also whom nobody reaches any more. */
-Test(rec, a_cut_has_its_direction)
+Test(why, a_cut_has_its_direction)
 {
     struct told told = why_told("'nodes': 5, 'duration': '3s',"
                                 "'raft': {'pre_vote': false}, 'faults': ["
@@ -283,7 +279,7 @@ Test(rec, a_cut_has_its_direction)
 }
 
 /* A lease that lasts too long by the fault of a clock, long before. */
-Test(rec, a_clock_that_spoils_a_lease_is_told)
+Test(why, a_clock_that_spoils_a_lease_is_told)
 {
     struct told told =
         why_told("'nodes': 3, 'duration': '4s', 'raft': {'lease_reads': true},"
@@ -303,71 +299,8 @@ Test(rec, a_clock_that_spoils_a_lease_is_told)
     sim_why_story_free(&told.story);
 }
 
-/* --- sound runs ----------------------------------------------------------- */
-
-/* None of its steps and messages is one that a rule forbids. */
-static void expect_no_breach(const struct sim_recorder *rec, const char *name,
-                             uint64_t seed)
-{
-    char room[SIM_WHY_LINE_SIZE] = "";
-    for (uint32_t i = 0; i < rec->n_records; i++) {
-        struct sim_text text = sim_text_in(room, sizeof room);
-        cr_assert_eq(
-            why__breach_of_step(rec, i, &text), WHY_KEEPS_RULES,
-            "%s, seed %" PRIu64 ", step %" PRIu64 ", node %" PRIu32 "%s", name,
-            seed, rec->records[i].step, rec->records[i].node, room);
-    }
-    for (uint32_t i = 0; i < rec->n_messages; i++) {
-        struct sim_text text = sim_text_in(room, sizeof room);
-        cr_assert_eq(
-            why__breach_of_message(rec, i, &text), WHY_KEEPS_RULES,
-            "%s, seed %" PRIu64 ", step %" PRIu64 ", node %" PRIu32 "%s", name,
-            seed, rec->messages[i].left_step, rec->messages[i].from, room);
-    }
-}
-
-static void expect_sound(const char *name, uint64_t seeds)
-{
-    char path[128];
-    snprintf(path, sizeof path, "scenarios/%s", name);
-    char *text = harness_read_file(path, NULL);
-    for (uint64_t seed = 1; seed <= seeds; seed++) {
-        struct sim_scenario *scenario = harness_parse(text, seed);
-        struct sim_options options = {
-            .seed = seed,
-            .node_type = &sim_raft_node_type,
-            .checks = true,
-            .explain = true,
-            .max_steps = 5000000,
-        };
-        struct sim_simulation *simulation =
-            sim_simulation_new(scenario, &options);
-        while (sim_simulation_advance(simulation, UINT64_MAX) ==
-               SIM_VERDICT_RUNNING) {
-        }
-        expect_no_breach(simulation->cluster->recorder, name, seed);
-        sim_simulation_free(simulation);
-        sim_scenario_free(scenario);
-    }
-    free(text);
-}
-
-Test(rec, no_step_of_a_sound_run_is_a_breach)
-{
-    expect_sound("swarm.json", 60);
-    expect_sound("swarm-leases.json", 30);
-    expect_sound("swarm-hosts.json", 30);
-    expect_sound("swarm-minority.json", 20);
-    expect_sound("swarm-followers.json", 20);
-    expect_sound("swarm-transfers.json", 20);
-    expect_sound("figure-8.json", 1);
-    expect_sound("lease-within-drift.json", 2);
-    expect_sound("../tests/good_scenarios/read_before_removal.json", 1);
-    expect_sound("../tests/good_scenarios/vote_after_lost_term.json", 1);
-}
-
 /* A majority is one of the voters: learners are no part of it. */
-Test(rec, learners_are_not_told_among_voters)
+Test(why, learners_are_not_told_among_voters)
 {
     char room[SIM_WHY_LINE_SIZE] = "";
     struct sim_text text = sim_text_in(room, sizeof room);
@@ -381,31 +314,4 @@ Test(rec, learners_are_not_told_among_voters)
     text.size = 0;
     rec__add_voters(&text, &members);
     cr_expect_str_eq(room, "voters 1, 3; witness 3");
-}
-
-/* Each has its words, and shows on one side of a step. */
-Test(rec, every_rule_has_a_section)
-{
-    for (int rule = WHY_KEEPS_RULES + 1; rule < WHY_RULE_COUNT; rule++) {
-        const char *text = why__rule_text((enum why_rule)rule);
-        cr_assert_not_null(text, "rule %d", rule);
-        cr_assert(strstr(text, "(paper, ") != NULL ||
-                      strstr(text, "dissertation, ") != NULL,
-                  "%s", text);
-        cr_assert_lt(why__aspect_of_rule((enum why_rule)rule),
-                     REC_ASPECT_COUNT);
-    }
-    for (int property = 0; property < SIM_PROPERTY_COUNT; property++) {
-        const char *text = sim_property_text((enum sim_property)property);
-        cr_assert(text != NULL && text[strlen(text) - 1] == '.');
-    }
-}
-
-/* A rule about what is owed in time is no matter of "keeps_rules". */
-Test(rec, a_rule_guards_safety_or_availability)
-{
-    cr_expect(why__rule_guards_safety(WHY_ONE_VOTE));
-    cr_expect(why__rule_guards_safety(WHY_HEEDS_LEADER)); /* leases */
-    cr_expect_not(why__rule_guards_safety(WHY_TIMER_RUNS_ON));
-    cr_expect_not(why__rule_guards_safety(WHY_PRE_VOTES_SUFFICE));
 }

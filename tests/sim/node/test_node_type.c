@@ -74,10 +74,11 @@ static struct sim_result run_shy(struct sim_node_type type, uint64_t seed)
     cr_assert_eq(result.verdict, SIM_VERDICT_AS_EXPECTED, "seed %d: %s %s %s",
                  (int)seed, result.contract, result.violation.text,
                  result.unmet[0].text);
-    for (int i = 0; i < SIM_PROPERTY_COUNT; i++) {
+    for (int i = 0; i < (int)sim_property_count(); i++) {
         const char *hidden = sim_property_hidden((enum sim_property)i, &type);
-        cr_expect(hidden == NULL || result.evaluated[i] == 0, "%s: %s",
-                  sim_property_name((enum sim_property)i), hidden);
+        cr_expect(hidden == NULL ||
+                      sim_result_evaluated(&result, (enum sim_property)i) == 0,
+                  "%s: %s", sim_property_name((enum sim_property)i), hidden);
     }
     return result;
 }

@@ -1,5 +1,6 @@
 command_sources += files(
   'cmd_help.c',
+  'help_checks.c',
   'help_nodes.c',
   'help_scenario.c',
   'help_schema.c',

@@ -27,7 +27,7 @@ static const char *const other_ends[] = {"crash", "hang", "contract",
                                          "expectation", "not_repeatable"};
 
 #define OTHER_COUNT (sizeof other_ends / sizeof other_ends[0])
-#define END_COUNT (SIM_PROPERTY_COUNT + OTHER_COUNT)
+#define END_COUNT (sim_property_count() + OTHER_COUNT)
 
 /* --- lists of words ------------------------------------------------------- */
 
@@ -90,13 +90,13 @@ static void take_scenario(const char *line, struct corpus_mutant *mutant)
 
 static bool check_expected(const char *path, const char *expected)
 {
-    const char *known[END_COUNT];
+    const char *known[SIM_MAX_PROPERTIES + OTHER_COUNT];
     char word[LINE_SIZE];
     size_t size;
     for (size_t i = 0; i < END_COUNT; i++) {
-        known[i] = i < SIM_PROPERTY_COUNT
+        known[i] = i < sim_property_count()
                        ? sim_property_name((enum sim_property)i)
-                       : other_ends[i - SIM_PROPERTY_COUNT];
+                       : other_ends[i - sim_property_count()];
     }
     for (const char *at; (at = next_word(&expected, &size)) != NULL;) {
         bool found = false;

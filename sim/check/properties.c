@@ -1,0 +1,228 @@
+/* The properties, one row each. Summaries, JSON, scenarios, help and the manual
+ * all take them from here. */
+#undef NDEBUG
+#include <assert.h>
+
+#include "sim/check/internal.h"
+
+/* --- why a type's nodes cannot be checked; NULL: they can ----------------- */
+
+/* The leader is seen from a node's role, or from what it sends. */
+static const char *hides_leaders(const struct sim_node_type *type)
+{
+    bool sees = (type->shows & SIM_SHOWS_ROLE) != 0 || type->classify != NULL;
+    return sees ? NULL
+                : "it does not show its role, and its messages cannot be read";
+}
+
+static const char *hides_term(const struct sim_node_type *type)
+{
+    bool sees =
+        (type->shows & SIM_SHOWS_HARD_STATE) != 0 || type->classify != NULL;
+    return sees ? NULL
+                : "it does not show its term, and its messages cannot be read";
+}
+
+static const char *hides_commit_index(const struct sim_node_type *type)
+{
+    bool sees = (type->shows & SIM_SHOWS_COMMIT_INDEX) != 0;
+    return sees ? NULL : "it does not show its commit index";
+}
+
+/* A disk does not show which nodes were told of a vote. */
+static const char *hides_messages(const struct sim_node_type *type)
+{
+    return type->classify != NULL ? NULL : "its messages cannot be read";
+}
+
+static const char *hides_changes(const struct sim_node_type *type)
+{
+    bool changes = (type->features & SIM_FEATURE_MEMBERS) != 0;
+    return changes ? hides_leaders(type) : "it does not change its members";
+}
+
+static const char *hides_members(const struct sim_node_type *type)
+{
+    bool sees =
+        type->members != NULL || (type->shows & SIM_SHOWS_CONFIGURATION) != 0;
+    return sees ? NULL : "it does not show its members";
+}
+
+static const char *hides_snapshots(const struct sim_node_type *type)
+{
+    bool takes = (type->features & SIM_FEATURE_SNAPSHOTS) != 0;
+    return takes ? NULL : "it does not take snapshots";
+}
+
+/* --- checks of a whole step ----------------------------------------------- */
+
+static void check_applied(struct sim_checker *checker, enum sim_property self,
+                          const struct sim_observation *seen)
+{
+    (void)self;
+    if (sim_observation_has(seen, SIM_OUTPUT_APPLY) ||
+        sim_observation_has(seen, SIM_OUTPUT_RESTORE)) {
+        checker__outputs(checker, seen->node, seen->outputs);
+    }
+}
+
+/* --- the table ------------------------------------------------------------ */
+
+/* A new row goes at the end, and needs no constant. */
+static const struct {
+    const char
+        *name; /* scenarios and saved failures hold it: it never changes */
+    const char *title; /* with the source */
+    const char *text;
+    const char *(*hidden)(const struct sim_node_type *); /* NULL: never */
+    /* Called after each step that nothing else failed. It calls
+     * checker__count() and checker__fail() with `self`. NULL: the property is
+     * checked only where the checker follows what it is about (see internal.h).
+     */
+    void (*step)(struct sim_checker *, enum sim_property self,
+                 const struct sim_observation *);
+} properties[] = {
+    [SIM_ELECTION_SAFETY] =
+        {"election_safety", "Election Safety (paper, Figure 3)",
+         "At most one leader is ever elected in a given term: a voter, with "
+         "the votes of a majority by its log.",
+         .hidden = hides_leaders},
+    [SIM_LEADER_APPEND_ONLY] = {"leader_append_only",
+                                "Leader Append-Only (paper, Figure 3)",
+                                "A leader never overwrites or deletes entries "
+                                "in its log; it only appends new ones.",
+                                .hidden = hides_leaders},
+    [SIM_LOG_MATCHING] = {"log_matching", "Log Matching (paper, Figure 3)",
+                          "If two logs have an entry with the same index and "
+                          "term, they are identical up to it.",
+                          .hidden = NULL},
+    [SIM_LEADER_COMPLETENESS] = {"leader_completeness",
+                                 "Leader Completeness (paper, Figure 3)",
+                                 "An entry that is committed in a term is in "
+                                 "the logs of the leaders of all later terms.",
+                                 .hidden = hides_leaders},
+    [SIM_STATE_MACHINE_SAFETY] =
+        {"state_machine_safety", "State Machine Safety (paper, Figure 3)",
+         "All servers apply the same entry at an index, in the same order.",
+         .hidden = NULL, .step = check_applied},
+    [SIM_ONE_VOTE_PER_TERM] =
+        {"one_vote_per_term", "One Vote per Term (paper, 5.2)",
+         "A server votes at most once in a term, even across crashes.",
+         .hidden = hides_messages},
+    [SIM_MONOTONIC_TERM] =
+        {"monotonic_term", "Monotonic Term (paper, 5.1)",
+         "A server's term never goes back, even across crashes.",
+         .hidden = hides_term},
+    [SIM_MONOTONIC_COMMIT] = {"monotonic_commit",
+                              "Monotonic Commit Index (paper, Figure 2)",
+                              "A server's commit index never goes back between "
+                              "restarts, and never passes the end of its log.",
+                              .hidden = hides_commit_index},
+    [SIM_DURABLE_BEFORE_ACKNOWLEDGED] =
+        {"durable_before_acknowledged",
+         "Durable before Acknowledged (paper, Figure 2)",
+         "A server sends a vote or an acknowledgement only when what it "
+         "promises is durable.",
+         .hidden = hides_messages},
+    [SIM_COMMITTED_ON_QUORUM] =
+        {"committed_on_quorum", "Committed on a Quorum (paper, 5.3)",
+         "An entry that a server has committed is durable on a majority of the "
+         "voters in its log, on both majorities of a joint configuration, and "
+         "on at least one voter that is not a witness. A server that has it "
+         "never drops it in the term of the commit or a later one.",
+         .hidden = NULL},
+    [SIM_ONE_CHANGE_AT_A_TIME] =
+        {"one_change_at_a_time", "One Change at a Time (dissertation, 4.1)",
+         "A leader changes the voters only when the previous change of voters "
+         "and an entry of its own term are committed. It changes one voter at "
+         "a time, or enters a joint configuration with the previous voters, or "
+         "leaves it for the new ones. Learners may change at any time. It "
+         "changes only what it was asked to.",
+         .hidden = hides_changes},
+    [SIM_CONFIGURATION_MATCHES_LOG] =
+        {"configuration_matches_log",
+         "Configuration Matches Log (dissertation, 4.1)",
+         "A server's members are those of the latest configuration in its log, "
+         "committed or not.",
+         .hidden = hides_members},
+    [SIM_SNAPSHOT_OF_COMMITTED] =
+        {"snapshot_of_committed",
+         "Snapshot of Committed Entries (dissertation, 5.1)",
+         "A snapshot covers only committed entries, and never replaces one "
+         "that covers more.",
+         .hidden = hides_snapshots},
+    [SIM_SNAPSHOT_EQUALS_REPLAY] =
+        {"snapshot_equals_replay", "Snapshot Equals Replay (dissertation, 5.1)",
+         "A snapshot has the state and the members that replaying the log up "
+         "to it gives, from the moment at which it is written.",
+         .hidden = hides_snapshots},
+    [SIM_EXACTLY_ONCE] =
+        {"exactly_once", "Exactly Once (dissertation, 6.3)",
+         "A client's command is in the log as it was sent, once for each time "
+         "that a leader accepted it, and never if it was rejected. A command "
+         "of a session is applied once, and never after the session was "
+         "closed.",
+         .hidden = NULL},
+    [SIM_LINEARIZABILITY] = {"linearizability",
+                             "Linearizability (dissertation, 6.3 and 6.4)",
+                             "The results that clients got fit one order of "
+                             "all operations, in which each takes effect at "
+                             "one moment between its call and its answer.",
+                             .hidden = NULL},
+    [SIM_PROGRESS] =
+        {"progress", "Progress when all is well (paper, 5.6)",
+         "When no fault is active, a leader is elected, a new entry is "
+         "committed and all members apply it, and no change of members stays "
+         "unfinished, within the stated time.",
+         .hidden = NULL},
+};
+
+#define COUNT (sizeof properties / sizeof *properties)
+static_assert(COUNT <= SIM_MAX_PROPERTIES,
+              "struct sim_result has no more room");
+
+uint32_t sim_property_count(void)
+{
+    return COUNT;
+}
+
+const char *sim_property_name(enum sim_property property)
+{
+    assert((unsigned)property < COUNT);
+    return properties[property].name;
+}
+
+const char *sim_property_title(enum sim_property property)
+{
+    assert((unsigned)property < COUNT);
+    return properties[property].title;
+}
+
+const char *sim_property_text(enum sim_property property)
+{
+    assert((unsigned)property < COUNT);
+    return properties[property].text;
+}
+
+const char *sim_property_hidden(enum sim_property property,
+                                const struct sim_node_type *type)
+{
+    return (unsigned)property < COUNT && properties[property].hidden != NULL
+               ? properties[property].hidden(type)
+               : NULL;
+}
+
+void checker__step_properties(struct sim_checker *checker,
+                              const struct sim_observation *seen)
+{
+    /* Unrolled, the rows without a function cost nothing. */
+#pragma GCC unroll 32
+    for (unsigned i = 0; i < COUNT; i++) {
+        if (properties[i].step != NULL) {
+            properties[i].step(checker, (enum sim_property)i, seen);
+            if (checker->violated) {
+                return;
+            }
+        }
+    }
+}

@@ -1,0 +1,72 @@
+/* What the check of a rule is given, and the topics. */
+#ifndef SIM_RULES_INTERNAL_H
+#define SIM_RULES_INTERNAL_H
+
+#include "sim/record/words.h"
+#include "sim/rules/rules.h"
+
+/* An append_request of the follower's own term. */
+struct rule_request {
+    struct sim_position prev; /* the entry that it follows */
+    uint64_t end;             /* the last index that it covers */
+    sim_tip expected;         /* the sender's log up to there; SIM_NO_TIP: the
+                                 step has no such request */
+};
+
+/* A step or a start of a node. */
+struct rule_step {
+    const struct sim_recorder *rec;
+    uint32_t record;
+    const struct rec_record *r; /* that record */
+    const struct sim_view *before, *after;
+    sim_tip tip_before;
+    const struct rec_message *input; /* NULL: it is not a message */
+    struct rule_request request;
+    const struct rec_machine *machine;
+    struct sim_text *how; /* see sim_rules_check_record() */
+};
+
+/* A message that has left. */
+struct rule_message {
+    const struct sim_recorder *rec;
+    const struct rec_message *sent;
+    const struct rec_record *made; /* the step that made it */
+    const struct rec_record *disk; /* of its sender, when it left */
+    struct sim_text *how;
+};
+
+extern const struct sim_rule_topic rules__votes, rules__log, rules__commit,
+    rules__reads, rules__followers, rules__leaders, rules__messages,
+    rules__storage;
+
+/* Adds words for a breach, and returns true. */
+bool rules__say(struct sim_text *how, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
+
+static inline bool rules__receives(const struct rule_step *s,
+                                   enum sim_message_kind kind)
+{
+    return s->input != NULL && s->input->message.kind == kind;
+}
+
+/* The first message of this kind that the record made; NULL: none. */
+const struct rec_message *rules__makes(const struct sim_recorder *rec,
+                                       uint32_t record,
+                                       enum sim_message_kind kind);
+
+/* Whether the step makes an answer of this kind that says yes. */
+bool rules__grants(const struct rule_step *s, enum sim_message_kind kind);
+
+/* Whether a leader has committed no entry of its own term; then says so. */
+bool rules__lacks_own_commit(const struct rule_step *s);
+
+struct rule_request rules__find_request(const struct rule_step *s);
+
+/* Whether the message is a vote, or a candidate's request with its own, that
+ * the disk does not have. */
+bool rules__lacks_vote(const struct rule_message *m);
+
+/* ", though its disk has term 3 and no vote"; returns true. */
+bool rules__say_disk(const struct rule_message *m);
+
+#endif

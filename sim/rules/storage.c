@@ -1,0 +1,58 @@
+/* Rules about stable storage. */
+#include "sim/rules/internal.h"
+
+/* A leader may collect commands, and write them later. */
+static bool shows_other_log(const struct rule_step *s)
+{
+    struct sim_position end = sim_log_tree_position(s->rec->tree, s->r->tip);
+    bool collects =
+        s->after->role == SIM_LEADER && s->after->last.index > end.index;
+    if (collects || sim_position_compare(s->after->last, end) == 0 ||
+        (s->rec->refused && s->r->step == s->rec->step)) {
+        return false;
+    }
+    sim_text_put(s->how, ", and shows ");
+    rec__add_place(s->how, s->after->last);
+    sim_text_put(s->how,
+                 " as its last entry, though the last one it wrote is ");
+    rec__add_place(s->how, end);
+    return true;
+}
+
+/* Entries that the disk has twice are easily counted twice. */
+static bool starts_with_other_log(const struct rule_step *s)
+{
+    if (!shows_other_log(s)) {
+        return false;
+    }
+    uint64_t last = sim_log_tree_position(s->rec->tree, s->r->tip).index;
+    last = s->after->snapshot.index < last ? s->after->snapshot.index : last;
+    if (s->r->first_index > 0 && s->r->first_index <= last) {
+        sim_text_put(s->how, "; its snapshot and its log both cover ");
+        rec__add_indexes(s->how, s->r->first_index, last);
+    }
+    return true;
+}
+
+static const struct sim_rule rules[] = {
+    {"log_as_written", SIM_SAFETY, REC_OF_LOG,
+     "A server's log and term are what it has written to stable storage, or is "
+     "writing (paper, Figure 2).",
+     .start = starts_with_other_log, .step = shows_other_log},
+    {"applies_durable", SIM_SAFETY, REC_OF_APPLY,
+     "A state machine may keep its state on disk, so it never runs ahead of "
+     "the log and the snapshot on the disk of its server (dissertation, 3.8).",
+     .checks = {{SIM_CHECK_APPLY_BEFORE_DURABLE,
+                 ", though its disk does not have all of them"},
+                {SIM_CHECK_RESTORE_BEFORE_DURABLE,
+                 ", though its disk does not have that snapshot"}}},
+    {"snapshot_replaces_log", SIM_SAFETY, REC_OF_LOG,
+     "A server whose log does not have the last entry of its snapshot discards "
+     "the whole log (paper, Figure 13).",
+     .checks = {{SIM_CHECK_ENTRIES_AFTER_REPLACED_LOG,
+                 ", though part of the log that its snapshot replaced is still "
+                 "on its disk"}}},
+};
+
+const struct sim_rule_topic rules__storage = {"Stable storage", rules,
+                                              sizeof rules / sizeof *rules};

@@ -1,0 +1,3 @@
+units += {'sim_rules': files(
+  'test_rules.c',
+)}

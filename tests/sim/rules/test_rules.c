@@ -1,0 +1,143 @@
+/* Sound nodes keep every rule; a broken one fails under the rule's name. */
+#include <criterion/criterion.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/rules/rules.h"
+#include "sim/run/internal.h"
+#include "tests/support/broken_node.h"
+#include "tests/support/broken_run.h"
+#include "tests/support/sim_harness.h"
+
+/* --- the table ------------------------------------------------------------ */
+
+/* The first of that name; NULL. */
+static const struct sim_rule *rule_named(const char *name)
+{
+    const struct sim_rule_topic *topic;
+    for (size_t t = 0; (topic = sim_rule_topic(t)) != NULL; t++) {
+        for (size_t i = 0; i < topic->count; i++) {
+            if (strcmp(topic->rules[i].name, name) == 0) {
+                return &topic->rules[i];
+            }
+        }
+    }
+    return NULL;
+}
+
+Test(rules, each_has_its_own_name_a_section_and_a_check)
+{
+    const struct sim_rule_topic *topic;
+    size_t count = 0;
+    for (size_t t = 0; (topic = sim_rule_topic(t)) != NULL; t++) {
+        for (size_t i = 0; i < topic->count; i++, count++) {
+            const struct sim_rule *rule = &topic->rules[i];
+            cr_expect_eq(rule_named(rule->name), rule, "%s", rule->name);
+            cr_expect(strstr(rule->text, "(paper, ") != NULL ||
+                          strstr(rule->text, "dissertation, ") != NULL,
+                      "%s", rule->name);
+            cr_expect(rule->step != NULL || rule->read != NULL ||
+                          rule->message != NULL || rule->checks[0].how != NULL,
+                      "%s", rule->name);
+        }
+    }
+    cr_expect_geq(count, 55); /* saved failures hold their names */
+}
+
+Test(rules, a_rule_guards_safety_or_availability)
+{
+    cr_expect_eq(rule_named("one_vote")->kind, SIM_SAFETY);
+    cr_expect_eq(rule_named("heeds_leader")->kind, SIM_SAFETY); /* leases */
+    cr_expect_eq(rule_named("timer_runs_on")->kind, SIM_AVAILABILITY);
+    cr_expect_eq(rule_named("pre_votes_suffice")->kind, SIM_AVAILABILITY);
+}
+
+/* --- the verdict ---------------------------------------------------------- */
+
+static struct sim_result run_by_rules(const char *body,
+                                      const struct sim_node_type *type)
+{
+    struct harness_options options = {.type = type, .max_steps = 5000000};
+    char text[4096];
+    snprintf(
+        text, sizeof text,
+        "{'description': 'For a test.', %s, 'expect': {'keeps_rules': true}}",
+        body);
+    return harness_run(text, 1, &options);
+}
+
+static void expect_failure(const char *body, const struct broken_type *type,
+                           const char *rule)
+{
+    struct sim_result result = run_by_rules(body, &type->base);
+    cr_assert_not(result.violated, "%s", result.violation.text);
+    cr_assert_eq(result.verdict, SIM_VERDICT_UNEXPECTED);
+    cr_assert_not_null(result.rule);
+    cr_expect_str_eq(result.rule, rule);
+    cr_expect_null(result.check);
+    cr_expect_eq(result.n_unmet, 1);
+    cr_expect_str_eq(result.unmet[0].pointer, "/expect/keeps_rules");
+    cr_expect_not_null(strstr(result.unmet[0].text, rule), "%s",
+                       result.unmet[0].text);
+
+    result = run_by_rules(body, &sim_raft_node_type);
+    cr_expect_eq(result.verdict, SIM_VERDICT_AS_EXPECTED);
+    cr_expect_null(result.rule);
+}
+
+/* Neither defect does harm in these runs. */
+Test(rules, a_broken_rule_fails_under_its_name)
+{
+    expect_failure(BROKEN_ELECTION, &broken_claims_an_order, "told_by_leader");
+    expect_failure(BROKEN_STAGE
+                   ", 'faults': [{'at': '10ms', 'expire_timer': 1},"
+                   "{'at': '1s', 'crash': 2, 'for': '10ms'}]",
+                   &broken_forgets_its_vote, "one_vote");
+}
+
+/* --- sound runs ----------------------------------------------------------- */
+
+static void expect_sound(const char *name, uint64_t seeds)
+{
+    char path[128];
+    snprintf(path, sizeof path, "scenarios/%s", name);
+    char *text = harness_read_file(path, NULL);
+    for (uint64_t seed = 1; seed <= seeds; seed++) {
+        struct sim_scenario *scenario = harness_parse(text, seed);
+        struct sim_options options = {
+            .seed = seed,
+            .node_type = &sim_raft_node_type,
+            .checks = true,
+            .explain = true,
+            .max_steps = 5000000,
+        };
+        struct sim_simulation *simulation =
+            sim_simulation_new(scenario, &options);
+        while (sim_simulation_advance(simulation, UINT64_MAX) ==
+               SIM_VERDICT_RUNNING) {
+        }
+        struct sim_breach breach =
+            sim_rules_check_run(simulation->cluster->recorder, false);
+        cr_assert_null(breach.rule, "%s, seed %" PRIu64 ": %s", name, seed,
+                       breach.rule != NULL ? breach.rule->name : "");
+        sim_simulation_free(simulation);
+        sim_scenario_free(scenario);
+    }
+    free(text);
+}
+
+Test(rules, no_step_of_a_sound_run_is_a_breach)
+{
+    expect_sound("swarm.json", 60);
+    expect_sound("swarm-leases.json", 30);
+    expect_sound("swarm-hosts.json", 30);
+    expect_sound("swarm-minority.json", 20);
+    expect_sound("swarm-followers.json", 20);
+    expect_sound("swarm-transfers.json", 20);
+    expect_sound("figure-8.json", 1);
+    expect_sound("lease-within-drift.json", 2);
+    expect_sound("../tests/good_scenarios/read_before_removal.json", 1);
+    expect_sound("../tests/good_scenarios/vote_after_lost_term.json", 1);
+}

@@ -1,0 +1,106 @@
+/* The pages about properties and rules, made from their tables. */
+#include <stdlib.h>
+
+#include "sim/rules/rules.h"
+#include "tools/cli/help.h"
+
+static void begin_table(const char *heading, FILE *out)
+{
+    fprintf(out, "\n| %s | |\n|---|---|\n", heading);
+}
+
+static void print_row(const char *term, const char *text, FILE *out)
+{
+    fprintf(out, "| `%s` | %s |\n", term, text);
+}
+
+static const struct help_format as_tables = {.heading = begin_table,
+                                             .item = print_row};
+
+static const struct help_line about_properties[] = {
+    {NULL, "raftsim checks these properties in every run, and the first "
+           "violation ends the run. A scenario can expect one: \"expect\": "
+           "{\"violation\": NAME}."},
+    {NULL, NULL},
+};
+
+static void print_properties(const struct help_format *format, FILE *out)
+{
+    format->heading("Properties", out);
+    for (uint32_t i = 0; i < sim_property_count(); i++) {
+        enum sim_property property = (enum sim_property)i;
+        struct sim_text text = {0};
+        sim_text_add(&text, "%s. %s", sim_property_title(property),
+                     sim_property_text(property));
+        format->item(sim_property_name(property), text.bytes, out);
+        free(text.bytes);
+    }
+}
+
+static void print_table_of_properties(FILE *out)
+{
+    print_properties(&as_tables, out);
+}
+
+const struct help_topic help_properties = {
+    .name = "properties",
+    .chapter = '7',
+    .purpose = "what is checked in every run",
+    .sections = (const struct help_section[]){{"DESCRIPTION", about_properties},
+                                              {NULL, NULL}},
+    .more = print_properties,
+    .markdown = print_table_of_properties,
+};
+
+static const struct help_line about_rules[] = {
+    {NULL, "A rule says what a correct node does in a single step. With "
+           "--rules, or \"keeps_rules\": true in \"expect\", a run fails under "
+           "the name of the first rule about safety that a node breaks, even "
+           "if no property is violated. 'raftsim explain' also points out "
+           "breaches of the rules about availability."},
+    {NULL, NULL},
+};
+
+static void print_rule(const struct sim_rule *rule,
+                       const struct help_format *format, FILE *out)
+{
+    struct sim_text text = {0};
+    sim_text_add(&text, "%s. %s",
+                 rule->kind == SIM_SAFETY ? "Safety" : "Availability",
+                 rule->text);
+    for (size_t i = 0; i < SIM_RULE_MAX_CHECKS && rule->checks[i].how != NULL;
+         i++) {
+        sim_text_add(&text, "%s %s",
+                     i == 0 ? " In every run, a breach can fail as" : " or",
+                     sim_check_name(rule->checks[i].check));
+    }
+    sim_text_put(&text, rule->checks[0].how != NULL ? "." : "");
+    format->item(rule->name, text.bytes, out);
+    free(text.bytes);
+}
+
+static void print_rules(const struct help_format *format, FILE *out)
+{
+    const struct sim_rule_topic *topic;
+    for (size_t t = 0; (topic = sim_rule_topic(t)) != NULL; t++) {
+        format->heading(topic->title, out);
+        for (size_t i = 0; i < topic->count; i++) {
+            print_rule(&topic->rules[i], format, out);
+        }
+    }
+}
+
+static void print_table_of_rules(FILE *out)
+{
+    print_rules(&as_tables, out);
+}
+
+const struct help_topic help_rules = {
+    .name = "rules",
+    .chapter = '7',
+    .purpose = "what a correct node does in each step",
+    .sections = (const struct help_section[]){{"DESCRIPTION", about_rules},
+                                              {NULL, NULL}},
+    .more = print_rules,
+    .markdown = print_table_of_rules,
+};
