@@ -221,11 +221,12 @@ enum sim_fault_outcome sim_injector_apply(struct sim_injector *injector,
         .n_nodes = reach->to.count > 0 ? 0 : reach->nodes.count,
         .links = reach->links,
         .n_links = reach->n_links,
+        .number = ++injector->last_serial,
     };
     struct active_fault fault = {
         .action = action,
         .event = &event,
-        .serial = ++injector->last_serial,
+        .serial = event.number,
         .until_us = duration_us == NULL ? SIM_UNLIMITED
                                         : cluster->now_us + *duration_us,
     };

@@ -9,7 +9,7 @@
 
 /* Beside each kind, the fields that it fills. */
 enum sim_world_event_kind {
-    SIM_WORLD_FAULT,     /* action, nodes, links */
+    SIM_WORLD_FAULT,     /* action, nodes, links; number: of the fault */
     SIM_WORLD_FAULT_END, /* the same */
     /* Of one `node`: */
     SIM_WORLD_CRASH,        /* role, term, has_unfinished, unfinished */

@@ -265,6 +265,26 @@ Test(why, cuts_and_crashes_are_told_with_their_cause)
     sim_why_story_free(&told.story);
 }
 
+/* Later cuts, of another link or already over, did not lose those messages. */
+Test(rec, a_lost_message_is_blamed_on_a_cut_that_held_its_link)
+{
+    struct told told =
+        why_told(BROKEN_STAGE
+                 ", 'faults': ["
+                 "{'at': '10ms', 'expire_timer': 1},"
+                 "{'when': {'leader_elected': 1}, 'isolate': 3},"
+                 "{'after': '0s', 'cut': {'from': 1, 'to': 3}, 'for': '1us'},"
+                 "{'after': '0s', 'cut': {'from': 'clients', 'to': 3}},"
+                 "{'when': {'committed': 1}, 'heal': 'network'},"
+                 "{'after': '0s', 'isolate': 1},"
+                 "{'after': '0s', 'expire_timer': 3}]",
+                 &broken_ignores_candidates_log.base, 1, 24);
+    cr_expect_not_null(why_line(&told.story, "(/faults/1)"));
+    cr_expect_null(why_line(&told.story, "(/faults/2)"));
+    cr_expect_null(why_line(&told.story, "(/faults/3)"));
+    sim_why_story_free(&told.story);
+}
+
 /* Of a cut in one direction, also whom nobody reaches any more. */
 Test(why, a_cut_has_its_direction)
 {
