@@ -3,7 +3,6 @@
 #undef NDEBUG
 #include <assert.h>
 #include <stdlib.h>
-#include <string.h>
 
 #include "sim/base/memory.h"
 #include "sim/scenario/scenario.h"
@@ -93,9 +92,9 @@ void trace_etcd__leave(struct sim_trace *trace, uint32_t from)
     }
 }
 
-void trace_etcd__fate(struct sim_trace *trace, const char *fate)
+void trace_etcd__doubled(struct sim_trace *trace)
 {
-    if (!trace_etcd__is_over(trace) && strcmp(fate, "doubled") == 0) {
+    if (!trace_etcd__is_over(trace)) {
         trace_etcd__stop(trace, "the network doubled a message");
     }
 }

@@ -54,6 +54,13 @@ void sim_trace_leave(struct sim_trace *trace, struct sim_trace_moment at,
     }
 }
 
+void sim_trace_doubled(struct sim_trace *trace)
+{
+    if (wants(trace, SIM_TRACE_ETCD_TLA)) {
+        trace_etcd__doubled(trace);
+    }
+}
+
 void sim_trace_crash(struct sim_trace *trace, struct sim_trace_moment at,
                      uint32_t node)
 {

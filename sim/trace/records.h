@@ -87,6 +87,9 @@ void sim_trace_leave(struct sim_trace *trace, struct sim_trace_moment at,
                      uint32_t from, uint32_t to, const uint8_t *bytes,
                      size_t size);
 
+/* The network has doubled the message that left last. */
+void sim_trace_doubled(struct sim_trace *trace);
+
 /* The node is gone; what survived of its writes was told before. */
 void sim_trace_crash(struct sim_trace *trace, struct sim_trace_moment at,
                      uint32_t node);
