@@ -5,4 +5,5 @@ units += {'tools': files(
   'test_pool_limits.c',
   'test_progress_bar.c',
   'test_ranges.c',
+  'test_request.c',
 )}
