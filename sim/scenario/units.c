@@ -155,8 +155,8 @@ enum scenario_fit scenario__quantity(const char *text,
 
 bool sim_read_duration(const char *text, uint64_t max, uint64_t *us)
 {
-    return scenario__quantity(text, SCENARIO_DURATION, max, us) ==
-           SCENARIO_FITS;
+    return text != NULL && scenario__quantity(text, SCENARIO_DURATION, max,
+                                              us) == SCENARIO_FITS;
 }
 
 bool sim_read_size(const char *text, uint64_t max, uint64_t *bytes)

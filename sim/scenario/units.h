@@ -7,7 +7,8 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-/* "150ms", "1.5s"; also us, m, h. */
+/* "150ms", "1.5s"; also us, m, h. `*us` stays if the text is NULL or has no
+ * such form. */
 bool sim_read_duration(const char *text, uint64_t max, uint64_t *us);
 
 /* "512MiB", "1.5GB"; also B, KB, MB, KiB, GiB. */

@@ -2,7 +2,6 @@ command_sources += files(
   'adapters.c',
   'arguments.c',
   'atomic_file.c',
-  'durations.c',
   'file_kind.c',
   'github.c',
   'grid.c',

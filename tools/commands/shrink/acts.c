@@ -6,8 +6,9 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/text.h"
 #include "sim/scenario/action_table.h"
-#include "tools/cli/durations.h"
+#include "sim/scenario/units.h"
 #include "tools/commands/shrink/script.h"
 
 /* Keys of a nemesis or a step that say when, not what. */
@@ -33,8 +34,7 @@ static uint64_t number_of(const cJSON *object, const char *key)
 
 static void put_time(cJSON *step, const char *key, uint64_t us)
 {
-    char text[DURATIONS_SIZE];
-    cJSON_AddStringToObject(step, key, durations_print(us, text));
+    cJSON_AddStringToObject(step, key, sim_duration(us).text);
 }
 
 /* --- what was done by the scenario ---------------------------------------- */
@@ -287,7 +287,7 @@ static bool was_expired(const cJSON *from, const cJSON *before,
 static uint64_t at_us(const cJSON *step)
 {
     uint64_t us = 0;
-    durations_read(cJSON_GetStringValue(get(step, "at")), &us);
+    sim_read_duration(cJSON_GetStringValue(get(step, "at")), UINT64_MAX, &us);
     return us;
 }
 

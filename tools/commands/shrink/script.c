@@ -7,9 +7,10 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/text.h"
 #include "sim/node.h"
 #include "sim/random/recording.h"
-#include "tools/cli/durations.h"
+#include "sim/scenario/units.h"
 
 /* Of a scenario that says none. */
 #define DEFAULT_DURATION_US UINT64_C(10000000)
@@ -26,8 +27,7 @@ static void drop(cJSON *object, const char *key)
 
 static void put_time(cJSON *step, const char *key, uint64_t us)
 {
-    char text[DURATIONS_SIZE];
-    cJSON_AddStringToObject(step, key, durations_print(us, text));
+    cJSON_AddStringToObject(step, key, sim_duration(us).text);
 }
 
 /* --- messages ------------------------------------------------------------- */
@@ -146,7 +146,8 @@ static void set_clients(cJSON *script, const cJSON *from)
 static void heal_at_end(cJSON *script, const cJSON *from, uint64_t until_us)
 {
     uint64_t end_us = DEFAULT_DURATION_US;
-    durations_read(cJSON_GetStringValue(get(from, "duration")), &end_us);
+    sim_read_duration(cJSON_GetStringValue(get(from, "duration")), UINT64_MAX,
+                      &end_us);
     if (until_us > end_us) {
         cJSON *step = cJSON_CreateObject();
         put_time(step, "at", end_us);

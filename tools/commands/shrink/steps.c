@@ -3,7 +3,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "tools/cli/durations.h"
+#include "sim/base/text.h"
+#include "sim/scenario/units.h"
 #include "tools/cli/json_tree.h"
 #include "tools/commands/shrink/script.h"
 #include "tools/commands/shrink/shrink.h"
@@ -61,15 +62,14 @@ static bool drop_ways(struct shrink *shrink)
 static uint64_t time_of(const cJSON *object, const char *key)
 {
     uint64_t us = 0;
-    durations_read(cJSON_GetStringValue(get(object, key)), &us);
+    sim_read_duration(cJSON_GetStringValue(get(object, key)), UINT64_MAX, &us);
     return us;
 }
 
 static void set_time(cJSON *object, const char *key, uint64_t us)
 {
-    char text[DURATIONS_SIZE];
     cJSON_ReplaceItemInObjectCaseSensitive(
-        object, key, cJSON_CreateString(durations_print(us, text)));
+        object, key, cJSON_CreateString(sim_duration(us).text));
 }
 
 /* Steps at even distances, in the order in which they are. */

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "tools/cli/durations.h"
+#include "sim/scenario/units.h"
 #include "tools/commands/shrink/nodes.h"
 #include "tools/commands/shrink/shrink.h"
 
@@ -90,7 +90,7 @@ bool shrink_may_elect_by_chance(const struct shrink *shrink)
 static uint64_t limit_s(const char *text)
 {
     uint64_t us = UINT64_C(10000000);
-    durations_read(text, &us);
+    sim_read_duration(text, UINT64_MAX, &us);
     return us / 1000000;
 }
 
