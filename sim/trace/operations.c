@@ -2,46 +2,73 @@
 
 #include <inttypes.h>
 
-#include "sim/trace/internal.h"
+#include "sim/trace/json.h"
 
-static const struct sim_history_operation *
-operation_of(const struct sim_clients *clients, uint32_t number)
+static const char *kind_name(enum sim_history_kind kind)
 {
-    return sim_history_get(sim_clients_history(clients), number);
+    switch (kind) {
+    case SIM_HISTORY_READ:
+        return "read";
+    case SIM_HISTORY_WRITE:
+        return "write";
+    case SIM_HISTORY_COMPARE_AND_SET:
+        return "compare_and_set";
+    }
+    return "unknown";
+}
+
+/* null: the key has no value. */
+static void put_value(struct sim_json_writer *json, const char *name,
+                      const struct sim_clients *clients, uint64_t value)
+{
+    uint32_t size = 0;
+    const uint8_t *bytes = sim_clients_value(clients, value, &size);
+    if (bytes == NULL) {
+        sim_json_put_null(json, name);
+    } else {
+        sim_json_put_bytes(json, name, bytes, size);
+    }
 }
 
 static void record_answer(struct sim_trace *trace, struct sim_trace_moment at,
                           const struct sim_clients *clients, uint32_t number)
 {
+    struct sim_json_writer *json = &trace->json;
     const struct sim_history_operation *operation =
-        operation_of(clients, number);
-    struct sim_trace_answer answer = {
-        .number = number,
-        .node = operation->result.node,
-        .kind = operation->request.kind,
-        .succeeded = operation->result.succeeded,
-    };
-    answer.value =
-        sim_clients_value(clients, operation->result.value, &answer.value_size);
-    sim_trace_answer(trace, at, &answer);
+        sim_history_get(sim_clients_history(clients), number);
+    trace_json__begin_at(trace, "answer", at);
+    sim_json_put_number(json, "operation", number);
+    sim_json_put_number(json, "node", operation->result.node);
+    if (operation->request.kind == SIM_HISTORY_COMPARE_AND_SET) {
+        sim_json_put_bool(json, "succeeded", operation->result.succeeded);
+    }
+    if (operation->request.kind != SIM_HISTORY_WRITE) {
+        put_value(json, "value", clients, operation->result.value);
+    }
+    trace_json__end_line(trace);
 }
 
 static void record_call(struct sim_trace *trace, struct sim_trace_moment at,
                         const struct sim_clients *clients, uint32_t number)
 {
+    struct sim_json_writer *json = &trace->json;
     const struct sim_history_operation *operation =
-        operation_of(clients, number);
+        sim_history_get(sim_clients_history(clients), number);
     const struct sim_history_request *request = &operation->request;
-    struct sim_trace_call call = {
-        .number = number,
-        .client = operation->client,
-        .kind = request->kind,
-    };
-    call.key = sim_clients_key(clients, request->key, &call.key_size);
-    call.value = sim_clients_value(clients, request->value, &call.value_size);
-    call.expected =
-        sim_clients_value(clients, request->expected, &call.expected_size);
-    sim_trace_call(trace, at, &call);
+    uint32_t key_size = 0;
+    const uint8_t *key = sim_clients_key(clients, request->key, &key_size);
+    trace_json__begin_at(trace, "call", at);
+    sim_json_put_number(json, "operation", number);
+    sim_json_put_number(json, "client", operation->client);
+    sim_json_put_text(json, "kind", kind_name(request->kind));
+    sim_json_put_bytes(json, "key", key, key_size);
+    if (request->kind != SIM_HISTORY_READ) {
+        put_value(json, "value", clients, request->value);
+    }
+    if (request->kind == SIM_HISTORY_COMPARE_AND_SET) {
+        put_value(json, "expected", clients, request->expected);
+    }
+    trace_json__end_line(trace);
 }
 
 void sim_history_tell(struct sim_trace *trace, struct sim_trace_moment at,
@@ -53,7 +80,7 @@ void sim_history_tell(struct sim_trace *trace, struct sim_trace_moment at,
     if (clients == NULL || !sim_trace_wants_text(trace)) {
         return;
     }
-    bool records = sim_trace_wants_records(trace);
+    bool records = trace->format == SIM_TRACE_JSONL;
     if (action->ended != SIM_NO_OPERATION) {
         trace__tell_world(trace, at.time_us, origin,
                           sim_clients_describe(clients, action->ended, text));

@@ -1,4 +1,5 @@
-/* What clients ask for and are told, line by line in the story of a run. */
+/* What clients ask for and are told, line by line in the story of a run, and as
+ * records of JSON Lines. */
 #ifndef SIM_TRACE_OPERATIONS_H
 #define SIM_TRACE_OPERATIONS_H
 

@@ -1,15 +1,14 @@
-/* What the formats for programs tell beside the steps (sim/trace/trace.h): what lay
- * on disks, what became durable, what left, what clients asked for and were
- * told, and when progress was waited for. Together with the steps it is enough
- * to judge every property from outside. The story has lines of its own for what
- * people want of it; for it these calls do nothing.
+/* What the formats for programs tell beside the steps (sim/trace/trace.h): what
+ * lay on disks, what became durable, what left, and when progress was waited
+ * for. Together with the steps it is enough to judge every property from
+ * outside. The story has lines of its own for what people want of it; for it
+ * these calls do nothing.
  *
  * Nothing here is in the hash, and nothing here changes the run.
  */
 #ifndef SIM_TRACE_RECORDS_H
 #define SIM_TRACE_RECORDS_H
 
-#include "sim/history/linearizability.h"
 #include "sim/trace/trace.h"
 
 /* When something happened that is no step: at `time_us`, after the step
@@ -47,28 +46,6 @@ struct sim_trace_durable {
     uint64_t n_entries; /* so are the first of its entries */
 };
 
-/* A client asks for something: the `number`th operation of the history. */
-struct sim_trace_call {
-    uint32_t number;
-    uint32_t client;
-    enum sim_history_kind kind;
-    const uint8_t *key, *value, *expected; /* value and expected: NULL where the
-                                              kind has none; expected: also
-                                              where the key shall have none */
-    uint32_t key_size, value_size, expected_size;
-};
-
-/* And is told this. */
-struct sim_trace_answer {
-    uint32_t number;
-    uint32_t node; /* who told it */
-    enum sim_history_kind kind;
-    bool succeeded;       /* a compare-and-set */
-    const uint8_t *value; /* read; a compare-and-set's value before it. NULL:
-                             there is none */
-    uint32_t value_size;
-};
-
 /* Whether the calls below make anything: to spare the caller preparing them. */
 bool sim_trace_wants_records(const struct sim_trace *trace);
 
@@ -93,11 +70,6 @@ void sim_trace_doubled(struct sim_trace *trace);
 /* The node is gone; what survived of its writes was told before. */
 void sim_trace_crash(struct sim_trace *trace, struct sim_trace_moment at,
                      uint32_t node);
-
-void sim_trace_call(struct sim_trace *trace, struct sim_trace_moment at,
-                    const struct sim_trace_call *call);
-void sim_trace_answer(struct sim_trace *trace, struct sim_trace_moment at,
-                      const struct sim_trace_answer *answer);
 
 /* The wait `number` for progress begins, in place of any other: `command` was
  * proposed and has until `deadline_us`. */
