@@ -3,7 +3,6 @@
 #include <stdlib.h>
 
 #include "sim/base/memory.h"
-#include "sim/faults/acts.h"
 #include "sim/faults/injector_internal.h"
 
 struct sim_injector *sim_injector_new(struct sim_cluster *cluster,
@@ -242,8 +241,7 @@ enum sim_fault_outcome sim_injector_apply(struct sim_injector *injector,
         return prolongs(injector, &fault) ? SIM_FAULT_PROLONGED
                                           : SIM_FAULT_NO_EFFECT;
     }
-    sim_recording_act(cluster->recording, cluster->now_us, cluster->n, action,
-                      reach, duration_us);
+    sim_reach_record(reach, action, cluster, duration_us);
     return SIM_FAULT_DONE;
 }
 
