@@ -126,10 +126,8 @@ static void preload(struct sim_cluster *cluster, uint32_t node,
     sim_disk_preload(cluster->machines[node].disk, begin.snapshot, begin.log,
                      begin.hard_state);
     /* It is committed before anybody runs. */
-    if (cluster->checker != NULL &&
-        (cluster->type->assumes & SIM_ASSUMES_FIRST_ENTRY) != 0) {
-        sim_checker_durable(cluster->checker, node, begin.log,
-                            begin.hard_state);
+    if ((cluster->type->assumes & SIM_ASSUMES_FIRST_ENTRY) != 0) {
+        observers__preload(cluster, node, begin.log, begin.hard_state);
     }
 }
 

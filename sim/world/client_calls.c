@@ -1,7 +1,6 @@
 /* Between clients and machines: requests and answers on their way, and when a
  * client is woken. */
 #include "sim/base/memory.h"
-#include "sim/trace/operations.h"
 #include "sim/world/cluster_internal.h"
 
 /* From a client to the node, or back. */
@@ -113,11 +112,7 @@ bool sim_cluster_is_heard(struct sim_cluster *cluster, uint32_t node)
 void sim_cluster_carry_out(struct sim_cluster *cluster,
                            const struct sim_client_action *action)
 {
-    sim_history_tell(cluster->trace, cluster__moment(cluster), action,
-                     cluster->origin);
-    if (cluster->recorder != NULL) {
-        sim_recorder_ask(cluster->recorder, action);
-    }
+    observers__client(cluster, action);
     if (action->send && cluster__is_reached(cluster, action->node)) {
         uint32_t slot = sim_mail_put(cluster->mail, SIM_NONE, action->node,
                                      action->data, action->size, 1);

@@ -66,6 +66,17 @@ def check_file(top: Path, path: str, layers: dict[str, int]) -> list[str]:
     return faults
 
 
+def calls_of_observers(top: Path) -> list[str]:
+    """Files of sim/world that call an observer themselves."""
+    call = re.compile(r"\bsim_(?:trace|checker|situations|recorder)_\w+\(")
+    return [
+        f"{path.relative_to(top)}: {match[0]}) belongs in observers.c"
+        for path in sorted((top / "sim/world").glob("*.c"))
+        if path.name != "observers.c"
+        for match in call.finditer(path.read_text(encoding="utf-8"))
+    ]
+
+
 def unlisted_tests(top: Path) -> list[str]:
     """Test files that the meson.build beside them forgets: they would never run."""
     return [
@@ -91,7 +102,7 @@ def main() -> int:
         for module in layers
         if not (top / module / "README.md").is_file()
     ]
-    faults += unlisted_tests(top)
+    faults += calls_of_observers(top) + unlisted_tests(top)
     for fault in faults:
         print(fault, file=sys.stderr)
     return 1 if faults else 0

@@ -1,0 +1,103 @@
+/* What the cluster tells its observers: the trace, the checker, coverage and
+ * the recorder. All see the same, and none of them can change it. In this
+ * module only observers.c calls them, or knows which of them a run has. */
+#ifndef SIM_WORLD_OBSERVERS_H
+#define SIM_WORLD_OBSERVERS_H
+
+#include "sim/world/cluster.h"
+
+void observers__new(struct sim_cluster *cluster,
+                    const struct sim_options *options);
+void observers__free(struct sim_cluster *cluster);
+
+/* --- nodes ---------------------------------------------------------------- */
+
+/* The node was created from `image`. */
+void observers__start(struct sim_cluster *cluster, uint32_t node,
+                      const struct sim_image *image);
+
+/* A step begins. Then it is over, or the node gave no answer that can be used.
+ */
+void observers__begin_step(struct sim_cluster *cluster,
+                           const struct sim_observation *seen);
+void observers__step(struct sim_cluster *cluster,
+                     const struct sim_observation *seen);
+void observers__drop_step(struct sim_cluster *cluster);
+
+/* The node is gone; and then, what survived on its disk has been told. */
+void observers__crash(struct sim_cluster *cluster, uint32_t node);
+void observers__down(struct sim_cluster *cluster, uint32_t node);
+
+void observers__clock_jump(struct sim_cluster *cluster, uint32_t node);
+void observers__client(struct sim_cluster *cluster,
+                       const struct sim_client_action *action);
+
+/* --- disks ---------------------------------------------------------------- */
+
+/* The disk holds a log that is committed before any node runs. */
+void observers__preload(struct sim_cluster *cluster, uint32_t node, sim_tip log,
+                        struct sim_hard_state hard_state);
+
+/* A write became durable, on a disk that had the log `before`. */
+void observers__write(struct sim_cluster *cluster, uint32_t node,
+                      sim_tip before, const struct sim_disk_write *write);
+
+/* A hard state that is durable at once: the disk is shown before the step, and
+ * the write is told after it. */
+void observers__disk(struct sim_cluster *cluster, uint32_t node);
+void observers__hard_state_written(struct sim_cluster *cluster, uint32_t node,
+                                   uint64_t write_id);
+
+/* The disk has lost what it had reported as durable. */
+void observers__loss(struct sim_cluster *cluster, uint32_t node);
+
+/* It has a corrupted record now, or none any more. */
+void observers__corruption(struct sim_cluster *cluster, uint32_t node,
+                           bool is_corrupted);
+
+/* It was read back for a start. */
+void observers__read_back(struct sim_cluster *cluster, uint32_t node,
+                          bool is_torn, bool is_corrupted);
+
+/* --- messages ------------------------------------------------------------- */
+
+/* A step made it; it leaves its machine. */
+void observers__send(struct sim_cluster *cluster, struct sim_letter *letter);
+void observers__leave(struct sim_cluster *cluster,
+                      const struct sim_letter *letter);
+
+enum observed_fate {
+    OBSERVED_LOST, /* as it left */
+    OBSERVED_LOST_IN_FLIGHT,
+    OBSERVED_FOUND_DOWN,
+    OBSERVED_DOUBLED,
+    OBSERVED_HELD,
+    OBSERVED_RELEASED,
+};
+
+void observers__fate(struct sim_cluster *cluster,
+                     const struct sim_letter *letter, enum observed_fate fate);
+
+/* --- the past: see reclaim.c ---------------------------------------------- */
+
+/* Whether nothing may be let go: the run is recorded, or has a violation whose
+ * words are made of what is there. */
+bool observers__need_all(const struct sim_cluster *cluster);
+
+/* Adds the logs that they will ask about, as sim_checker_tips() does. */
+void observers__add_tips(const struct sim_cluster *cluster,
+                         const struct sim_set *gone, struct sim_tips *live,
+                         struct sim_tips *asked);
+
+/* The part of the log `tip`, up to `index` at most, that they can do without;
+ * SIM_NO_TIP: none. */
+sim_tip observers__spare(const struct sim_cluster *cluster, sim_tip tip,
+                         uint64_t index, const struct sim_set *gone);
+
+/* They forget what lies below `index`, and name the configurations that they
+ * still hold. */
+void observers__let_go(struct sim_cluster *cluster, uint64_t index,
+                       const struct sim_set *gone,
+                       const struct sim_configuration *held[2]);
+
+#endif
