@@ -11,30 +11,30 @@
 #include "tools/cli/input.h"
 
 static struct alike_kind *find(struct alike *alike, const char *path,
-                               const char *what, const char *kind)
+                               const struct failure *failure)
 {
     for (size_t i = 0; i < alike->count; i++) {
         struct alike_kind *one = &alike->kinds[i];
-        if (strcmp(one->path, path) == 0 && strcmp(one->what, what) == 0 &&
-            strcmp(one->kind, kind) == 0) {
+        if (strcmp(one->path, path) == 0 &&
+            strcmp(one->failure.what, failure->what) == 0 &&
+            strcmp(failure_exactly(&one->failure), failure_exactly(failure)) ==
+                0) {
             return one;
         }
     }
     return NULL;
 }
 
-uint64_t alike_add(struct alike *alike, const char *path, const char *what,
-                   const char *kind, uint64_t seed)
+uint64_t alike_add(struct alike *alike, const char *path,
+                   const struct failure *failure, uint64_t seed)
 {
-    struct alike_kind *one = find(alike, path, what, kind);
+    struct alike_kind *one = find(alike, path, failure);
     if (one == NULL) {
         alike->kinds = sim_grow(alike->kinds, &alike->capacity,
                                 alike->count + 1, sizeof *alike->kinds);
         one = &alike->kinds[alike->count++];
-        *one = (struct alike_kind){.path = path,
-                                   .what = sim_strdup(what),
-                                   .kind = sim_strdup(kind),
-                                   .first = seed};
+        *one = (struct alike_kind){
+            .path = path, .failure = *failure, .first = seed};
     }
     return ++one->count;
 }
@@ -61,21 +61,18 @@ void alike_print_hint(const struct alike *alike, const char *path,
     for (size_t i = 0; i < alike->count && runs > 1; i++) {
         const struct alike_kind *one = &alike->kinds[i];
         if (one->count == runs && strcmp(one->path, path) == 0 &&
-            strcmp(one->what, "expectation") == 0 && one->kind[0] != '\0') {
+            one->failure.type == FAILURE_EXPECTATION &&
+            one->failure.kind[0] != '\0') {
             fprintf(out,
                     "%s: none of %" PRIu64 " seeds met %s; the expectation "
                     "itself may be wrong\n",
-                    input_name(path), runs, one->kind);
+                    input_name(path), runs, one->failure.kind);
         }
     }
 }
 
 void alike_clear(struct alike *alike)
 {
-    for (size_t i = 0; i < alike->count; i++) {
-        free(alike->kinds[i].what);
-        free(alike->kinds[i].kind);
-    }
     free(alike->kinds);
     *alike = (struct alike){0};
 }
@@ -89,17 +86,18 @@ void alike_clear(struct alike *alike)
  */
 #define ENOUGH_SIZE 65536u
 
-static char *enough_line(const char *path, const char *what, const char *kind)
+static char *enough_line(const char *path, const struct failure *failure)
 {
     struct sim_text line = {0};
-    sim_text_add(&line, "\n%s\t%s\t%s\n", path, what, kind);
+    sim_text_add(&line, "\n%s\t%s\t%s\n", path, failure->what,
+                 failure_exactly(failure));
     return line.bytes;
 }
 
-void alike_tell_enough(const char *path, const char *what, const char *kind)
+void alike_tell_enough(const char *path, const struct failure *failure)
 {
     const char *before = getenv(ENOUGH);
-    char *line = enough_line(path, what, kind);
+    char *line = enough_line(path, failure);
     struct sim_text all = {0};
     sim_text_put(&all, before != NULL ? before : "");
     sim_text_put(&all, line);
@@ -110,10 +108,10 @@ void alike_tell_enough(const char *path, const char *what, const char *kind)
     free(line);
 }
 
-bool alike_is_enough(const char *path, const char *what, const char *kind)
+bool alike_is_enough(const char *path, const struct failure *failure)
 {
     const char *all = getenv(ENOUGH);
-    char *line = enough_line(path, what, kind);
+    char *line = enough_line(path, failure);
     bool found = all != NULL && strstr(all, line) != NULL;
     free(line);
     return found;

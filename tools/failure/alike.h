@@ -10,9 +10,11 @@
 #include <stdint.h>
 #include <stdio.h>
 
+#include "tools/failure/failure.h"
+
 struct alike_kind {
     const char *path; /* of the scenario */
-    char *what, *kind;
+    struct failure failure;
     uint64_t count;
     uint64_t first; /* the seed of the first that was added */
 };
@@ -25,8 +27,8 @@ struct alike {
 
 /* Adds a failure; how many of its kind there are now. `path` must outlive it.
  */
-uint64_t alike_add(struct alike *alike, const char *path, const char *what,
-                   const char *kind, uint64_t seed);
+uint64_t alike_add(struct alike *alike, const char *path,
+                   const struct failure *failure, uint64_t seed);
 
 /* A line for each kind of which there were more than `most`; `none`: what the
  * others are not, such as "listed". */
@@ -44,9 +46,9 @@ void alike_clear(struct alike *alike);
  * enough: each would save the first of its own seeds, which takes longer than
  * the runs, and the sweep would remove the files again. An environment variable
  * says so, which a worker of another version does not mind. */
-void alike_tell_enough(const char *path, const char *what, const char *kind);
+void alike_tell_enough(const char *path, const struct failure *failure);
 
 /* Whether this process, or the one that started it, said so. */
-bool alike_is_enough(const char *path, const char *what, const char *kind);
+bool alike_is_enough(const char *path, const struct failure *failure);
 
 #endif

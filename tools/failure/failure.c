@@ -118,7 +118,7 @@ void failure_of_death(struct failure *failure, const struct child_end *end)
     }
 }
 
-enum failure_type failure_type_named(const char *what)
+static enum failure_type type_named(const char *what)
 {
     int type = FAILURE_NONE;
     while (type < FAILURE_VIOLATION && strcmp(what, whats[type]) != 0) {
@@ -130,7 +130,7 @@ enum failure_type failure_type_named(const char *what)
 void failure_read(struct failure *failure, const char *what, const char *check,
                   const char *kind)
 {
-    set(failure, failure_type_named(what), what, check, kind);
+    set(failure, type_named(what), what, check, kind);
     for (size_t i = 0; i < sizeof deaths / sizeof *deaths; i++) {
         if (failure->type == FAILURE_DIED &&
             strncmp(kind, deaths[i], strlen(deaths[i])) == 0) {

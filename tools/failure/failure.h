@@ -90,15 +90,13 @@ const char *failure_exactly(const struct failure *failure);
 void failure_read(struct failure *failure, const char *what, const char *check,
                   const char *kind);
 
-/* The type of the failures with this `what`, where that was read. */
-enum failure_type failure_type_named(const char *what);
+/* The same for the report of a sweep, which has only `what`, and what
+ * failure_exactly() says. */
+void failure_from(struct failure *failure, const char *what,
+                  const char *exactly);
 
 /* How bad it is, as `raftsim run` would say. */
 enum exit_code failure_exit_code(enum failure_type type);
-
-/* For now. */
-void failure_from(struct failure *failure, const char *what,
-                  const char *exactly);
 
 /* Why such a failure cannot be made smaller, in a sentence without its end;
  * NULL if it can. A literal. `controlled`: what is left has to pass without the

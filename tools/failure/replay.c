@@ -77,6 +77,16 @@ const char *replay_word(enum replay_end end)
     return "";
 }
 
+enum replay_end replay_end_named(const char *word)
+{
+    int end = REPLAY_SAME;
+    while (end < REPLAY_INTERRUPTED &&
+           strcmp(word, replay_word((enum replay_end)end)) != 0) {
+        end++;
+    }
+    return (enum replay_end)end;
+}
+
 static void print_step(const char *label, bool has,
                        const struct sim_recorded_step *step, const char *none,
                        FILE *out)

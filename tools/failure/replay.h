@@ -40,6 +40,9 @@ void replay_clear(struct replay *replay);
 /* "same", "other", "fixed", "interrupted" */
 const char *replay_word(enum replay_end end);
 
+/* The end with that word; REPLAY_INTERRUPTED if there is none. */
+enum replay_end replay_end_named(const char *word);
+
 /* What became of it, for people: a few lines. */
 void replay_print(const struct artifact *artifact, const struct replay *replay,
                   FILE *out);

@@ -1,4 +1,6 @@
 command_sources += files(
-  'run_line.c',
-  'workers.c',
+  'driver.c',
+  'outcome.c',
+  'plan.c',
+  'progress.c',
 )

@@ -2,22 +2,33 @@
 
 #include <stdlib.h>
 
-#include "sim/base/memory.h"
 #include "sim/base/text.h"
 #include "tools/cli/github.h"
 #include "tools/cli/input.h"
+#include "tools/process/child.h"
+
+static size_t size_of(size_t capacity)
+{
+    return sizeof(struct ending) + capacity * sizeof(struct ending_failure);
+}
+
+struct ending *ending_new(size_t capacity)
+{
+    struct ending *ending = child_share(size_of(capacity));
+    ending->capacity = capacity;
+    return ending;
+}
 
 void ending_add(struct ending *ending, const char *path, const char *title,
                 const char *problem, const char *command)
 {
-    ending->failures = sim_grow(ending->failures, &ending->capacity,
-                                ending->count + 1, sizeof *ending->failures);
-    ending->failures[ending->count++] = (struct ending_failure){
-        .path = sim_strdup(path),
-        .title = sim_strdup(title),
-        .problem = sim_strdup(problem),
-        .command = sim_strdup(command),
-    };
+    if (ending->count < ending->capacity) {
+        struct ending_failure *failure = &ending->failures[ending->count++];
+        failure->path = path;
+        snprintf(failure->title, sizeof failure->title, "%s", title);
+        snprintf(failure->problem, sizeof failure->problem, "%s", problem);
+        snprintf(failure->command, sizeof failure->command, "%s", command);
+    }
 }
 
 void ending_print(const struct ending *ending, FILE *out)
@@ -48,14 +59,7 @@ void ending_tell_github(const struct ending *ending, FILE *out)
     }
 }
 
-void ending_clear(struct ending *ending)
+void ending_free(struct ending *ending)
 {
-    for (size_t i = 0; i < ending->count; i++) {
-        free(ending->failures[i].path);
-        free(ending->failures[i].title);
-        free(ending->failures[i].problem);
-        free(ending->failures[i].command);
-    }
-    free(ending->failures);
-    *ending = (struct ending){0};
+    child_unshare(ending, size_of(ending->capacity));
 }

@@ -6,18 +6,23 @@
 #include <stddef.h>
 #include <stdio.h>
 
+/* Longer texts are cut off. */
 struct ending_failure {
-    char *path; /* of the scenario */
-    char *title, *problem, *command;
+    const char *path; /* of the scenario */
+    char title[32], problem[1280], command[16384];
 };
 
-/* All zero: nothing failed. */
+/* It is in shared memory: a process that is forked adds to it for its parent,
+ * even if a node then ends that process. */
 struct ending {
-    struct ending_failure *failures;
     size_t count, capacity;
+    struct ending_failure failures[];
 };
 
-/* `title`: "seed 7", or "" if there was no run. */
+/* With room for so many failures; more are dropped. */
+struct ending *ending_new(size_t capacity);
+
+/* `title`: "seed 7", or "" if there was no run. `path` must outlive it. */
 void ending_add(struct ending *ending, const char *path, const char *title,
                 const char *problem, const char *command);
 
@@ -27,6 +32,6 @@ void ending_print(const struct ending *ending, FILE *out);
 /* The first of them as annotations, where GitHub reads. */
 void ending_tell_github(const struct ending *ending, FILE *out);
 
-void ending_clear(struct ending *ending);
+void ending_free(struct ending *ending);
 
 #endif

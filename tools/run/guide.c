@@ -2,6 +2,7 @@
 #include "tools/run/guide.h"
 
 #include <assert.h>
+#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -35,9 +36,47 @@ struct guide {
     struct sim_draws next; /* of the run that comes, or is under way */
 };
 
-struct guide *guide_new(void)
+const char *guide_conflict(const struct run_request *request)
 {
-    return sim_calloc(1, sizeof(struct guide));
+    if (request->guided && !request->seeds.given && !request->until_failure) {
+        return "--guided needs --seeds or --until-failure, because runs learn "
+               "from those before";
+    }
+    if (request->guided && (request->without != NULL || request->no_checks)) {
+        return "--guided cannot be combined with --without or --no-checks, "
+               "because it learns from checked runs of whole scenarios";
+    }
+    return NULL;
+}
+
+uint32_t guide_batch_size(const struct run_request *request, bool is_slow)
+{
+    return request->guided ? GUIDE_SEEDS : is_slow ? 1 : BATCH_SEEDS;
+}
+
+static struct seeds round_of(uint64_t seed)
+{
+    return batch_seeds(batch_of(seed, GUIDE_SEEDS), GUIDE_SEEDS);
+}
+
+uint64_t guide_first(const struct run_request *request, uint64_t seed)
+{
+    return request->guided ? round_of(seed).first : seed;
+}
+
+uint64_t guide_next_start(const struct run_request *request, uint64_t seed)
+{
+    return guide_first(request, seed) == seed ? seed : round_of(seed).last + 1;
+}
+
+void guide_leave(struct run_request *request)
+{
+    request->guided = false;
+}
+
+struct guide *guide_new(const struct run_request *request)
+{
+    return request->guided ? sim_calloc(1, sizeof(struct guide)) : NULL;
 }
 
 void guide_free(struct guide *guide)
@@ -46,11 +85,6 @@ void guide_free(struct guide *guide)
 }
 
 /* --- what comes next ------------------------------------------------------ */
-
-uint64_t guide_first(uint64_t seed)
-{
-    return batch_seeds(batch_of(seed, GUIDE_SEEDS), GUIDE_SEEDS).first;
-}
 
 /* Each share comes from one of two parents, unless it is drawn anew. */
 static void mix(const struct guide *guide, uint64_t seed, struct sim_prng *luck,
@@ -66,10 +100,11 @@ static void mix(const struct guide *guide, uint64_t seed, struct sim_prng *luck,
     }
 }
 
-bool guide_draw(struct guide *guide, uint64_t seed, struct sim_draws *draws)
+/* True if the draws differ from those of the seed without a guide. */
+static bool draw(struct guide *guide, uint64_t seed, struct sim_draws *draws)
 {
     struct sim_prng luck = sim_prng_stream(seed, SIM_STREAM_SCENARIO, 0, 0);
-    if (seed == guide_first(seed)) {
+    if (seed == round_of(seed).first) {
         guide->n_runs = 0;
         guide->n_parents = 0;
     }
@@ -83,6 +118,26 @@ bool guide_draw(struct guide *guide, uint64_t seed, struct sim_draws *draws)
     }
     guide->next = *draws;
     return !alone;
+}
+
+struct sim_scenario *guide_scenario(struct guide *guide,
+                                    struct sim_scenario_text *text,
+                                    uint64_t seed, struct run_request *request)
+{
+    struct sim_draws draws;
+    if (guide == NULL) {
+        return sim_scenario_text_read(text, &seed);
+    }
+    request->draws[0] = '\0';
+    if (draw(guide, seed, &draws)) {
+        draws_print(&draws, request->draws);
+    }
+    if (request->json) {
+        printf("{\"seed\":\"%" PRIu64 "\",\"draws\":\"%s\"}\n", seed,
+               request->draws);
+        fflush(stdout);
+    }
+    return sim_scenario_text_read_drawn(text, &seed, &draws);
 }
 
 /* --- what was learnt ------------------------------------------------------ */
@@ -144,6 +199,9 @@ static void add(struct guide *guide, const struct sim_result *result)
 
 void guide_learn(struct guide *guide, const struct sim_result *result)
 {
+    if (guide == NULL) {
+        return;
+    }
     /* One that failed ended early, and would look cheap. */
     if (result->verdict == SIM_VERDICT_AS_EXPECTED) {
         add(guide, result);

@@ -11,29 +11,54 @@
  * Seeds come in rounds of GUIDE_SEEDS. Within one, runs are compared after each
  * 25 seeds, and at its end all is forgotten: a run depends only on the
  * scenario, the node and the seeds of its round.
+ *
+ * This module alone looks at `guided` in a request. Its functions serve every
+ * request, so that their callers have one path.
  */
 #ifndef TOOLS_GUIDE_H
 #define TOOLS_GUIDE_H
 
-#include "sim/scenario/draws.h"
-#include "sim/simulation.h"
+#include "sim/scenario/scenario.h"
 #include "tools/run/batches.h"
+#include "tools/run/request.h"
 
 /* A round: long enough to learn, and short enough for many workers. */
 #define GUIDE_SEEDS 250u
 
+/* Why the request cannot be guided as it asks, for the user; else NULL. */
+const char *guide_conflict(const struct run_request *request);
+
+/* --- where the seeds are divided ------------------------------------------ */
+
+/* How many seeds a batch has: a round is not divided. `is_slow`: a run takes
+ * seconds, so a batch is otherwise a single seed. */
+uint32_t guide_batch_size(const struct run_request *request, bool is_slow);
+
+/* The first seed that has to be run in order to run `seed`. */
+uint64_t guide_first(const struct run_request *request, uint64_t seed);
+
+/* The least seed from `seed` on that needs no others before it. */
+uint64_t guide_next_start(const struct run_request *request, uint64_t seed);
+
+/* A run has ended its process. Whoever learnt from it would end too, so the
+ * rest of the request's seeds go without a guide. */
+void guide_leave(struct run_request *request);
+
+/* --- where they are run --------------------------------------------------- */
+
 struct guide;
 
-/* The first seed of the round that a seed belongs to. */
-uint64_t guide_first(uint64_t seed);
-
-/* It knows nothing. */
-struct guide *guide_new(void);
+/* For one scenario. NULL if the request is not guided, which the others take.
+ */
+struct guide *guide_new(const struct run_request *request);
 void guide_free(struct guide *guide);
 
-/* What the run with this seed draws, one seed after the other. True if that
- * differs from what the seed draws without a guide. */
-bool guide_draw(struct guide *guide, uint64_t seed, struct sim_draws *draws);
+/* The scenario of the run with this seed, one seed after the other; NULL if it
+ * is not valid. Sets the request's draws, and with `json` prints them: a worker
+ * may not live to do so after the run. */
+struct sim_scenario *guide_scenario(struct guide *guide,
+                                    struct sim_scenario_text *text,
+                                    uint64_t seed, struct run_request *request);
 
 /* How that run ended. Only one that is as expected is learnt from. */
 void guide_learn(struct guide *guide, const struct sim_result *result);

@@ -12,7 +12,6 @@
 #include "tools/cli/scenario_files.h"
 #include "tools/cli/self.h"
 #include "tools/commands/compare/compare.h"
-#include "tools/jobs/workers.h"
 #include "tools/load/node.h"
 #include "tools/process/jobs_option.h"
 
@@ -105,10 +104,9 @@ static bool prepare(struct command *command, const struct command_line *line)
     command->compare.scenarios = (const char *const *)command->scenarios.paths;
     command->compare.n_scenarios = (uint32_t)command->scenarios.count;
     return check_scenarios(command) &&
-           workers_afford(command->compare.workers) &&
+           driver_can_afford(command->compare.workers) &&
            (command->output == NULL ||
-            (output_may_replace("--output", command->output,
-                                FILE_COMPARISON) &&
+            (output_may_replace("--output", command->output, FILE_COMPARISON) &&
              atomic_file_probe(command->output)));
 }
 
@@ -154,9 +152,9 @@ static bool write_file(const struct command *command,
             fprintf(file, " --node %s", options->nodes[i].word);
         }
         fprintf(file, " FILE...\n\nraftsim %s%s\n\n", RAFTSIM_VERSION,
-                compare->interrupted ? ", interrupted: incomplete"
-                : compare->failed    ? ", given up: incomplete"
-                                     : "");
+                compare->end == DRIVER_INTERRUPTED ? ", interrupted: incomplete"
+                : compare->end == DRIVER_GIVEN_UP  ? ", given up: incomplete"
+                                                   : "");
         compare_print(compare, true, file);
         good = fclose(file) == 0;
     }
@@ -173,16 +171,16 @@ static enum exit_code go(const struct command *command)
     struct compare compare;
     enum exit_code code = EXIT_AS_EXPECTED;
     compare_run(&compare, &command->compare);
-    if (compare.interrupted || compare.failed) {
+    if (compare.end != DRIVER_DONE) {
         printf("%s: these are the runs so far\n\n",
-               compare.interrupted ? "INTERRUPTED" : "GIVEN UP");
+               compare.end == DRIVER_INTERRUPTED ? "INTERRUPTED" : "GIVEN UP");
         code = EXIT_BAD_INPUT;
     }
     compare_print(&compare, false, stdout);
     if (command->output != NULL && !write_file(command, &compare)) {
         code = EXIT_BAD_INPUT;
     }
-    code = compare.interrupted ? EXIT_INTERRUPTED : code;
+    code = compare.end == DRIVER_INTERRUPTED ? EXIT_INTERRUPTED : code;
     compare_free(&compare);
     return code;
 }

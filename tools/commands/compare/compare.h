@@ -1,7 +1,7 @@
 /* The same scenarios and seeds on several implementations of Raft, and one
  * table of what came of them.
  *
- * Each implementation runs in workers of its own (tools/process/pool.h): one that
+ * Each implementation runs in workers of its own (tools/jobs/plan.h): one that
  * crashes or hangs takes one run. What counts as how bad, the worst last:
  *   - as expected;
  *   - it lacks something that the scenario asks for (sim/faults/asks.h), and an
@@ -17,9 +17,7 @@
 #define TOOLS_COMPARE_H
 
 #include "tools/cli/seeds.h"
-#include "tools/jobs/run_line.h"
-#include "tools/run/request.h"
-#include "tools/run/runner.h"
+#include "tools/jobs/driver.h"
 
 #define COMPARE_MAX_NODES 8u
 #define COMPARE_MAX_SEEDS 100000u
@@ -38,7 +36,7 @@ enum compare_end {
 struct compare_run {
     enum compare_end end;
     bool whole; /* it came to the end of its duration */
-    struct run_line_figures figures;
+    struct outcome_figures figures;
 };
 
 /* The runs of one scenario on one implementation. */
@@ -46,10 +44,8 @@ struct compare_cell {
     struct compare_run *runs; /* by seed */
     enum compare_end worst;
     uint64_t n_worst, n_run;
-    uint64_t seed;                       /* the first of the worst */
-    char what[RUN_LINE_WHAT_SIZE];       /* of that run: a property, ... */
-    char problem[RUN_LINE_PROBLEM_SIZE]; /* in a line */
-    struct run_line_features features;
+    struct outcome first;           /* of the worst, without its failure, */
+    struct outcome_failure failure; /* which is here */
 };
 
 struct compare_node {
@@ -70,7 +66,7 @@ struct compare_options {
 
 /* What runs of a node violated, and how often. */
 struct compare_violation {
-    char what[RUN_LINE_WHAT_SIZE];
+    char what[FAILURE_WHAT_SIZE];
     uint64_t count[COMPARE_MAX_NODES];
 };
 
@@ -79,7 +75,7 @@ struct compare {
     struct compare_cell *cells; /* [scenario][node] */
     struct compare_violation *violations;
     size_t n_violations, violations_capacity;
-    bool interrupted, failed;
+    enum driver_end end;
 };
 
 /* All is set up and run; progress is on stderr. To be freed. */

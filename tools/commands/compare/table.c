@@ -1,15 +1,14 @@
 /* What came of a comparison, in tables. */
 #include <inttypes.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/text.h"
+#include "sim/faults/asks.h"
 #include "tools/cli/grid.h"
 #include "tools/cli/input.h"
 #include "tools/cli/terminal.h"
 #include "tools/commands/compare/compare.h"
-
-/* A problem, and two lists of features. */
-#define CELL_SIZE 1152u
 
 static void add(struct grid *grid, const char *format, uint64_t number)
 {
@@ -62,43 +61,64 @@ static void print_heading(const char *text, bool markdown, FILE *out)
 
 /* --- by scenario ---------------------------------------------------------- */
 
-static int words_of(const struct compare_cell *cell, char *text)
+/* "pre_vote, leases" */
+static void add_features(struct sim_text *text, uint32_t features)
 {
+    const char *before = "";
+    for (uint32_t one = 1; one != 0; one <<= 1) {
+        if ((features & one) != 0) {
+            sim_text_add(text, "%s%s", before, sim_feature_name(one));
+            before = ", ";
+        }
+    }
+}
+
+static void add_worst(struct sim_text *text, const struct compare_cell *cell)
+{
+    const struct failure *id = &cell->failure.id;
     switch (cell->worst) {
     case COMPARE_NOT_RUN:
-        return snprintf(text, CELL_SIZE, "not run");
-    case COMPARE_AS_EXPECTED:
-        return snprintf(text, CELL_SIZE, "as expected");
-    case COMPARE_LACKS:
-        return snprintf(text, CELL_SIZE, "lacks %s", cell->features.lacks);
-    case COMPARE_UNMET:
-        return snprintf(text, CELL_SIZE, "misses %.*s%s%s%s",
-                        (int)strcspn(cell->problem, ":"), cell->problem,
-                        cell->features.is_without[0] != '\0' ? " (lacks " : "",
-                        cell->features.is_without,
-                        cell->features.is_without[0] != '\0' ? ")" : "");
-    case COMPARE_VIOLATED:
-        return snprintf(text, CELL_SIZE, "violates %s", cell->what);
-    case COMPARE_CONTRACT:
-        return snprintf(text, CELL_SIZE, "breaks its contract");
-    case COMPARE_DIED:
-        return snprintf(text, CELL_SIZE, "%.*s",
-                        (int)strcspn(cell->problem, ":"), cell->problem);
     case COMPARE_END_COUNT:
+        sim_text_put(text, "not run");
+        break;
+    case COMPARE_AS_EXPECTED:
+        sim_text_put(text, "as expected");
+        break;
+    case COMPARE_LACKS:
+        sim_text_put(text, "lacks ");
+        add_features(text, cell->first.lacks);
+        break;
+    case COMPARE_UNMET: /* the first of the places */
+        sim_text_add(text, "misses %.*s", (int)strcspn(id->kind, ","),
+                     id->kind);
+        if (cell->first.is_without != 0) {
+            sim_text_put(text, " (lacks ");
+            add_features(text, cell->first.is_without);
+            sim_text_put(text, ")");
+        }
+        break;
+    case COMPARE_VIOLATED:
+        sim_text_add(text, "violates %s", id->what);
+        break;
+    case COMPARE_CONTRACT:
+        sim_text_put(text, "breaks its contract");
+        break;
+    case COMPARE_DIED:
+        sim_text_put(text, id->kind);
         break;
     }
-    return 0;
 }
 
 static void add_cell(struct grid *grid, const struct compare_cell *cell)
 {
-    char text[CELL_SIZE + 64];
-    int size = words_of(cell, text);
+    struct sim_text text = {0};
+    add_worst(&text, cell);
     if (cell->n_worst < cell->n_run) {
-        snprintf(text + size, sizeof text - (size_t)size,
-                 " (%" PRIu64 " of %" PRIu64 ")", cell->n_worst, cell->n_run);
+        sim_text_add(&text, " (%" PRIu64 " of %" PRIu64 ")", cell->n_worst,
+                     cell->n_run);
     }
-    grid_add(grid, text);
+    grid_add(grid, text.bytes);
+    free(text.bytes);
 }
 
 static void print_scenarios(const struct compare *compare, bool markdown,
@@ -135,7 +155,7 @@ static uint64_t count_ends(const struct compare *compare, uint32_t node,
 static void add_violations(struct grid *grid, const struct compare *compare)
 {
     for (size_t i = 0; i < compare->n_violations; i++) {
-        char text[CELL_SIZE];
+        char text[FAILURE_WHAT_SIZE + 16];
         snprintf(text, sizeof text, "  %s", compare->violations[i].what);
         grid_add(grid, text);
         for (uint32_t n = 0; n < compare->options.n_nodes; n++) {
@@ -158,8 +178,7 @@ static void print_ends(const struct compare *compare, bool markdown, FILE *out)
     struct grid *grid = grid_of_nodes(compare, "runs", true);
     for (int e = 0; e < COMPARE_END_COUNT; e++) {
         enum compare_end end = (enum compare_end)e;
-        if (end == COMPARE_NOT_RUN && !compare->interrupted &&
-            !compare->failed) {
+        if (end == COMPARE_NOT_RUN && compare->end == DRIVER_DONE) {
             continue;
         }
         grid_add(grid, words[end]);
@@ -189,18 +208,18 @@ static bool all_came_to_the_end(const struct compare *compare,
 
 /* Over all runs that every node brought to its end; how many these are. */
 static uint64_t sum(const struct compare *compare, uint32_t node,
-                    struct run_line_figures *all)
+                    struct outcome_figures *all)
 {
     uint64_t n_seeds =
         compare->options.seeds.last - compare->options.seeds.first + 1;
     uint64_t count = 0;
-    *all = (struct run_line_figures){0};
+    *all = (struct outcome_figures){0};
     for (uint32_t s = 0; s < compare->options.n_scenarios; s++) {
         for (uint64_t i = 0; i < n_seeds; i++) {
             if (!all_came_to_the_end(compare, s, i)) {
                 continue;
             }
-            const struct run_line_figures *one =
+            const struct outcome_figures *one =
                 &compare_cell(compare, s, node)->runs[i].figures;
             count++;
             all->observed_us += one->observed_us;
@@ -237,7 +256,7 @@ enum figure {
 };
 
 static void add_figure(struct grid *grid, enum figure figure,
-                       const struct run_line_figures *all, uint64_t runs)
+                       const struct outcome_figures *all, uint64_t runs)
 {
     uint64_t count = all->recoveries;
     switch (figure) {
@@ -296,7 +315,7 @@ static void print_figures(const struct compare *compare, bool markdown,
         "longest time to recover",
     };
     uint32_t n_nodes = compare->options.n_nodes;
-    struct run_line_figures all[COMPARE_MAX_NODES];
+    struct outcome_figures all[COMPARE_MAX_NODES];
     uint64_t runs = 0;
     char heading[96];
     for (uint32_t n = 0; n < n_nodes; n++) {
@@ -330,8 +349,8 @@ static void print_reasons(const struct compare *compare, uint32_t node,
         if (cell->worst > COMPARE_AS_EXPECTED) {
             any = true;
             grid_add(grid, input_name(compare->options.scenarios[s]));
-            add(grid, "%" PRIu64, cell->seed);
-            grid_add(grid, cell->problem);
+            add(grid, "%" PRIu64, cell->first.seed);
+            grid_add(grid, cell->failure.problem);
         }
     }
     if (!any) {

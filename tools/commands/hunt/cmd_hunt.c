@@ -141,10 +141,10 @@ static uint32_t enough_starts(const struct command *command)
 
 static enum exit_code judge(const struct hunt *hunt, uint32_t enough)
 {
-    if (hunt->interrupted) {
+    if (hunt->end == DRIVER_INTERRUPTED) {
         return EXIT_INTERRUPTED;
     }
-    if (hunt->failed) {
+    if (hunt->end == DRIVER_GIVEN_UP) {
         return EXIT_BAD_INPUT;
     }
     bool good = hunt_false_alarms(hunt) == 0;
@@ -172,9 +172,9 @@ static bool write_file(const struct command *command, const struct hunt *hunt,
             fprintf(file, " %s", *words);
         }
         fprintf(file, "\n\nraftsim %s%s\n\n", RAFTSIM_VERSION,
-                hunt->interrupted ? ", interrupted: incomplete"
-                : hunt->failed    ? ", given up: incomplete"
-                                  : "");
+                hunt->end == DRIVER_INTERRUPTED ? ", interrupted: incomplete"
+                : hunt->end == DRIVER_GIVEN_UP  ? ", given up: incomplete"
+                                                : "");
         hunt_print(hunt, enough_starts(command), true, file);
         good = fclose(file) == 0;
     }
@@ -202,9 +202,9 @@ static enum exit_code go_hunting(struct command *command,
     if (hunt_init(&hunt, &command->hunt, corpus) && can_write(command)) {
         hunt_run(&hunt);
         code = judge(&hunt, enough_starts(command));
-        if (hunt.interrupted || hunt.failed) {
+        if (hunt.end != DRIVER_DONE) {
             printf("%s: these are the results so far\n\n",
-                   hunt.interrupted ? "INTERRUPTED" : "GIVEN UP");
+                   hunt.end == DRIVER_INTERRUPTED ? "INTERRUPTED" : "GIVEN UP");
         }
         hunt_print(&hunt, enough_starts(command), false, stdout);
         if (command->output != NULL && !write_file(command, &hunt, words) &&

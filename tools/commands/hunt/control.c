@@ -2,7 +2,53 @@
 #include "tools/commands/hunt/internal.h"
 
 #include <inttypes.h>
-#include <string.h>
+
+/* As much as the longest hunt. */
+static bool did_enough(const struct hunt *hunt,
+                       const struct hunt_control *control)
+{
+    uint64_t runs = 0, cpu_us = 0;
+    for (size_t m = 0; m < hunt->corpus->count; m++) {
+        const struct hunt_start *at = hunt__start_at(hunt, m, control->start);
+        if (hunt->ground_of[m] == control->ground) {
+            runs = at->runs > runs ? at->runs : runs;
+            cpu_us = at->cpu_us > cpu_us ? at->cpu_us : cpu_us;
+        }
+    }
+    return control->cpu_us >= cpu_us &&
+           (control->runs >= runs ||
+            control->cpu_us >= hunt->options.budget_us);
+}
+
+static void take_run(struct task *task, const struct outcome *outcome)
+{
+    struct driver *driver = &task->hunter->driver;
+    const struct hunt *hunt = task->hunter->hunt;
+    struct hunt_control *control =
+        hunt__control_at(hunt, task->ground, task->start);
+    control->cpu_us = outcome->cpu_us;
+    if (hunt__has_left(outcome)) {
+        driver_give_up(driver, task->job.executable,
+                       "the control stopped by itself");
+        return;
+    }
+    control->runs++;
+    control->steps += outcome->steps;
+    control->over = outcome->failure != NULL || did_enough(hunt, control);
+    task->is_over = control->over;
+    if (outcome->failure != NULL) {
+        hunt__name(outcome, control->what);
+        control->scenario =
+            hunt->grounds[task->ground].scenarios[outcome->file];
+        control->seed = outcome->seed;
+        progress_bar_clear(&driver->bar);
+        fprintf(stderr,
+                "FALSE ALARM: the control ended with '%s': %s run %s --seed "
+                "%" PRIu64 "\n",
+                control->what, hunt->options.control,
+                task->job.files[outcome->file], control->seed);
+    }
+}
 
 void hunt__begin_control(struct hunter *hunter, uint32_t ground, uint32_t start)
 {
@@ -18,82 +64,15 @@ void hunt__begin_control(struct hunter *hunter, uint32_t ground, uint32_t start)
         }
         any = any || state != HUNT_SKIPPED;
     }
-    if (any && !hunt__control_at(hunt, ground, start)->begun) {
-        hunt__submit_control(hunter, ground, start);
-    }
-}
-
-static bool did_enough(const struct hunter *hunter,
-                       const struct hunt_control *control)
-{
-    const struct hunt *hunt = hunter->hunt;
-    uint64_t runs = 0, cpu_us = 0;
-    for (size_t m = 0; m < hunt->corpus->count; m++) {
-        const struct hunt_start *at = hunt__start_at(hunt, m, control->start);
-        if (hunt->ground_of[m] == control->ground) {
-            runs = at->runs > runs ? at->runs : runs;
-            cpu_us = at->cpu_us > cpu_us ? at->cpu_us : cpu_us;
-        }
-    }
-    uint64_t own_cpu_us = pool_cpu_us(hunter->pool, control->job);
-    return own_cpu_us >= cpu_us &&
-           (control->runs >= runs || own_cpu_us >= hunt->options.budget_us);
-}
-
-static void raise_alarm(struct hunter *hunter, struct hunt_control *control,
-                        const char *what)
-{
-    struct hunt *hunt = hunter->hunt;
-    memcpy(control->what, what, sizeof control->what);
-    hunt__place_run(hunt, control->ground, control->start, control->runs - 1,
-                    &control->scenario, &control->seed);
-    progress_bar_clear(&hunter->bar);
-    fprintf(
-        stderr,
-        "FALSE ALARM: the control ended with '%s': %s run %s --seed %" PRIu64
-        "\n",
-        what, hunt->options.control, hunt->scenarios[control->scenario].path,
-        control->seed);
-}
-
-static struct hunt_control *control_of(const struct hunter *hunter,
-                                       uint32_t job)
-{
-    const struct task *task = &hunter->tasks[job];
-    return hunt__control_at(hunter->hunt, task->ground, task->start);
-}
-
-void hunt__control_line(struct hunter *hunter, uint32_t job,
-                        const struct run_line *line)
-{
-    struct hunt_control *control = control_of(hunter, job);
-    control->runs++;
-    control->steps += line->steps;
-    if (!line->good) {
-        raise_alarm(hunter, control, line->what);
-    }
-    if (!line->good || did_enough(hunter, control)) {
-        control->cpu_us = pool_cpu_us(hunter->pool, job);
-        control->over = true;
-        pool_stop(hunter->pool, job);
-    }
-}
-
-void hunt__control_end(struct hunter *hunter, uint32_t job,
-                       const struct child_end *end)
-{
-    char what[RUN_LINE_WHAT_SIZE];
-    struct hunt_control *control = control_of(hunter, job);
-    control->cpu_us = end->cpu_us;
-    if (control->over) {
-        return;
-    }
-    if (hunt__name_end(end, what)) {
-        control->over = true;
-        control->runs++;
-        raise_alarm(hunter, control, what);
-    } else if (end->kind == CHILD_EXITED) {
-        hunt__give_up(hunter, hunter->hunt->options.control,
-                      "the control stopped by itself");
+    struct hunt_control *control = hunt__control_at(hunt, ground, start);
+    const struct task task = {.hunter = hunter,
+                              .mutant = NO_MUTANT,
+                              .ground = ground,
+                              .start = start,
+                              .take = take_run};
+    if (any && !control->begun) {
+        control->begun = true;
+        driver_add(&hunter->driver,
+                   hunt__seeds_job(&task, hunt->options.control, 0));
     }
 }

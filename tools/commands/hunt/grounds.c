@@ -25,12 +25,15 @@ static bool place_ground(struct hunt *hunt, const char *const *paths,
 {
     struct hunt_ground *new = &hunt->grounds[hunt->n_grounds];
     free(new->scenarios); /* of a ground that was there already */
+    free(new->paths);
+    new->paths = sim_calloc(count, sizeof *new->paths);
     new->scenarios = sim_calloc(count, sizeof *new->scenarios);
     new->n_scenarios = (uint32_t)count;
     for (size_t i = 0; i < count; i++) {
         if (!place_scenario(hunt, paths[i], &new->scenarios[i])) {
             return false;
         }
+        new->paths[i] = paths[i];
     }
     for (*place = 0; *place < hunt->n_grounds; ++*place) {
         const struct hunt_ground *known = &hunt->grounds[*place];
@@ -80,6 +83,7 @@ void hunt__free_grounds(struct hunt *hunt)
     }
     for (size_t i = 0; hunt->grounds != NULL && i <= hunt->corpus->count; i++) {
         free(hunt->grounds[i].scenarios);
+        free(hunt->grounds[i].paths);
     }
     free(hunt->scenarios);
     free(hunt->grounds);

@@ -33,10 +33,9 @@
 #include <stdio.h>
 
 #include "tools/commands/hunt/corpus.h"
-#include "tools/jobs/run_line.h"
+#include "tools/jobs/driver.h"
 
 #include "sim/scenario/scenario.h"
-#include "tools/run/request.h"
 
 #define HUNT_SEED_DISTANCE UINT64_C(1000000000000)
 
@@ -71,12 +70,11 @@ struct hunt_start {
     bool begun;                   /* its worker was started */
     uint64_t runs, steps, cpu_us; /* until it was over; in the steps, a run that
                                      crashed does not count */
-    uint64_t line_cpu_us;         /* processor time until the latest report */
     /* If found: */
-    char what[RUN_LINE_WHAT_SIZE];
+    char what[FAILURE_WHAT_SIZE];
     uint32_t scenario; /* by place */
     uint64_t seed;
-    char draws[DRAWS_SIZE]; /* of that run, as struct run_line has them */
+    char draws[DRAWS_SIZE]; /* of that run, as a request has them */
     bool *drawn, *needed; /* by place in the scenario's list of nemeses */
     uint32_t n_nemeses;
     uint32_t n_open; /* ablations that are not over */
@@ -91,10 +89,9 @@ struct hunt_start {
 /* One start of the control on one ground. */
 struct hunt_control {
     uint32_t ground, start;
-    uint32_t job;
     bool begun, over;
     uint64_t runs, steps, cpu_us;
-    char what[RUN_LINE_WHAT_SIZE]; /* a false alarm; empty: none */
+    char what[FAILURE_WHAT_SIZE]; /* a false alarm; empty: none */
     uint32_t scenario;
     uint64_t seed;
 };
@@ -112,6 +109,7 @@ struct hunt_scenario {
 /* Scenarios that take turns. */
 struct hunt_ground {
     uint32_t *scenarios; /* by place in the hunt's list */
+    const char **paths;  /* of the same */
     uint32_t n_scenarios;
 };
 
@@ -126,8 +124,7 @@ struct hunt {
     struct hunt_start *starts;     /* mutant after mutant */
     struct hunt_control *controls; /* ground after ground */
     uint32_t n_controls;
-    bool interrupted;
-    bool failed; /* given up: a worker did not do its work, which was said */
+    enum driver_end end;
 };
 
 /* Reads the scenarios. False, after saying so on stderr, if one is not good, or

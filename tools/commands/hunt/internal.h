@@ -2,41 +2,31 @@
 #ifndef TOOLS_HUNT_INTERNAL_H
 #define TOOLS_HUNT_INTERNAL_H
 
-#include "tools/cli/progress_bar.h"
 #include "tools/commands/hunt/hunt.h"
-#include "tools/process/pool.h"
-
-enum task_kind {
-    TASK_HUNT,     /* a start of a mutant */
-    TASK_CONTROL,  /* a start of the control */
-    TASK_ABLATION, /* a run without one nemesis, or without any */
-    TASK_CHECK,    /* the run that gave a mutant away, by the control */
-};
 
 #define ALL_NEMESES UINT32_MAX
-
-/* What a job of the pool is for. */
-struct task {
-    enum task_kind kind;
-    uint32_t mutant; /* the control has none */
-    uint32_t ground, start;
-    uint32_t nemesis;              /* an ablation's; or ALL_NEMESES */
-    char what[RUN_LINE_WHAT_SIZE]; /* the end of a single run, as reported */
-};
+#define NO_MUTANT UINT32_MAX
 
 /* A hunt while it runs. */
 struct hunter {
-    struct pool_client client;
+    struct driver driver;
     struct hunt *hunt;
-    struct pool *pool;
-    struct task *tasks; /* by job */
-    size_t n_tasks, capacity;
-    uint64_t runs;        /* of all workers */
     size_t next, n_first; /* of the starts that wait for no other: the next to
-                             be submitted, and how many there are */
+                             be begun, and how many there are */
     uint32_t n_found, n_escaped; /* starts; found ones were checked */
-    uint32_t n_done;             /* jobs */
-    struct progress_bar bar;
+    uint32_t n_tasks, n_done;
+};
+
+/* A job of a hunt. */
+struct task {
+    struct job job;
+    struct hunter *hunter;
+    uint32_t mutant; /* NO_MUTANT: a start of the control */
+    uint32_t ground, start;
+    uint32_t nemesis; /* an ablation's; or ALL_NEMESES */
+    char *without;    /* the same for its request; owned */
+    void (*take)(struct task *task, const struct outcome *outcome);
+    bool is_over; /* set by `take`: no further run is wanted */
 };
 
 /* --- hunt.c --------------------------------------------------------------- */
@@ -50,45 +40,33 @@ struct hunt_control *hunt__control_at(const struct hunt *hunt, uint32_t ground,
  * and its finds checked. */
 void hunt__tell_mutant(struct hunter *hunter, uint32_t mutant);
 
-/* Something is wrong with the hunt itself: says so, and ends all of it. */
-void hunt__give_up(struct hunter *hunter, const char *program,
-                   const char *problem);
-
-/* How a worker ended that did not report what its last run ended in; false if
- * that says nothing about the run. */
-bool hunt__name_end(const struct child_end *end, char *what);
-
 /* --- the same run again (again.c) ----------------------------------------- */
 
-void hunt__begin_ablations(struct hunter *hunter, uint32_t mutant,
-                           uint32_t start);
-void hunt__ablation_end(struct hunter *hunter, uint32_t job,
-                        const struct child_end *end);
-void hunt__check_end(struct hunter *hunter, uint32_t job,
-                     const struct child_end *end);
+/* The check and the ablations of a start that has found its mutant. */
+void hunt__examine(const struct task *found);
 
 /* --- the control (control.c) ---------------------------------------------- */
 
 /* Begins one if all hunts of this start on this ground are over. */
 void hunt__begin_control(struct hunter *hunter, uint32_t ground,
                          uint32_t start);
-void hunt__control_line(struct hunter *hunter, uint32_t job,
-                        const struct run_line *line);
-void hunt__control_end(struct hunter *hunter, uint32_t job,
-                       const struct child_end *end);
 
 /* --- jobs (jobs.c) -------------------------------------------------------- */
 
-void hunt__submit_start(struct hunter *hunter, uint32_t mutant, uint32_t start);
-void hunt__submit_control(struct hunter *hunter, uint32_t ground,
-                          uint32_t start);
-void hunt__submit_ablation(struct hunter *hunter, uint32_t mutant,
-                           uint32_t start, uint32_t nemesis);
-void hunt__submit_check(struct hunter *hunter, uint32_t mutant, uint32_t start);
+/* The job of a copy of `task`, which frees itself at its end: all seeds of the
+ * start through the scenarios of the ground, for `cpu_us` (0: without end), ...
+ */
+struct job *hunt__seeds_job(const struct task *task, const char *program,
+                            uint64_t cpu_us);
 
-/* The scenario and the seed of a start's run, counted from 0. */
-void hunt__place_run(const struct hunt *hunt, uint32_t ground, uint32_t start,
-                     uint64_t run, uint32_t *scenario, uint64_t *seed);
+/* ... or the run that gave the mutant away. */
+struct job *hunt__single_job(const struct task *task, const char *program);
+
+/* What a run ended in, in a word (hunt.h); empty if it was as expected. */
+void hunt__name(const struct outcome *outcome, char what[FAILURE_WHAT_SIZE]);
+
+/* Whether the worker has left without an error, and without a run. */
+bool hunt__has_left(const struct outcome *outcome);
 
 /* --- grounds (grounds.c) -------------------------------------------------- */
 

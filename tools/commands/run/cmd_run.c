@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "tools/cli/github.h"
 #include "tools/cli/help.h"
 #include "tools/cli/quoting.h"
 #include "tools/cli/scenario_files.h"
@@ -63,13 +64,8 @@ static const char *conflict(const struct run *run)
         return "--strict cannot be combined with --without or --no-checks, "
                "which leave out what it asks for";
     }
-    if (request->guided && !run->many) {
-        return "--guided needs --seeds or --until-failure, because runs learn "
-               "from those before";
-    }
-    if (request->guided && is_partial) {
-        return "--guided cannot be combined with --without or --no-checks, "
-               "because it learns from checked runs of whole scenarios";
+    if (guide_conflict(request) != NULL) {
+        return guide_conflict(request);
     }
     if (request->draws[0] != '\0' && run->many) {
         return "--draws is for a single run; give one --seed, without --seeds "
@@ -109,8 +105,22 @@ static void note_bad_file(struct run *run, const char *path,
                           const char *problem)
 {
     char *check = quoting_command(run->program, "check", path);
-    ending_add(&run->ending, path, "", problem, check);
+    ending_add(run->ending, path, "", problem, check);
     free(check);
+}
+
+struct file_work {
+    struct died_work base;
+    struct run *run;
+    const struct sim_scenario *scenario;
+};
+
+static enum exit_code run_noted(struct died_work *self)
+{
+    struct file_work *work = (struct file_work *)self;
+    const struct run_state *state = work->run->state;
+    return run_scenario(work->run, state->path, state->text, work->scenario,
+                        state->seed);
 }
 
 static enum exit_code run_file(struct run *run, char **files, int i)
@@ -137,9 +147,9 @@ static enum exit_code run_file(struct run *run, char **files, int i)
         if (i > 0 && !run->request.json && !run->request.quiet) {
             putchar('\n');
         }
-        code = run_scenario_apart(
-            run, files[i], &text, scenario,
-            run->request.seed.given ? run->request.seed.value : scenario->seed);
+        struct file_work work = {{run_noted}, run, scenario};
+        run_note(run, files[i], &text, seed != NULL ? *seed : scenario->seed);
+        run_apart(run, &work.base, &code);
     }
     sim_scenario_free(scenario);
     free(bytes);
@@ -151,14 +161,14 @@ static enum exit_code run_files(struct run *run, char **files, int count)
 {
     enum exit_code code = EXIT_AS_EXPECTED;
     int good = 0;
-    for (int i = 0; i < count && !run->failed && code != EXIT_INTERRUPTED;
-         i++) {
+    for (int i = 0;
+         i < count && !run->state->failed && code != EXIT_INTERRUPTED; i++) {
         enum exit_code one = run_file(run, files, i);
         code = one > code ? one : code;
         good += one == EXIT_AS_EXPECTED ? 1 : 0;
     }
     if (!run->request.json && count > 1) {
-        ending_print(&run->ending, stdout);
+        ending_print(run->ending, stdout);
         printf("%s%d of %d scenarios as expected\n",
                run->request.quiet ? "" : "\n", good, count);
     } else if (!run->request.json && run->request.quiet && good == 1) {
@@ -187,9 +197,16 @@ static enum exit_code go(struct run *run, char **files, int count)
         static char room[LINE_ROOM]; /* until the very end */
         setvbuf(stdout, room, _IOFBF, sizeof room);
     }
-    return run_finish(run, run->request.seeds.from_input ? run_batches(run)
+    /* Of many, the first failures are enough. */
+    run->ending =
+        ending_new(run->many ? GITHUB_MAX_ANNOTATIONS : (size_t)count);
+    run->state = child_share(sizeof *run->state);
+    code = run_finish(run, run->request.seeds.from_input ? run_batches(run)
                            : run->many ? run_seeds(run, files, count)
                                        : run_files(run, files, count));
+    child_unshare(run->state, sizeof *run->state);
+    ending_free(run->ending);
+    return code;
 }
 
 static enum exit_code cmd_run(const struct command_line *line)
@@ -207,7 +224,6 @@ static enum exit_code cmd_run(const struct command_line *line)
             ? go(run, files.paths, (int)files.count)
             : EXIT_BAD_INPUT;
     alike_clear(&run->alike);
-    ending_clear(&run->ending);
     scenario_files_free(&files);
     return code;
 }

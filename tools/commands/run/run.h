@@ -5,12 +5,24 @@
 #include "tools/cli/progress_bar.h"
 #include "tools/failure/alike.h"
 #include "tools/failure/artifact.h"
+#include "tools/failure/died.h"
 #include "tools/report/ending.h"
 #include "tools/report/remark_counts.h"
 #include "tools/report/report.h"
 #include "tools/run/guide.h"
 #include "tools/run/request.h"
 #include "tools/run/without.h"
+
+/* What has to be known when a node has ended the process of the runs. It is in
+ * memory that this process shares with that one. */
+struct run_state {
+    const char *path; /* of the present run */
+    const struct input_text *text;
+    uint64_t seed;
+    char draws[DRAWS_SIZE];
+    uint64_t done, good; /* runs before it, of many */
+    bool failed; /* the trace, or standard output, could not be written */
+};
 
 struct run {
     const char *program;
@@ -22,8 +34,8 @@ struct run {
     struct remark_counts *counts; /* of many: gets the remarks of each run of
                                      the present file */
     struct alike alike;
-    struct ending ending;
-    bool failed; /* the trace, or standard output, could not be written */
+    struct ending *ending;
+    struct run_state *state;
     struct progress_bar bar; /* of many together, or of each */
     char *first_repeat;  /* of many: repeats the first that failed; or NULL */
     char *first_explain; /* explains it; NULL: it cannot be explained */
@@ -49,17 +61,14 @@ enum exit_code run_scenario(struct run *run, const char *path,
 
 /* --- run_apart.c ---------------------------------------------------------- */
 
-/* As run_scenario(), but a node that ends its process is one more failure. */
-enum exit_code run_scenario_apart(struct run *run, const char *path,
-                                  const struct input_text *text,
-                                  const struct sim_scenario *scenario,
-                                  uint64_t seed);
+/* Notes the run that begins, with the draws of the request. */
+void run_note(struct run *run, const char *path, const struct input_text *text,
+              uint64_t seed);
 
-/* Saves such a failure, tells of it, and notes it for the end. */
-struct death;
-void run_tell_death(struct run *run, const char *path,
-                    const struct input_text *text, uint64_t seed,
-                    const struct death *death);
+/* Does work that makes runs, in a process of its own if a node might end it.
+ * False if one did: then the run that was noted last is one more failure, which
+ * was saved, printed and noted for the end. A run has to be noted before. */
+bool run_apart(struct run *run, struct died_work *work, enum exit_code *code);
 
 /* --- run_seeds.c, run_batches.c ------------------------------------------- */
 

@@ -22,8 +22,7 @@ static enum exit_code run_batch(const struct run *options, char *request)
     }
     enum exit_code code = run_seeds(&run, &file, 1);
     alike_clear(&run.alike);
-    ending_clear(&run.ending);
-    return run.failed ? EXIT_BAD_INPUT : code;
+    return run.state->failed ? EXIT_BAD_INPUT : code;
 }
 
 enum exit_code run_batches(const struct run *run)

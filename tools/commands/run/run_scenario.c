@@ -8,7 +8,6 @@
 #include <string.h>
 
 #include "sim/base/text.h"
-#include "tools/cli/github.h"
 #include "tools/cli/input.h"
 #include "tools/cli/output.h"
 #include "tools/cli/quoting.h"
@@ -22,7 +21,7 @@
 
 static void complain(struct run *run, const char *file, int error)
 {
-    run->failed = true;
+    run->state->failed = true;
     fprintf(stderr, "raftsim: cannot write %s: %s\n",
             strcmp(file, "-") == 0 ? "standard output" : file, strerror(error));
 }
@@ -37,7 +36,7 @@ bool run_open_trace(struct run *run)
         return true;
     }
     if (!output_may_replace("--trace", run->request.trace, FILE_TRACE)) {
-        run->failed = true;
+        run->state->failed = true;
         return false;
     }
     run->trace = output_open(run->request.trace);
@@ -52,7 +51,7 @@ static void close_trace(struct run *run)
     if (run->trace == NULL || run->trace == stdout) {
         return;
     }
-    if (fclose(run->trace) != 0 && !run->failed) {
+    if (fclose(run->trace) != 0 && !run->state->failed) {
         complain(run, run->request.trace, errno);
     }
 }
@@ -61,9 +60,9 @@ enum exit_code run_finish(struct run *run, enum exit_code code)
 {
     close_trace(run);
     if (!run->request.json) {
-        ending_tell_github(&run->ending, stdout);
+        ending_tell_github(run->ending, stdout);
     }
-    return run->failed && code < EXIT_BAD_INPUT ? EXIT_BAD_INPUT : code;
+    return run->state->failed && code < EXIT_BAD_INPUT ? EXIT_BAD_INPUT : code;
 }
 
 /* --- the run -------------------------------------------------------------- */
@@ -78,7 +77,7 @@ static void tell(struct run *run, const struct report *report, bool surplus)
     }
     progress_bar_clear(&run->bar);
     if (run->request.quiet && !run->request.json && !run->many &&
-        run->ending.count > 0) {
+        run->ending->count > 0) {
         putchar('\n');
     }
     if (run->request.json) {
@@ -102,26 +101,24 @@ static bool is_surplus(struct run *run, const char *path,
     if (failure.type == FAILURE_NONE) {
         return false;
     }
-    const char *kind = failure_exactly(&failure);
-    uint64_t count = alike_add(&run->alike, path, failure.what, kind,
-                               report->outcome->result.seed);
-    return run->many && (count > run->request.max_alike ||
-                         alike_is_enough(path, failure.what, kind));
+    uint64_t count =
+        alike_add(&run->alike, path, &failure, report->outcome->result.seed);
+    return run->many &&
+           (count > run->request.max_alike || alike_is_enough(path, &failure));
 }
 
-/* For the end. Of many, the first are enough. */
+/* For the end. */
 static void note_failure(struct run *run, const struct report *report)
 {
     char title[32];
     char problem[REPORT_PROBLEM_SIZE];
-    if (report_exit_code(report) == EXIT_AS_EXPECTED ||
-        (run->many && run->ending.count >= GITHUB_MAX_ANNOTATIONS)) {
+    if (report_exit_code(report) == EXIT_AS_EXPECTED) {
         return;
     }
     snprintf(title, sizeof title, "seed %" PRIu64,
              report->outcome->result.seed);
     report_problem(report, problem);
-    ending_add(&run->ending, report->path, title, problem, report->repeat);
+    ending_add(run->ending, report->path, title, problem, report->repeat);
 }
 
 /* A failure leaves its file before anybody is told of it. */
@@ -138,7 +135,7 @@ static char *keep(struct run *run, const char *path,
         draws_make(text, run->runner.simulation.seed, run->request.draws);
     if (!artifact_keep(run->request.failures, path, &made, &run->runner,
                        report->outcome, report->differs, &kept)) {
-        run->failed = true;
+        run->state->failed = true;
     }
     free((char *)made.bytes);
     return kept;
@@ -232,9 +229,7 @@ enum exit_code run_scenario(struct run *run, const char *path,
     if (run->counts != NULL) {
         remark_counts_add_run(run->counts, &remarks, seed);
     }
-    if (run->guide != NULL) {
-        guide_learn(run->guide, &outcome.result);
-    }
+    guide_learn(run->guide, &outcome.result);
     if ((run->request.json || !run->many) && !report.differs &&
         !report_is_too_idle(&report) &&
         (code == EXIT_BROKEN ||

@@ -45,7 +45,7 @@ static enum exit_code tell(const struct sweep_report *all,
         const struct sweep_scenario *scenario = &all->scenarios[i];
         for (size_t k = 0; k < scenario->n_failures; k++) {
             const struct sweep_failure *failure = &scenario->failures[k];
-            if (alike_add(&alike, scenario->path, failure->what, failure->kind,
+            if (alike_add(&alike, scenario->path, &failure->id,
                           failure->seed) <= max_alike) {
                 sweep_print_failure(scenario, failure, out);
             }

@@ -13,9 +13,7 @@
 #include "tools/commands/sweep/stream.h"
 #include "tools/commands/sweep/sweep.h"
 #include "tools/failure/artifact.h"
-#include "tools/jobs/workers.h"
 #include "tools/load/node.h"
-#include "tools/load/program.h"
 #include "tools/process/jobs_option.h"
 #include "tools/run/batches.h"
 
@@ -34,15 +32,15 @@ struct command {
 static bool read_shard(const struct option_row *row, const char *text,
                        void *field)
 {
-    struct sweep_options *sweep = field;
+    struct plan *plan = field;
     unsigned shard = 0, shards = 0;
     int end = 0;
     if (strspn(text, "0123456789/") == strlen(text) && strlen(text) < 16 &&
         sscanf(text, "%u/%u%n", &shard, &shards, &end) == 2 &&
         text[end] == '\0' && shard >= 1 && shard <= shards &&
         shards <= SHARDS_MAX) {
-        sweep->shard = shard;
-        sweep->shards = shards;
+        plan->shard = shard;
+        plan->shards = shards;
         return true;
     }
     return options_refuse(
@@ -67,11 +65,12 @@ static const struct option_row options[] = {
      .letter = 't',
      .value = "TIME",
      .type = &option_duration,
-     .offset = offsetof(struct command, sweep.time_us),
+     .offset = offsetof(struct command, sweep.plan.time_us),
      .help = "Start no further batch after TIME of wall-clock time: 500ms, "
              "1.5s, 5m or 1h. Without --seeds, run seeds without end, from 1 "
              "or --start-from."},
-    {.group = jobs_option, .offset = offsetof(struct command, sweep.workers)},
+    {.group = jobs_option,
+     .offset = offsetof(struct command, sweep.plan.n_workers)},
     {.name = "start-from",
      .value = "git|SEED",
      .type = &start_from_type,
@@ -84,7 +83,7 @@ static const struct option_row options[] = {
     {.name = "shard",
      .value = "I/N",
      .type = &shard_type,
-     .offset = offsetof(struct command, sweep),
+     .offset = offsetof(struct command, sweep.plan),
      .preset = "1/1",
      .help = "Run part I, from 1, of N: every Nth batch of seeds. The parts "
              "run independently; 'raftsim merge' joins their reports."},
@@ -93,14 +92,14 @@ static const struct option_row options[] = {
     {.name = "max-wall-time",
      .value = "TIME",
      .type = &option_duration,
-     .offset = offsetof(struct command, sweep.silence_us),
+     .offset = offsetof(struct command, sweep.plan.silence_us),
      .help =
          "Treat a run that takes longer than TIME of wall-clock time as hung, "
          "and kill its worker (default: 30s; 10m if the node is a program)."},
     {.name = "max-memory",
      .value = "SIZE",
      .type = &option_size,
-     .offset = offsetof(struct command, sweep.memory_bytes),
+     .offset = offsetof(struct command, sweep.plan.memory_bytes),
      .help = "Limit the address space of each worker, such as 512MiB (default: "
              "2GiB)."},
     {.name = "stop-after",
@@ -150,7 +149,7 @@ static bool complain(const char *problem)
 static bool place_seeds(struct command *command)
 {
     struct sweep_options *sweep = &command->sweep;
-    if (!command->seeds.given && sweep->time_us == 0) {
+    if (!command->seeds.given && sweep->plan.time_us == 0) {
         return complain("a sweep needs --seeds A..B or --time TIME");
     }
     sweep->by_time = !command->seeds.given;
@@ -229,14 +228,12 @@ static bool prepare(struct command *command, const struct command_line *line)
 
 static bool can_shrink(const struct sweep_failure *failure)
 {
-    struct failure what;
-    failure_from(&what, failure->what, failure->kind);
-    return failure_unshrinkable(&what, false) == NULL;
+    return failure_unshrinkable(&failure->id, false) == NULL;
 }
 
 static bool can_explain(const struct sweep_failure *failure)
 {
-    return strcmp(failure->what, "not_repeatable") != 0;
+    return failure->id.type != FAILURE_NOT_REPEATABLE;
 }
 
 /* The command for the file of the first failure that it can work on. */
@@ -249,14 +246,13 @@ static void print_command(const struct sweep *sweep, const char *word,
         const struct sweep_scenario *scenario = &report->scenarios[i];
         for (size_t k = 0; k < scenario->n_failures; k++) {
             const struct sweep_failure *failure = &scenario->failures[k];
-            if (!can(failure)) {
+            if (failure->saved == NULL || !can(failure)) {
                 continue;
             }
-            char *path = sweep_failure_path(sweep, i, failure);
-            char *command = quoting_command(sweep->options.program, word, path);
+            char *command =
+                quoting_command(sweep->options.program, word, failure->saved);
             fprintf(out, "To %s the first failure: %s\n", word, command);
             free(command);
-            free(path);
             return;
         }
     }
@@ -271,6 +267,11 @@ static void print_next_steps(const struct sweep *sweep, FILE *out)
     print_command(sweep, "shrink", can_shrink, out);
 }
 
+static bool is_cut_short(const struct sweep *sweep)
+{
+    return sweep->end == DRIVER_INTERRUPTED || sweep->end == DRIVER_GIVEN_UP;
+}
+
 static void print_end(const struct sweep *sweep, FILE *out)
 {
     const struct sweep_report *report = &sweep->report;
@@ -278,22 +279,22 @@ static void print_end(const struct sweep *sweep, FILE *out)
         .max_alike = sweep->options.request.max_alike,
         .saved = true,
         .quiet = sweep->options.request.quiet};
-    if (sweep->interrupted || sweep->failed) {
+    if (is_cut_short(sweep)) {
         fprintf(out, "%s: these are the runs so far\n",
-                sweep->interrupted ? "INTERRUPTED" : "GIVEN UP");
-    } else if (sweep->stopped) {
+                sweep->end == DRIVER_INTERRUPTED ? "INTERRUPTED" : "GIVEN UP");
+    } else if (sweep->end == DRIVER_STOPPED) {
         fprintf(out, "STOPPED after %" PRIu64 " failures (--stop-after)\n",
                 sweep_report_failed(report));
     }
     sweep_print_summary(report, &summary, out);
-    if (sweep->options.shards > 1) {
+    if (sweep->options.plan.shards > 1) {
         fprintf(out, "This is shard %" PRIu32 " of %" PRIu32 ".\n",
-                sweep->options.shard, sweep->options.shards);
+                sweep->options.plan.shard, sweep->options.plan.shards);
     } else {
         sweep_print_missing(report, out);
     }
     sweep_print_first(report, out);
-    if (sweep_report_failed(report) > 0 && !sweep->failed) {
+    if (sweep_report_failed(report) > 0 && sweep->end != DRIVER_GIVEN_UP) {
         print_next_steps(sweep, out);
     }
     if (sweep_corpus_count(&report->corpus, SWEEP_FIXED) > 0) {
@@ -314,8 +315,7 @@ static enum exit_code judge_idle(const struct sweep *sweep, enum exit_code code)
 static bool draw_failures(struct sweep *sweep, const char *pages)
 {
     bool good = true;
-    if (sweep->interrupted || sweep->failed ||
-        sweep_report_failed(&sweep->report) == 0) {
+    if (is_cut_short(sweep) || sweep_report_failed(&sweep->report) == 0) {
         return true;
     }
     if (pages != NULL) {
@@ -336,17 +336,19 @@ static enum exit_code run_sweep(const struct command *command, bool *failed)
         print_end(&sweep, command->sweep.out);
         code = sweep_report_code(&sweep.report);
         *failed = sweep_report_failed(&sweep.report) > 0;
-        if (command->sweep.request.strict && !sweep.interrupted) {
+        if (command->sweep.request.strict && sweep.end != DRIVER_INTERRUPTED) {
             code = judge_idle(&sweep, code);
         }
         bool drawn = draw_failures(&sweep, command->pages);
         struct sweep_files files = command->files;
-        files.strict = command->sweep.request.strict && !sweep.interrupted;
+        files.strict =
+            command->sweep.request.strict && sweep.end != DRIVER_INTERRUPTED;
         bool written = sweep_files_write(&files, &sweep.report);
-        if ((sweep.failed || !written || !drawn) && code < EXIT_BAD_INPUT) {
+        if ((sweep.end == DRIVER_GIVEN_UP || !written || !drawn) &&
+            code < EXIT_BAD_INPUT) {
             code = EXIT_BAD_INPUT;
         }
-        code = sweep.interrupted ? EXIT_INTERRUPTED : code;
+        code = sweep.end == DRIVER_INTERRUPTED ? EXIT_INTERRUPTED : code;
     }
     sweep_free(&sweep);
     return code;
@@ -365,40 +367,21 @@ static enum exit_code go(struct command *command)
     return code;
 }
 
-/* What follows from the node, and the defaults that do. */
-static enum exit_code load_node(struct command *command)
-{
-    struct sweep_options *sweep = &command->sweep;
-    const struct sim_node_type *type = NULL;
-    sweep->request.node = run_request_node(&sweep->request);
-    /* Better said before than by each worker. */
-    enum exit_code code = node_load(sweep->request.node, &type);
-    if (code != EXIT_AS_EXPECTED) {
-        return code;
-    }
-    if (sweep->silence_us == 0) {
-        sweep->silence_us = node_patience_us(type);
-    }
-    sweep->single = program_is_type(type);
-    sweep->reuses_workers =
-        command->command == NULL && node_is_builtin(sweep->request.node);
-    return code;
-}
-
 static enum exit_code cmd_sweep(const struct command_line *line)
 {
     struct command *command = line->values;
     struct sweep_options *sweep = &command->sweep;
-    enum exit_code code =
-        prepare(command, line) ? load_node(command) : EXIT_BAD_INPUT;
+    sweep->request.node = run_request_node(&sweep->request);
+    /* What is wrong with the node is better said here than by each worker. */
+    enum exit_code code = prepare(command, line)
+                              ? node_load(sweep->request.node, &sweep->type)
+                              : EXIT_BAD_INPUT;
     if (code == EXIT_AS_EXPECTED) {
-        if (sweep->memory_bytes == 0) {
-            sweep->memory_bytes = WORKERS_MEMORY_BYTES;
-        }
+        sweep->plan.is_foreign = command->command != NULL;
         sweep->program =
             command->command != NULL ? command->command : line->program;
         char *path = self_path(sweep->program);
-        sweep->executable = path != NULL ? path : sweep->program;
+        sweep->plan.executable = path != NULL ? path : sweep->program;
         sweep->out = sweep_files_out(&command->files);
         code = go(command);
         free(path);

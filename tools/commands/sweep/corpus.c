@@ -6,33 +6,27 @@
 
 #include <dirent.h>
 #include <errno.h>
-#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 
+#include "sim/base/hash.h"
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
 #include "tools/cli/input.h"
 #include "tools/cli/quoting.h"
-#include "tools/commands/sweep/internal.h"
+#include "tools/commands/sweep/sweep.h"
 #include "tools/failure/artifact.h"
-#include "tools/jobs/workers.h"
 #include "tools/load/consent.h"
 #include "tools/load/node.h"
-#include "tools/report/report.h"
-#include "tools/run/runner.h"
 
-/* A failure of the corpus, and what is known of its replay. */
+/* A failure of the corpus. */
 struct sweep_old_failure {
     char *name, *path;
     uint64_t content; /* a hash of the file's bytes */
     struct failure failure;
     char *was; /* the same, for people */
     uint64_t seed;
-    bool asked_again; /* its worker was sent away, and another one asked */
-    bool done;
-    struct sweep_kept kept; /* once it is done; handed on when it is told */
 };
 
 /* --- reading it ----------------------------------------------------------- */
@@ -160,196 +154,60 @@ void sweep__free_corpus(struct sweep *sweep)
     free(sweep->corpus);
 }
 
-/* --- what became of one --------------------------------------------------- */
+/* --- replaying it --------------------------------------------------------- */
 
 struct replayer {
-    struct pool_client client;
+    struct plan plan;
     struct sweep *sweep;
-    struct pool *pool;
-    size_t *files; /* by job */
-    size_t n_jobs, capacity;
-    size_t n_done, next_told;
-    struct progress_bar bar;
 };
 
-static void note(struct replayer *replayer, struct sweep_old_failure *old,
-                 const struct run_line *line, enum replay_end end)
+static void take_replay(struct plan *self, const struct plan_batch *batch,
+                        struct driver *driver)
 {
-    old->done = true;
-    replayer->n_done++;
-    old->kept = (struct sweep_kept){
+    struct sweep *sweep = ((struct replayer *)self)->sweep;
+    const struct sweep_old_failure *old = &sweep->corpus[batch->item];
+    const struct outcome *outcome = &batch->outcomes[0];
+    if (batch->n_outcomes == 0) {
+        return;
+    }
+    struct sweep_kept kept = {
         .file = sim_strdup(old->name),
         .content = old->content,
         .was = sim_strdup(old->was),
-        .end = end,
-        .run = {.seed = old->seed,
-                .steps = line->steps,
-                .kind = sim_strdup(line->kind),
-                .problem = sim_strdup(line->problem),
-                .detail = sim_strdup(line->detail),
-                .repeat = quoting_command(replayer->sweep->options.program,
-                                          "replay", old->path),
-                .last_steps = sim_strdup("")}};
-    memcpy(old->kept.run.what, line->what, sizeof line->what);
-    memcpy(old->kept.run.hash, line->hash, sizeof line->hash);
-}
-
-/* The worker is gone, or may as well be; `end` as for failure_of_death(). */
-static void note_death(struct replayer *replayer, struct sweep_old_failure *old,
-                       const char *how, const struct child_end *end)
-{
-    struct run_line line = {.what = "died"};
-    struct failure failure;
-    snprintf(line.problem, sizeof line.problem, "%s", how);
-    failure_of_death(&failure, end);
-    note(replayer, old, &line,
-         failure_equal(&failure, &old->failure) ? REPLAY_SAME : REPLAY_OTHER);
-}
-
-/* False if the line tells of no replay, or of another one. */
-static bool note_replay(struct replayer *replayer,
-                        struct sweep_old_failure *old,
-                        const struct run_line *line, const char *text)
-{
-    struct run_line_replay replay;
-    if (line->seed != old->seed || !run_line_read_replay(text, &replay)) {
-        return false;
+        .end = outcome->replay.end,
+        .parted = outcome->replay.parted,
+        .parted_at = outcome->replay.parted_at,
+        .run = sweep_failure_of(outcome, quoting_command(sweep->options.program,
+                                                         "replay", old->path))};
+    if (outcome_type(outcome) == FAILURE_DIED) {
+        kept.end = failure_equal(&kept.run.id, &old->failure) ? REPLAY_SAME
+                                                              : REPLAY_OTHER;
     }
-    for (int i = REPLAY_SAME; i < REPLAY_INTERRUPTED; i++) {
-        enum replay_end end = (enum replay_end)i;
-        bool fails = end != REPLAY_FIXED;
-        if (strcmp(replay.end, replay_word(end)) == 0 &&
-            fails == (line->what[0] != '\0')) {
-            note(replayer, old, line, end);
-            old->kept.parted = replay.parted;
-            old->kept.parted_at = replay.parted_at;
-            return true;
-        }
-    }
-    return false;
-}
-
-/* In the order of names. */
-static void tell(struct replayer *replayer)
-{
-    struct sweep *sweep = replayer->sweep;
-    while (replayer->next_told < sweep->n_corpus &&
-           sweep->corpus[replayer->next_told].done) {
-        struct sweep_kept *kept = &sweep->corpus[replayer->next_told++].kept;
-        progress_bar_clear(&replayer->bar);
-        sweep_kept_print(kept, sweep->options.out);
-        sweep_corpus_add(&sweep->report.corpus, *kept);
-    }
+    progress_bar_clear(&driver->bar);
+    sweep_kept_print(&kept, sweep->options.out);
     fflush(sweep->options.out);
+    sweep_corpus_add(&sweep->report.corpus, kept);
 }
 
-/* --- the client of the pool ----------------------------------------------- */
-
-static void submit(struct replayer *replayer, size_t file)
+/* Every shard replays all of it, however long that takes. */
+enum driver_end sweep__replay_corpus(struct sweep *sweep)
 {
-    const struct sweep_options *options = &replayer->sweep->options;
-    const char *path = replayer->sweep->corpus[file].path;
-    struct arguments words = run_request_argv(
-        &options->request, options->executable, "replay", &path, 1);
-    struct pool_limits limits = {.cpu_us = options->silence_us,
-                                 .silence_us = options->silence_us,
-                                 .memory_bytes = options->memory_bytes};
-    replayer->files = sim_grow(replayer->files, &replayer->capacity,
-                               replayer->n_jobs + 1, sizeof *replayer->files);
-    replayer->files[replayer->n_jobs++] = file;
-    pool_submit(replayer->pool, words.argv, &limits);
-    arguments_free(&words);
-}
-
-static void give_up(struct replayer *replayer, const char *problem)
-{
-    struct sweep *sweep = replayer->sweep;
-    if (sweep->failed) {
-        return;
-    }
-    sweep->failed = true;
-    progress_bar_clear(&replayer->bar);
-    fprintf(stderr, "raftsim: %s: %s\n", sweep->options.executable, problem);
-    for (size_t i = 0; i < replayer->n_jobs; i++) {
-        pool_stop(replayer->pool, (uint32_t)i);
-    }
-}
-
-static void take_line(struct pool_client *self, uint32_t job, const char *text,
-                      size_t size)
-{
-    struct replayer *replayer = (struct replayer *)self;
-    struct sweep_old_failure *old =
-        &replayer->sweep->corpus[replayer->files[job]];
-    struct run_line line;
-    bool good = run_line_read(text, size, &line);
-    if (old->done || (good && !line.decided)) {
-        return;
-    }
-    if (!good || !note_replay(replayer, old, &line, text)) {
-        pool_stop(replayer->pool, job);
-        note_death(replayer, old, "printed something that is not a report",
-                   NULL);
-    }
-}
-
-static void take_end(struct pool_client *self, uint32_t job,
-                     const struct child_end *end)
-{
-    struct replayer *replayer = (struct replayer *)self;
-    size_t file = replayer->files[job];
-    struct sweep_old_failure *old = &replayer->sweep->corpus[file];
-    char problem[WORKERS_PROBLEM_SIZE], how[WORKERS_HOW_SIZE];
-    bool over = end->kind != CHILD_STOPPED && end->kind != CHILD_INTERRUPTED;
-    if (!old->done && over) {
-        /* As with seeds: `raftsim` says why it refuses. */
-        if ((end->kind == CHILD_NOT_STARTED || end->complaint[0] != '\0') &&
-            workers_refuse(end, problem)) {
-            give_up(replayer, problem);
-        } else if (sweep__was_sent_away(end) && !old->asked_again) {
-            old->asked_again = true;
-            submit(replayer, file);
-        } else {
-            workers_tell_how(end, replayer->sweep->options.silence_us, how);
-            note_death(replayer, old, how, end);
-        }
-    }
-    tell(replayer);
-}
-
-static void show_progress(struct pool_client *self)
-{
-    struct replayer *replayer = (struct replayer *)self;
-    char text[96];
-    if (progress_bar_due(&replayer->bar)) {
-        snprintf(text, sizeof text, "%zu of %zu kept failures",
-                 replayer->n_done, replayer->sweep->n_corpus);
-        progress_bar_draw(&replayer->bar, replayer->n_done,
-                          replayer->sweep->n_corpus, text);
-    }
-}
-
-bool sweep__replay_corpus(struct sweep *sweep)
-{
-    struct pool_options how = {.workers = sweep->options.workers,
-                               .is_interrupted = runner_is_interrupted};
-    struct replayer replayer = {.client = {take_line, take_end, show_progress},
-                                .sweep = sweep};
-    replayer.pool = pool_new(&how, &replayer.client);
-    progress_bar_start(&replayer.bar);
+    const struct sweep_options *options = &sweep->options;
+    struct plan_item *items = sim_calloc(sweep->n_corpus + 1, sizeof *items);
     for (size_t i = 0; i < sweep->n_corpus; i++) {
-        submit(&replayer, i);
+        const struct sweep_old_failure *old = &sweep->corpus[i];
+        items[i] = (struct plan_item){options->request, options->type,
+                                      old->path, .replays = true};
+        items[i].request.seeds.range = (struct seeds){old->seed, old->seed};
     }
-    sweep->interrupted = !pool_run(replayer.pool);
-    progress_bar_clear(&replayer.bar);
-    /* What came too late to be told in its place. */
-    for (size_t i = replayer.next_told; i < sweep->n_corpus; i++) {
-        if (sweep->corpus[i].done) {
-            sweep_kept_print(&sweep->corpus[i].kept, sweep->options.out);
-            sweep_corpus_add(&sweep->report.corpus, sweep->corpus[i].kept);
-        }
-    }
-    free(replayer.files);
-    pool_free(replayer.pool);
-    return !sweep->failed && !sweep->interrupted;
+    struct replayer replayer = {options->plan, sweep};
+    replayer.plan.items = items;
+    replayer.plan.n_items = sweep->n_corpus;
+    replayer.plan.take = take_replay;
+    replayer.plan.shards = 0;
+    replayer.plan.time_us = 0;
+    replayer.plan.progress = options->request.quiet ? PLAN_QUIET : PLAN_BAR;
+    enum driver_end end = plan_run(&replayer.plan);
+    free(items);
+    return end;
 }

@@ -6,20 +6,28 @@
 
 #include "sim/base/memory.h"
 
-enum exit_code sweep_failure_code(const struct sweep_failure *failure)
+struct sweep_failure sweep_failure_of(const struct outcome *outcome,
+                                      char *repeat)
 {
-    static const char *const broken[] = {"contract", "not_repeatable", "died"};
-    for (size_t i = 0; i < sizeof broken / sizeof *broken; i++) {
-        if (strcmp(failure->what, broken[i]) == 0) {
-            return EXIT_BROKEN;
-        }
-    }
-    return EXIT_UNEXPECTED;
+    static const struct outcome_failure none;
+    const struct outcome_failure *from =
+        outcome->failure != NULL ? outcome->failure : &none;
+    struct sweep_failure failure = {
+        .seed = outcome->seed,
+        .id = from->id,
+        .steps = outcome->steps,
+        .problem = sim_strdup(from->problem),
+        .detail = sim_strdup(from->detail),
+        .last_steps =
+            sim_strdup(from->last_steps != NULL ? from->last_steps : "")};
+    failure.repeat = repeat;
+    memcpy(failure.hash, outcome->hash, sizeof failure.hash);
+    return failure;
 }
 
 void sweep_failure_free(struct sweep_failure *failure)
 {
-    free(failure->kind);
+    free(failure->saved);
     free(failure->problem);
     free(failure->detail);
     free(failure->repeat);
@@ -29,8 +37,8 @@ void sweep_failure_free(struct sweep_failure *failure)
 bool sweep_failure_same_end(const struct sweep_failure *a,
                             const struct sweep_failure *b)
 {
-    return strcmp(a->what, b->what) == 0 && strcmp(a->hash, b->hash) == 0 &&
-           a->steps == b->steps;
+    return strcmp(a->id.what, b->id.what) == 0 &&
+           strcmp(a->hash, b->hash) == 0 && a->steps == b->steps;
 }
 
 void sweep_failure_describe(const char *where,
@@ -50,7 +58,7 @@ void sweep_failure_describe(const char *where,
 struct sweep_failure sweep_failure_copy(const struct sweep_failure *failure)
 {
     struct sweep_failure copy = *failure;
-    copy.kind = sim_strdup(failure->kind);
+    copy.saved = NULL;
     copy.problem = sim_strdup(failure->problem);
     copy.detail = sim_strdup(failure->detail);
     copy.repeat = sim_strdup(failure->repeat);
@@ -70,7 +78,10 @@ static void choose(char **text, const char *other)
 void sweep_failure_join(struct sweep_failure *failure,
                         const struct sweep_failure *other)
 {
-    choose(&failure->kind, other->kind);
+    if (strcmp(failure_exactly(&other->id), failure_exactly(&failure->id)) <
+        0) {
+        failure->id = other->id;
+    }
     choose(&failure->problem, other->problem);
     choose(&failure->detail, other->detail);
     choose(&failure->repeat, other->repeat);

@@ -5,26 +5,24 @@
 #include <stdbool.h>
 
 #include "tools/cli/command.h"
-#include "tools/jobs/run_line.h"
-#include "tools/run/draws.h"
+#include "tools/jobs/outcome.h"
 
-/* A run that was not as expected. Texts are never NULL and owned. */
+/* A run that was not as expected. Texts are owned. */
 struct sweep_failure {
     uint64_t seed;
-    char what[RUN_LINE_WHAT_SIZE]; /* as a run_line; "died": its worker did */
-    char hash[RUN_LINE_HASH_SIZE]; /* over all steps; empty if it died */
+    struct failure id;
+    char hash[OUTCOME_HASH_SIZE]; /* over all steps; empty if it died */
     uint64_t steps;
-    char *kind;       /* as failure_exactly(); or empty */
     char *problem;    /* in a line */
     char *detail;     /* the checker's paragraph, or empty */
     char *repeat;     /* the command that repeats it */
     char *last_steps; /* lines; of one that died, else empty */
-    char draws[DRAWS_SIZE]; /* of a guided run; empty: those of its seed, or it
-                               was read from a report */
+    char *saved;      /* its file; NULL: this process does not know of one */
 };
 
-/* How bad a failure is, as `raftsim run` would say. */
-enum exit_code sweep_failure_code(const struct sweep_failure *failure);
+/* Takes over `repeat`. The outcome may be as expected. */
+struct sweep_failure sweep_failure_of(const struct outcome *outcome,
+                                      char *repeat);
 
 void sweep_failure_free(struct sweep_failure *failure);
 

@@ -140,7 +140,7 @@ enum exit_code sweep_corpus_code(const struct sweep_corpus *corpus)
     for (size_t i = 0; i < corpus->count; i++) {
         const struct sweep_kept *kept = &corpus->items[i];
         enum exit_code code = sweep_kept_fails(kept)
-                                  ? sweep_failure_code(&kept->run)
+                                  ? failure_exit_code(kept->run.id.type)
                                   : EXIT_AS_EXPECTED;
         worst = code > worst ? code : worst;
     }

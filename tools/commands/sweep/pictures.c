@@ -6,7 +6,6 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <unistd.h>
 
 #include "sim/base/text.h"
 #include "tools/cli/command.h"
@@ -52,7 +51,7 @@ static void take_end(struct pool_client *self, uint32_t job,
 
 static void begin(struct painter *painter, const struct sweep *sweep)
 {
-    struct pool_options options = {.workers = sweep->options.workers,
+    struct pool_options options = {.workers = sweep->options.plan.n_workers,
                                    .ordered = true,
                                    .is_interrupted = runner_is_interrupted};
     *painter =
@@ -62,28 +61,19 @@ static void begin(struct painter *painter, const struct sweep *sweep)
 
 static void submit(struct painter *painter, const char *const *argv)
 {
-    const struct sweep_options *options = &painter->sweep->options;
-    const struct pool_limits limits = {.memory_bytes = options->memory_bytes};
+    uint64_t memory_bytes = painter->sweep->options.plan.memory_bytes;
+    const struct pool_limits limits = {
+        .memory_bytes = memory_bytes > 0 ? memory_bytes : WORKERS_MEMORY_BYTES};
     pool_submit(painter->pool, argv, &limits);
 }
 
 /* --- which ---------------------------------------------------------------- */
 
-/* The file of a failure that can be run again as it was; to be freed. NULL: it
- * has none, or cannot. */
-static char *drawable(const struct sweep *sweep, uint32_t scenario,
-                      const struct sweep_failure *failure)
+/* Whether it has a file, from which it can be run again as it was. */
+static bool is_drawable(const struct sweep_failure *failure)
 {
-    if (strcmp(failure->what, "died") == 0 ||
-        strcmp(failure->what, "not_repeatable") == 0) {
-        return NULL;
-    }
-    char *path = sweep_failure_path(sweep, scenario, failure);
-    if (access(path, R_OK) != 0) {
-        free(path);
-        return NULL;
-    }
-    return path;
+    return failure->saved != NULL && failure->id.type != FAILURE_DIED &&
+           failure->id.type != FAILURE_NOT_REPEATABLE;
 }
 
 /* Calls `draw` for each of them, in their order, until it returns false. */
@@ -96,9 +86,9 @@ static void each_drawable(struct painter *painter, const char *folder,
     for (uint32_t i = 0; i < report->n_scenarios && more; i++) {
         const struct sweep_scenario *scenario = &report->scenarios[i];
         for (size_t k = 0; k < scenario->n_failures && more; k++) {
-            char *path = drawable(painter->sweep, i, &scenario->failures[k]);
-            more = path == NULL || draw(painter, path, folder);
-            free(path);
+            const struct sweep_failure *failure = &scenario->failures[k];
+            more =
+                !is_drawable(failure) || draw(painter, failure->saved, folder);
         }
     }
 }
@@ -125,7 +115,7 @@ static bool draw_page(struct painter *painter, const char *path,
     size_t size;
     const char *name = artifact_name(path, &size);
     sim_text_add(&page, "%s/%.*s.html", folder, (int)size, name);
-    const char *argv[] = {painter->sweep->options.executable,
+    const char *argv[] = {painter->sweep->options.plan.executable,
                           "view",
                           "--output",
                           page.bytes,
@@ -155,7 +145,7 @@ bool sweep_make_pages(const struct sweep *sweep, const char *folder)
 static bool draw_diagram(struct painter *painter, const char *path,
                          const char *folder)
 {
-    const char *argv[] = {painter->sweep->options.executable,
+    const char *argv[] = {painter->sweep->options.plan.executable,
                           "explain",
                           "--format",
                           "mermaid",

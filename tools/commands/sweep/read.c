@@ -1,5 +1,4 @@
 /* The report of a sweep, read back. */
-#include <cjson/cJSON.h>
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
@@ -8,6 +7,7 @@
 #include "sim/simulation.h"
 #include "tools/cli/file_kind.h"
 #include "tools/cli/input.h"
+#include "tools/cli/json_tree.h"
 #include "tools/cli/options.h"
 #include "tools/cli/quoting.h"
 #include "tools/cli/terminal.h"
@@ -19,16 +19,6 @@
 /* Some hundred million seeds. */
 #define MAX_BYTES ((size_t)1 << 30)
 
-static const cJSON *member(const cJSON *object, const char *key)
-{
-    return cJSON_GetObjectItemCaseSensitive(object, key);
-}
-
-static const char *text_of(const cJSON *object, const char *key)
-{
-    return cJSON_GetStringValue(member(object, key));
-}
-
 static bool read_seed(const cJSON *item, uint64_t *seed)
 {
     const char *text = cJSON_GetStringValue(item);
@@ -39,23 +29,12 @@ static bool read_seed(const cJSON *item, uint64_t *seed)
 static bool read_hash(const cJSON *item, uint64_t *hash)
 {
     const char *text = cJSON_GetStringValue(item);
-    char number[RUN_LINE_HASH_SIZE + 2];
-    if (text == NULL || strlen(text) != RUN_LINE_HASH_SIZE - 1) {
+    char number[OUTCOME_HASH_SIZE + 2];
+    if (text == NULL || strlen(text) != OUTCOME_HASH_SIZE - 1) {
         return false;
     }
     snprintf(number, sizeof number, "0x%s", text);
     return options_number(number, hash);
-}
-
-/* Numbers of our own making, below 2^53. */
-static bool read_number(const cJSON *item, uint64_t *number)
-{
-    if (!cJSON_IsNumber(item) || item->valuedouble < 0 ||
-        item->valuedouble > 9007199254740992.0) {
-        return false;
-    }
-    *number = (uint64_t)item->valuedouble;
-    return true;
 }
 
 static bool read_ranges(const cJSON *list, struct ranges *ranges)
@@ -81,8 +60,7 @@ static bool read_ranges(const cJSON *list, struct ranges *ranges)
 /* A string that need not be there; to be freed. */
 static char *copy_text(const cJSON *object, const char *key)
 {
-    const char *text = text_of(object, key);
-    return sim_strdup(text != NULL ? text : "");
+    return sim_strdup(json_text_or_empty(object, key));
 }
 
 #define NAME_LETTERS "abcdefghijklmnopqrstuvwxyz_"
@@ -99,22 +77,22 @@ static bool is_word(const char *text, size_t room, const char *letters)
  * went wrong in it. */
 static bool read_run(struct sweep_failure *run, const cJSON *item, bool fails)
 {
-    const char *what = text_of(item, "what");
-    const char *hash = text_of(item, "hash");
+    const char *what = json_text(item, "what");
+    const char *hash = json_text(item, "hash");
     *run = (struct sweep_failure){0};
-    if (!read_seed(member(item, "seed"), &run->seed) ||
+    if (!read_seed(json_member(item, "seed"), &run->seed) ||
         (what != NULL) != fails ||
-        (what != NULL && !is_word(what, sizeof run->what, NAME_LETTERS)) ||
-        text_of(item, "repeat") == NULL ||
-        !quoting_is_repeat(text_of(item, "repeat")) ||
-        (text_of(item, "problem") != NULL) != fails ||
-        (hash != NULL && (!is_word(hash, sizeof run->hash, HASH_DIGITS) ||
-                          !read_number(member(item, "steps"), &run->steps)))) {
+        (what != NULL && !is_word(what, FAILURE_WHAT_SIZE, NAME_LETTERS)) ||
+        json_text(item, "repeat") == NULL ||
+        !quoting_is_repeat(json_text(item, "repeat")) ||
+        (json_text(item, "problem") != NULL) != fails ||
+        (hash != NULL &&
+         (!is_word(hash, sizeof run->hash, HASH_DIGITS) ||
+          !json_number(json_member(item, "steps"), &run->steps)))) {
         return false;
     }
-    snprintf(run->what, sizeof run->what, "%s", fails ? what : "");
+    failure_from(&run->id, fails ? what : "", json_text_or_empty(item, "kind"));
     snprintf(run->hash, sizeof run->hash, "%s", hash != NULL ? hash : "");
-    run->kind = copy_text(item, "kind");
     run->problem = copy_text(item, "problem");
     run->detail = copy_text(item, "detail");
     run->repeat = copy_text(item, "repeat");
@@ -137,30 +115,19 @@ static bool read_failure(struct sweep_scenario *scenario, const cJSON *item)
     return true;
 }
 
-static bool read_end(const cJSON *item, enum replay_end *end)
-{
-    const char *word = text_of(item, "end");
-    for (int i = REPLAY_SAME; i < REPLAY_INTERRUPTED && word != NULL; i++) {
-        if (strcmp(word, replay_word((enum replay_end)i)) == 0) {
-            *end = (enum replay_end)i;
-            return true;
-        }
-    }
-    return false;
-}
-
 static bool read_kept(struct sweep_corpus *corpus, const cJSON *item)
 {
     struct sweep_kept kept = {0};
-    const char *file = text_of(item, "file");
-    const char *was = text_of(item, "was");
-    const cJSON *parted = member(item, "parted_at_step");
+    const char *file = json_text(item, "file");
+    const char *was = json_text(item, "was");
+    const cJSON *parted = json_member(item, "parted_at_step");
+    kept.end = replay_end_named(json_text_or_empty(item, "end"));
     kept.parted = parted != NULL;
     if (file == NULL || was == NULL ||
         sweep_corpus_find(corpus, file) != NULL ||
-        !read_hash(member(item, "content"), &kept.content) ||
-        !read_end(item, &kept.end) ||
-        (parted != NULL && !read_number(parted, &kept.parted_at)) ||
+        !read_hash(json_member(item, "content"), &kept.content) ||
+        kept.end == REPLAY_INTERRUPTED ||
+        (parted != NULL && !json_number(parted, &kept.parted_at)) ||
         !read_run(&kept.run, item, kept.end != REPLAY_FIXED)) {
         return false;
     }
@@ -211,12 +178,12 @@ static bool read_remarks(struct sweep_scenario *scenario, const cJSON *list)
     {
         enum sim_remark_kind kind;
         uint64_t seeds = 0, first = 0;
-        const char *id = text_of(item, "id");
-        const char *pointer = text_of(item, "pointer");
-        const char *text = text_of(item, "text");
+        const char *id = json_text(item, "id");
+        const char *pointer = json_text(item, "pointer");
+        const char *text = json_text(item, "text");
         if (id == NULL || pointer == NULL || text == NULL ||
-            !read_number(member(item, "seeds"), &seeds) || seeds == 0 ||
-            !read_seed(member(item, "first"), &first)) {
+            !json_number(json_member(item, "seeds"), &seeds) || seeds == 0 ||
+            !read_seed(json_member(item, "first"), &first)) {
             return false;
         }
         if (remark_kind_of(id, &kind)) {
@@ -230,11 +197,12 @@ static bool read_remarks(struct sweep_scenario *scenario, const cJSON *list)
 static bool read_scenario(struct sweep_scenario *scenario, const cJSON *item,
                           uint32_t size)
 {
-    const cJSON *failures = member(item, "failures");
+    const cJSON *failures = json_member(item, "failures");
     const cJSON *failure;
-    const char *path = text_of(item, "path");
-    if (path == NULL || !read_hash(member(item, "hash"), &scenario->hash) ||
-        !read_ranges(member(item, "done"), &scenario->done) ||
+    const char *path = json_text(item, "path");
+    if (path == NULL ||
+        !read_hash(json_member(item, "hash"), &scenario->hash) ||
+        !read_ranges(json_member(item, "done"), &scenario->done) ||
         !cJSON_IsArray(failures)) {
         return false;
     }
@@ -245,16 +213,16 @@ static bool read_scenario(struct sweep_scenario *scenario, const cJSON *item,
             return false;
         }
     }
-    return read_remarks(scenario, member(item, "remarks")) &&
-           read_digests(scenario, member(item, "batches"), size);
+    return read_remarks(scenario, json_member(item, "remarks")) &&
+           read_digests(scenario, json_member(item, "batches"), size);
 }
 
 static bool read_shards(struct sweep_report *report, const cJSON *object)
 {
     uint64_t shards = 0, shard = 0;
-    const cJSON *present = member(object, "present");
+    const cJSON *present = json_member(object, "present");
     const cJSON *item;
-    if (!read_number(member(object, "of"), &shards) || shards < 1 ||
+    if (!json_number(json_member(object, "of"), &shards) || shards < 1 ||
         shards > SHARDS_MAX || !cJSON_IsArray(present)) {
         return false;
     }
@@ -262,7 +230,7 @@ static bool read_shards(struct sweep_report *report, const cJSON *object)
     report->present = sim_calloc(shards, sizeof *report->present);
     cJSON_ArrayForEach(item, present)
     {
-        if (!read_number(item, &shard) || shard < 1 || shard > shards) {
+        if (!json_number(item, &shard) || shard < 1 || shard > shards) {
             return false;
         }
         report->present[shard - 1] = true;
@@ -273,30 +241,30 @@ static bool read_shards(struct sweep_report *report, const cJSON *object)
 /* A limit that is not there is none. */
 static bool read_limit(const cJSON *limits, const char *key, uint64_t *limit)
 {
-    const cJSON *item = member(limits, key);
-    return item == NULL || read_number(item, limit);
+    const cJSON *item = json_member(limits, key);
+    return item == NULL || json_number(item, limit);
 }
 
 static bool read_report(struct sweep_report *report, const cJSON *object)
 {
-    const cJSON *scenarios = member(object, "scenarios");
-    const cJSON *limits = member(object, "limits");
-    const cJSON *twice = member(object, "double_check");
-    const cJSON *node = member(object, "node");
+    const cJSON *scenarios = json_member(object, "scenarios");
+    const cJSON *limits = json_member(object, "limits");
+    const cJSON *twice = json_member(object, "double_check");
+    const cJSON *node = json_member(object, "node");
     const cJSON *item;
     report->node =
         node == NULL ? sim_strdup(NODE_BUILTIN) : copy_text(object, "node");
-    report->by_time = cJSON_IsTrue(member(object, "by_time"));
-    report->guided = cJSON_IsTrue(member(object, "guided"));
-    report->single = cJSON_IsTrue(member(object, "single"));
+    report->by_time = cJSON_IsTrue(json_member(object, "by_time"));
+    report->guided = cJSON_IsTrue(json_member(object, "guided"));
+    report->single = cJSON_IsTrue(json_member(object, "single"));
     report->max_steps = SIM_UNLIMITED;
-    if (!read_ranges(member(object, "seeds"), &report->seeds) ||
+    if (!read_ranges(json_member(object, "seeds"), &report->seeds) ||
         report->seeds.count == 0 ||
-        !read_shards(report, member(object, "shards")) ||
+        !read_shards(report, json_member(object, "shards")) ||
         !read_limit(limits, "steps", &report->max_steps) ||
         !read_limit(limits, "virtual_time_us", &report->max_time_us) ||
         (twice != NULL && !read_seed(twice, &report->double_check)) ||
-        !read_corpus(&report->corpus, member(object, "corpus")) ||
+        !read_corpus(&report->corpus, json_member(object, "corpus")) ||
         !cJSON_IsArray(scenarios)) {
         return false;
     }
@@ -315,13 +283,13 @@ static bool read_report(struct sweep_report *report, const cJSON *object)
 /* NULL if it is one that this command can read; else why not. */
 static const char *refuse(struct sweep_report *report, const cJSON *object)
 {
-    const char *format = text_of(object, "format");
-    const char *command = text_of(object, "raftsim");
+    const char *format = json_text(object, "format");
+    const char *command = json_text(object, "raftsim");
     uint64_t version = 0;
     if (format == NULL || strcmp(format, SWEEP_FORMAT) != 0) {
         return "not a report of raftsim sweep (--json)";
     }
-    if (!read_number(member(object, "version"), &version) ||
+    if (!json_number(json_member(object, "version"), &version) ||
         version != SWEEP_FORMAT_VERSION || command == NULL ||
         strcmp(command, RAFTSIM_VERSION) != 0) {
         return "a report of another version of raftsim than " RAFTSIM_VERSION;

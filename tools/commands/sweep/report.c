@@ -70,7 +70,8 @@ void sweep_scenario_digest(struct sweep_scenario *scenario,
 
 uint32_t sweep_report_batch(const struct sweep_report *report)
 {
-    return report->guided ? GUIDE_SEEDS : report->single ? 1 : BATCH_SEEDS;
+    const struct run_request request = {.guided = report->guided};
+    return guide_batch_size(&request, report->single);
 }
 
 uint64_t sweep_report_runs(const struct sweep_report *report)
@@ -162,7 +163,7 @@ enum exit_code sweep_report_code(const struct sweep_report *report)
     for (uint32_t i = 0; i < report->n_scenarios; i++) {
         for (size_t k = 0; k < report->scenarios[i].n_failures; k++) {
             enum exit_code code =
-                sweep_failure_code(&report->scenarios[i].failures[k]);
+                failure_exit_code(report->scenarios[i].failures[k].id.type);
             worst = code > worst ? code : worst;
         }
     }

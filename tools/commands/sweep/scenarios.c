@@ -2,27 +2,28 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/hash.h"
 #include "sim/base/memory.h"
 #include "tools/cli/input.h"
-#include "tools/commands/sweep/internal.h"
+#include "tools/commands/sweep/sweep.h"
 #include "tools/failure/artifact.h"
-#include "tools/jobs/workers.h"
+#include "tools/load/program.h"
 
 static bool read_scenario(struct sweep *sweep, uint32_t i)
 {
     const char *path = sweep->options.scenarios[i];
-    struct sweep_text *text = &sweep->texts[i];
+    struct input_text *text = &sweep->texts[i];
     struct sweep_scenario *told = &sweep->report.scenarios[i];
     struct sim_hash hash = {0};
     told->path = sim_strdup(path);
-    text->text = run_request_read(&sweep->options.request, path, &text->size);
-    if (text->text == NULL) {
+    text->bytes = run_request_read(&sweep->options.request, path, &text->size);
+    if (text->bytes == NULL) {
         return false;
     }
     struct sim_scenario *parsed = input_parse(
-        path, text->text, text->size, &sweep->options.seeds.first, stderr);
+        path, text->bytes, text->size, &sweep->options.seeds.first, stderr);
     sim_scenario_free(parsed);
-    sim_hash_bytes(&hash, (const uint8_t *)text->text, text->size);
+    sim_hash_bytes(&hash, (const uint8_t *)text->bytes, text->size);
     told->hash = sim_hash_value(&hash);
     return parsed != NULL;
 }
@@ -32,18 +33,18 @@ bool sweep_init(struct sweep *sweep, const struct sweep_options *options)
     *sweep = (struct sweep){.options = *options};
     struct sweep_report *report = &sweep->report;
     report->by_time = options->by_time;
-    report->shards = options->shards;
+    report->shards = options->plan.shards;
     report->max_steps = run_request_simulation(&options->request).max_steps;
     report->max_time_us = options->request.max_time_us;
     report->double_check = options->request.double_check;
     report->guided = options->request.guided;
-    report->single = options->single;
+    report->single = program_is_type(options->type);
     report->node = sim_strdup(options->request.node);
     report->n_scenarios = options->n_scenarios;
     report->scenarios =
         sim_calloc(options->n_scenarios, sizeof *report->scenarios);
-    report->present = sim_calloc(options->shards, sizeof *report->present);
-    report->present[options->shard - 1] = true;
+    report->present = sim_calloc(options->plan.shards, sizeof *report->present);
+    report->present[options->plan.shard - 1] = true;
     ranges_add(&report->seeds, options->seeds);
     sweep->texts = sim_calloc(options->n_scenarios, sizeof *sweep->texts);
     for (uint32_t i = 0; i < options->n_scenarios; i++) {
@@ -52,38 +53,21 @@ bool sweep_init(struct sweep *sweep, const struct sweep_options *options)
         }
     }
     return artifact_probe(options->request.failures) &&
-           sweep__read_corpus(sweep) && workers_afford(options->workers);
-}
-
-struct input_text sweep__text(const struct sweep *sweep, uint32_t scenario,
-                              const struct sweep_failure *failure)
-{
-    const struct input_text text = {sweep->texts[scenario].text,
-                                    sweep->texts[scenario].size};
-    return draws_make(&text, failure->seed, failure->draws);
-}
-
-char *sweep_failure_path(const struct sweep *sweep, uint32_t scenario,
-                         const struct sweep_failure *failure)
-{
-    struct input_text text = sweep__text(sweep, scenario, failure);
-    char *path = artifact_path(sweep->options.request.failures,
-                               sweep->options.scenarios[scenario], &text,
-                               failure->seed, failure->what);
-    free((char *)text.bytes);
-    return path;
+           sweep__read_corpus(sweep) &&
+           driver_can_afford(options->plan.n_workers);
 }
 
 void sweep__look_for_changes(struct sweep *sweep)
 {
     for (uint32_t i = 0; i < sweep->options.n_scenarios; i++) {
-        const struct sweep_text *before = &sweep->texts[i];
+        const struct input_text *before = &sweep->texts[i];
         size_t size = 0;
         char *now = run_request_read(&sweep->options.request,
                                      sweep->options.scenarios[i], &size);
         if (now == NULL || size != before->size ||
-            memcmp(now, before->text, size) != 0) {
-            sweep->failed = true;
+            memcmp(now, before->bytes, size) != 0) {
+            sweep->end =
+                sweep->end == DRIVER_INTERRUPTED ? sweep->end : DRIVER_GIVEN_UP;
             fprintf(stderr,
                     "raftsim: %s changed during the sweep, so the report mixes "
                     "two versions of it\n",
@@ -96,7 +80,7 @@ void sweep__look_for_changes(struct sweep *sweep)
 void sweep_free(struct sweep *sweep)
 {
     for (uint32_t i = 0; i < sweep->options.n_scenarios; i++) {
-        free(sweep->texts[i].text);
+        free((char *)sweep->texts[i].bytes);
     }
     free(sweep->texts);
     sweep__free_corpus(sweep);

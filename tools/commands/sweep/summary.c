@@ -91,8 +91,7 @@ static void print_alike(const struct sweep_report *report,
         const struct sweep_scenario *scenario = &report->scenarios[i];
         for (size_t k = 0; k < scenario->n_failures; k++) {
             const struct sweep_failure *failure = &scenario->failures[k];
-            alike_add(alike, scenario->path, failure->what, failure->kind,
-                      failure->seed);
+            alike_add(alike, scenario->path, &failure->id, failure->seed);
         }
     }
     alike_print_rest(alike, summary->max_alike,

@@ -1,17 +1,8 @@
 /* A sweep: many seeds of some scenarios, over worker processes.
  *
- * Seeds come in batches (tools/run/batches.h). A worker runs one batch of one
- * scenario at a time: all scenarios with one batch, then all with the next one.
- * A node that was loaded, which may keep something between runs, has a process
- * of its own for each batch; that of the built-in one goes on. A worker may
- * crash, hang, leak or print garbage: that takes only this worker, the seed at
- * which it was counts as failed ("died"), and another worker goes on with the
- * seed after it. What led there is asked of a further worker, which runs that
- * seed alone and tells its story.
- *
- * Whoever is done when, what is told comes in the order of batches and
- * scenarios, so it is the same whatever the number of workers. A failure is on
- * disk before it is told.
+ * It is a plan (tools/jobs/plan.h) with an item for each scenario, so what is
+ * printed and reported is the same whatever the number of workers. A failure is
+ * on disk before it is printed.
  *
  * With a corpus, the failures that are kept there are replayed before the first
  * seed, a worker each.
@@ -22,33 +13,20 @@
 #include <stdio.h>
 
 #include "tools/commands/sweep/report.h"
-#include "tools/run/request.h"
+#include "tools/jobs/plan.h"
 
 struct sweep_options {
-    struct run_request
-        request;            /* it names a node, and a directory of failures */
-    const char *program;    /* as typed: for the commands that repeat a run */
-    const char *executable; /* its path: what the workers run */
+    struct run_request request; /* with a node and a directory of failures */
+    const struct sim_node_type *type; /* of that node */
+    struct plan plan;    /* how it is run: all but the items and the callback */
+    const char *program; /* as typed: for the commands that repeat a run */
     const char *const *scenarios; /* paths */
     uint32_t n_scenarios;
     struct seeds seeds;
-    bool by_time;           /* seeds has no end of its own */
-    uint64_t time_us;       /* then no further batch is begun; 0: no limit */
-    uint32_t shard, shards; /* this part, from 1, of so many */
-    uint32_t workers;
-    bool reuses_workers;   /* a process may run batch after batch */
-    uint64_t silence_us;   /* wall time of a run */
-    uint64_t memory_bytes; /* of a worker; 0: no limit */
-    bool single;           /* each seed is a batch, as a run takes seconds */
+    bool by_time;          /* seeds has no end of its own */
     uint64_t stop_after;   /* so many failures; 0: never */
     bool corpus;           /* those that are there are replayed first */
     FILE *out;             /* where failures are told */
-};
-
-/* A scenario as it was when the sweep began. */
-struct sweep_text {
-    char *text;
-    size_t size;
 };
 
 struct sweep_old_failure;
@@ -58,11 +36,8 @@ struct sweep {
     struct sweep_old_failure *corpus; /* what is to be replayed, by name */
     size_t n_corpus, corpus_capacity;
     struct sweep_report report;
-    struct sweep_text *texts; /* of the scenarios */
-    bool interrupted;
-    bool stopped; /* there were enough failures */
-    bool failed;  /* given up: a worker did not do its work, or something could
-                     not be written, which was said */
+    struct input_text *texts; /* of the scenarios, when the sweep began */
+    enum driver_end end;
 };
 
 /* Reads the scenarios. False, after saying so on stderr, if one is not good. To
@@ -73,10 +48,21 @@ bool sweep_init(struct sweep *sweep, const struct sweep_options *options);
  * terminal, and now and then a line on stderr elsewhere. */
 void sweep_run(struct sweep *sweep);
 
-/* Where a failure of a scenario, by its place, is saved; to be freed. */
-char *sweep_failure_path(const struct sweep *sweep, uint32_t scenario,
-                         const struct sweep_failure *failure);
-
 void sweep_free(struct sweep *sweep);
+
+/* --- inside the sweep ----------------------------------------------------- */
+
+/* A file that changed meanwhile was swept in two versions: then the sweep is
+ * given up, and says so (scenarios.c). */
+void sweep__look_for_changes(struct sweep *sweep);
+
+/* Reads the corpus, if there is one. False, after saying so on stderr, if it
+ * cannot be read, or if a file in it is not a saved failure (corpus.c). */
+bool sweep__read_corpus(struct sweep *sweep);
+
+/* Replays all of it, and prints a line for each. */
+enum driver_end sweep__replay_corpus(struct sweep *sweep);
+
+void sweep__free_corpus(struct sweep *sweep);
 
 #endif

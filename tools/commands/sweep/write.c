@@ -54,12 +54,12 @@ static void put_run(struct sim_json_writer *writer,
                     const struct sweep_failure *failure)
 {
     sim_json_put_seed(writer, "seed", failure->seed);
-    if (failure->what[0] != '\0') {
-        sim_json_put_text(writer, "what", failure->what);
+    if (failure->id.type != FAILURE_NONE) {
+        sim_json_put_text(writer, "what", failure->id.what);
         sim_json_put_text(writer, "problem", failure->problem);
     }
-    if (failure->kind[0] != '\0') {
-        sim_json_put_text(writer, "kind", failure->kind);
+    if (failure_exactly(&failure->id)[0] != '\0') {
+        sim_json_put_text(writer, "kind", failure_exactly(&failure->id));
     }
     if (failure->detail[0] != '\0') {
         sim_json_put_text(writer, "detail", failure->detail);

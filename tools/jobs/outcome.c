@@ -1,0 +1,244 @@
+#include "tools/jobs/outcome.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/memory.h"
+#include "sim/base/text.h"
+#include "sim/faults/asks.h"
+#include "tools/cli/json_tree.h"
+#include "tools/cli/options.h"
+#include "tools/process/pool.h"
+#include "tools/report/remark_counts.h"
+
+/* So much of a worker's last line on standard error is quoted. */
+#define LAST_WORDS_SIZE 191
+
+enum failure_type outcome_type(const struct outcome *outcome)
+{
+    return outcome->failure != NULL ? outcome->failure->id.type : FAILURE_NONE;
+}
+
+void outcome_clear(struct outcome *outcome)
+{
+    if (outcome->failure != NULL) {
+        free(outcome->failure->last_steps);
+    }
+    free(outcome->failure);
+    outcome->failure = NULL;
+}
+
+/* --- a line --------------------------------------------------------------- */
+
+/* A longer text is cut off. */
+static void copy_text(const cJSON *object, const char *key, char *text,
+                      size_t room)
+{
+    snprintf(text, room, "%s", json_text_or_empty(object, key));
+}
+
+static bool read_failure(const cJSON *line, const char *verdict,
+                         struct outcome_failure *failure)
+{
+    const cJSON *violation = json_member(line, "violation");
+    const cJSON *difference = json_member(line, "difference");
+    const cJSON *id = json_member(line, "failure");
+    const char *what = verdict;
+    if (strcmp(verdict, "unexpected") == 0) {
+        what = cJSON_IsObject(violation)
+                   ? json_text_or_empty(violation, "property")
+                   : "expectation";
+    }
+    failure_read(&failure->id, what, json_text_or_empty(id, "check"),
+                 json_text_or_empty(id, "kind"));
+    copy_text(line, "problem", failure->problem, sizeof failure->problem);
+    copy_text(difference != NULL ? difference : violation, "text",
+              failure->detail, sizeof failure->detail);
+    return failure->id.type != FAILURE_NONE && strlen(what) < FAILURE_WHAT_SIZE;
+}
+
+/* Older revisions did not write all of them. */
+static void read_figures(const cJSON *line, struct outcome_figures *figures)
+{
+    const struct {
+        const char *key;
+        uint64_t *number;
+    } all[] = {
+        {"observed_us", &figures->observed_us},
+        {"leaders_elected", &figures->elections},
+        {"commits", &figures->commits},
+        {"messages_sent", &figures->messages},
+        {"bytes_sent", &figures->bytes},
+        {"leaderless_us", &figures->leaderless_us},
+        {"recoveries", &figures->recoveries},
+        {"recovery_us", &figures->recovery_us},
+        {"longest_recovery_us", &figures->longest_recovery_us},
+        {"unrecovered", &figures->unrecovered},
+        {"unrecovered_us", &figures->unrecovered_us},
+    };
+    for (size_t i = 0; i < sizeof all / sizeof *all; i++) {
+        json_number(json_member(line, all[i].key), all[i].number);
+    }
+    figures->violated = cJSON_IsObject(json_member(line, "violation"));
+}
+
+static uint32_t read_features(const cJSON *list)
+{
+    const cJSON *item;
+    uint32_t features = 0;
+    cJSON_ArrayForEach(item, list)
+    {
+        for (uint32_t one = 1; one != 0 && cJSON_IsString(item); one <<= 1) {
+            const char *name = sim_feature_name(one);
+            if (name != NULL && strcmp(name, item->valuestring) == 0) {
+                features |= one;
+            }
+        }
+    }
+    return features;
+}
+
+/* A run that goes on beyond the end of its recording has not parted from it. */
+static struct outcome_replay read_replay(const cJSON *item)
+{
+    struct outcome_replay replay = {
+        .end = replay_end_named(json_text_or_empty(item, "end"))};
+    replay.parted =
+        json_text(item, "recorded") != NULL &&
+        json_number(json_member(item, "parted_at_step"), &replay.parted_at);
+    return replay;
+}
+
+/* One of a kind that is not known here is left out. */
+static void read_remarks(const cJSON *list, struct sim_remarks *remarks)
+{
+    const cJSON *item;
+    cJSON_ArrayForEach(item, list)
+    {
+        enum sim_remark_kind kind;
+        const char *pointer = json_text(item, "pointer");
+        const char *text = json_text(item, "text");
+        if (pointer != NULL && text != NULL &&
+            remark_kind_of(json_text_or_empty(item, "id"), &kind)) {
+            sim_remarks_add(remarks, kind, pointer, "%s", text);
+        }
+    }
+}
+
+static enum outcome_line read_line(const cJSON *line, struct outcome *outcome,
+                                   struct sim_remarks *remarks, char *draws)
+{
+    const char *verdict = json_text(line, "verdict");
+    if (!options_number(json_text_or_empty(line, "seed"), &outcome->seed)) {
+        return OUTCOME_GARBAGE;
+    }
+    if (verdict == NULL && json_text(line, "draws") != NULL) {
+        copy_text(line, "draws", draws, DRAWS_SIZE);
+        return OUTCOME_DRAWS;
+    }
+    if (verdict == NULL ||
+        !json_number(json_member(line, "steps"), &outcome->steps)) {
+        return OUTCOME_GARBAGE;
+    }
+    if (strcmp(verdict, "interrupted") == 0) {
+        return OUTCOME_UNDECIDED;
+    }
+    copy_text(line, "hash", outcome->hash, sizeof outcome->hash);
+    outcome->lacks = read_features(json_member(line, "lacks"));
+    outcome->is_without = read_features(json_member(line, "is_without"));
+    outcome->replay = read_replay(json_member(line, "replay"));
+    read_figures(line, &outcome->figures);
+    read_remarks(json_member(line, "remarks"), remarks);
+    if (strcmp(verdict, "as_expected") == 0) {
+        return OUTCOME_RESULT;
+    }
+    outcome->failure = sim_calloc(1, sizeof *outcome->failure);
+    return read_failure(line, verdict, outcome->failure) ? OUTCOME_RESULT
+                                                         : OUTCOME_GARBAGE;
+}
+
+enum outcome_line outcome_read(const char *text, size_t size,
+                               struct outcome *outcome,
+                               struct sim_remarks *remarks,
+                               char draws[DRAWS_SIZE])
+{
+    *outcome = (struct outcome){.failure = NULL};
+    cJSON *line =
+        strlen(text) == size ? cJSON_ParseWithOpts(text, NULL, 1) : NULL;
+    enum outcome_line kind = read_line(line, outcome, remarks, draws);
+    cJSON_Delete(line);
+    return kind;
+}
+
+/* --- a death -------------------------------------------------------------- */
+
+/* What steers a terminal, or is no text at all, becomes '?'; newlines stay. */
+static void clean(char *text)
+{
+    for (; *text != '\0'; text++) {
+        unsigned char byte = (unsigned char)*text;
+        if ((byte < 0x20 && byte != '\n') || byte >= 0x7f) {
+            *text = '?';
+        }
+    }
+}
+
+static void add_last_words(struct sim_text *text, const char *complaint)
+{
+    int end = (int)strlen(complaint);
+    while (end > 0 && complaint[end - 1] == '\n') {
+        end--;
+    }
+    int begin = end;
+    while (begin > 0 && complaint[begin - 1] != '\n') {
+        begin--;
+    }
+    if (begin < end) {
+        int size = end - begin;
+        sim_text_add(text, ": %.*s",
+                     size < LAST_WORDS_SIZE ? size : LAST_WORDS_SIZE,
+                     complaint + begin);
+    }
+}
+
+struct outcome outcome_of_death(const struct child_end *end,
+                                uint64_t silence_us)
+{
+    struct outcome_failure *death = sim_calloc(1, sizeof *death);
+    struct sim_text how = sim_text_in(death->problem, sizeof death->problem);
+    failure_of_death(&death->id, end);
+    if (end == NULL) {
+        sim_text_put(&how, "printed something that is not a report");
+    } else {
+        death->exit_code = end->code;
+        sim_text_put(&how, death->id.kind);
+        if (end->kind == CHILD_SILENT) {
+            sim_text_add(&how, " for %s", sim_seconds_cut(silence_us, 3).text);
+        }
+        add_last_words(&how, end->complaint);
+        clean(death->problem);
+    }
+    return (struct outcome){.failure = death, .replay.end = REPLAY_INTERRUPTED};
+}
+
+/* The first line may have lost its beginning, where there was more than is
+ * kept, and the last one its end. */
+void outcome_add_last_steps(struct outcome_failure *death,
+                            const struct child_end *end, bool was_good)
+{
+    const char *text = end->complaint;
+    const char *newline = strchr(text, '\n');
+    bool is_cut = strlen(text) == POOL_COMPLAINT_SIZE && newline != NULL;
+    struct sim_text lines = {0};
+    sim_text_put(&lines, is_cut ? newline + 1 : text);
+    if (lines.size > 0 && lines.bytes[lines.size - 1] != '\n') {
+        sim_text_put(&lines, "\n");
+    }
+    clean(lines.bytes);
+    death->last_steps = lines.bytes;
+    if (was_good) {
+        size_t size = strlen(death->problem);
+        snprintf(death->problem + size, sizeof death->problem - size,
+                 " (alone, the seed ended as expected)");
+    }
+}

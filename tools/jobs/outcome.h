@@ -1,0 +1,89 @@
+/* What came of one run in a worker: the line of JSON that the worker printed
+ * for it, or else how the worker died. */
+#ifndef TOOLS_OUTCOME_H
+#define TOOLS_OUTCOME_H
+
+#include "sim/base/remarks.h"
+#include "tools/failure/failure.h"
+#include "tools/failure/replay.h"
+#include "tools/run/draws.h"
+
+#define OUTCOME_PROBLEM_SIZE 512u
+#define OUTCOME_DETAIL_SIZE 1024u
+
+/* 16 digits. */
+#define OUTCOME_HASH_SIZE 17u
+
+/* A run that was not as expected. Texts are empty where they are not known. */
+struct outcome_failure {
+    struct failure id; /* a hang is a death too: failure_is_hang() */
+    int exit_code;     /* of the worker, with DEATH_EXIT */
+    char problem[OUTCOME_PROBLEM_SIZE]; /* "... was violated in step 8" */
+    char detail[OUTCOME_DETAIL_SIZE];   /* what the checker says of it; or how
+                                           two runs of it differ */
+    char draws[DRAWS_SIZE];             /* as a request has them */
+    char *last_steps; /* before a death, lines; NULL: nobody has asked */
+};
+
+/* See struct sim_result; all zero after a death. */
+struct outcome_figures {
+    uint64_t elections, commits, messages, bytes;
+    uint64_t observed_us, leaderless_us; /* see sim/run/service.h */
+    uint64_t recoveries, recovery_us, longest_recovery_us;
+    uint64_t unrecovered, unrecovered_us;
+    bool violated; /* a property, expected or not: the run ended there */
+};
+
+/* What became of a saved failure that was replayed. */
+struct outcome_replay {
+    enum replay_end end; /* REPLAY_INTERRUPTED: the worker did not say */
+    bool parted;         /* before all that was recorded was done again; */
+    uint64_t parted_at;  /* the first step that is not the recorded one */
+};
+
+/* It is small: those of a long sweep may have to wait for their turn. */
+struct outcome {
+    uint64_t seed;
+    uint32_t file;                   /* by its place in the job */
+    struct outcome_failure *failure; /* owned; NULL: as expected */
+    uint64_t steps;
+    char hash[OUTCOME_HASH_SIZE]; /* over all steps; empty after a death */
+    uint64_t cpu_us;              /* of its worker, until then */
+    /* SIM_FEATURE_... that the node does not have, and that the scenario asks
+     * for, or would make use of. */
+    uint32_t lacks, is_without;
+    struct outcome_figures figures;
+    struct outcome_replay replay;
+};
+
+/* What a line of a worker is. */
+enum outcome_line {
+    OUTCOME_GARBAGE,
+    OUTCOME_UNDECIDED, /* the run was interrupted */
+    OUTCOME_DRAWS,     /* a run begins with these (tools/run/guide.h) */
+    OUTCOME_RESULT,
+};
+
+/* Reads a line of `size` bytes, which a zero follows: a result into `outcome`
+ * and `remarks`, or draws. The first two are to be cleared in any case. */
+enum outcome_line outcome_read(const char *text, size_t size,
+                               struct outcome *outcome,
+                               struct sim_remarks *remarks,
+                               char draws[DRAWS_SIZE]);
+
+/* Of a run whose worker is gone; `end` as for failure_of_death(). `silence_us`
+ * is the limit that the worker had. */
+struct outcome outcome_of_death(const struct child_end *end,
+                                uint64_t silence_us);
+
+/* Completes a death by a worker that ran the seed alone and printed its steps.
+ * `was_good`: that run was as expected. */
+void outcome_add_last_steps(struct outcome_failure *death,
+                            const struct child_end *end, bool was_good);
+
+/* FAILURE_NONE if it was as expected. */
+enum failure_type outcome_type(const struct outcome *outcome);
+
+void outcome_clear(struct outcome *outcome);
+
+#endif

@@ -1,0 +1,63 @@
+/* A plan: a list of requests, each with its seeds, and a callback that gets
+ * what came of them.
+ *
+ * Seeds come in batches (tools/run/batches.h), and the items take turns: all
+ * with their first batch, then all with their second. A batch is a job of the
+ * driver (driver.h). A node that was loaded, which may keep something between
+ * runs, has a process of its own for each batch; that of the built-in one goes
+ * on.
+ *
+ * Whichever worker is done first, the callback gets the batches in that order.
+ * So whatever is made of them is the same for any number of workers. */
+#ifndef TOOLS_PLAN_H
+#define TOOLS_PLAN_H
+
+#include "tools/jobs/driver.h"
+
+struct plan_item {
+    struct run_request request;       /* with a range of seeds */
+    const struct sim_node_type *type; /* of the request's node */
+    const char *path;                 /* of a scenario, */
+    bool replays;                     /* or a saved failure of its one seed */
+};
+
+/* Some seeds of an item. */
+struct plan_batch {
+    size_t item;                  /* by its place */
+    uint64_t number;              /* see batch_of() */
+    struct seeds seeds;           /* of the batch, those that the item has */
+    struct outcome *outcomes;     /* from the first seed on; */
+    size_t n_outcomes;            /* fewer only if the plan was cut short */
+    struct remark_counts remarks; /* of these runs */
+};
+
+/* Zero is the default of all but the first five. Derive from it to add context.
+ */
+struct plan {
+    const struct plan_item *items;
+    size_t n_items;
+    /* The batch is valid until it returns. It may stop the driver, and has to
+     * clear its bar before it prints. */
+    void (*take)(struct plan *self, const struct plan_batch *batch,
+                 struct driver *driver);
+    const char *executable; /* what the workers run */
+    uint32_t n_workers;
+
+    bool is_foreign;        /* the executable is not this command itself */
+    uint32_t shard, shards; /* only the batches of this part, from 1 */
+    uint64_t time_us;       /* then no further batch is begun */
+    uint64_t silence_us;    /* wall time of a run; node_patience_us() */
+    uint64_t memory_bytes;  /* of a worker; WORKERS_MEMORY_BYTES */
+    bool cannot_refuse, wants_last_steps; /* as of a job */
+    enum {
+        PLAN_BAR,   /* on a terminal */
+        PLAN_LINES, /* also now and then a line elsewhere, and one at the end */
+        PLAN_QUIET,
+    } progress; /* on stderr */
+};
+
+/* If it is given up or interrupted, the callback still gets the runs so far.
+ */
+enum driver_end plan_run(struct plan *plan);
+
+#endif

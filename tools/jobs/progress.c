@@ -1,0 +1,71 @@
+#include "tools/jobs/progress.h"
+
+#include <inttypes.h>
+
+#include "sim/base/text.h"
+#include "tools/cli/wall_clock.h"
+
+/* A line comes that late at first, and then after a quarter of the time so far:
+ * a day has some forty. */
+#define FIRST_LINE_US UINT64_C(10000000)
+#define LINE_SHARE 4u
+
+static uint64_t gone_us(const struct driver *driver)
+{
+    return wall_clock_us() - driver->bar.started_us;
+}
+
+static void print_line(const struct progress *progress,
+                       const struct driver *driver)
+{
+    fprintf(stderr, "raftsim: %" PRIu64, driver->n_runs);
+    if (progress->n_runs > 0) {
+        fprintf(stderr, " of %" PRIu64, progress->n_runs);
+    }
+    fprintf(stderr, " runs, %" PRIu64 "/s, %" PRIu64 " failed\n",
+            progress_bar_rate(&driver->bar, driver->n_runs), driver->n_failed);
+}
+
+/* By whatever is nearer to its end: runs or time. */
+static void draw_bar(const struct progress *progress, struct driver *driver,
+                     uint64_t now_us)
+{
+    char text[128];
+    uint64_t done = driver->n_runs;
+    uint64_t all = progress->n_runs;
+    snprintf(text, sizeof text,
+             "%" PRIu64 " runs, %" PRIu64 "/s, %" PRIu64 " failed", done,
+             progress_bar_rate(&driver->bar, done), driver->n_failed);
+    if (progress->time_us > 0 &&
+        (all == 0 || (double)now_us / (double)progress->time_us >
+                         (double)done / (double)all)) {
+        all = progress->time_us;
+        done = now_us < all ? now_us : all;
+    }
+    progress_bar_draw(&driver->bar, done, all, text);
+}
+
+void progress_show(struct progress *progress, struct driver *driver)
+{
+    uint64_t now_us = gone_us(driver);
+    uint64_t since_us = now_us - progress->line_us;
+    if (progress->has_lines && !driver->bar.wanted &&
+        since_us >= FIRST_LINE_US &&
+        since_us >= progress->line_us / LINE_SHARE) {
+        print_line(progress, driver);
+        progress->line_us = now_us;
+    }
+    if (progress_bar_due(&driver->bar)) {
+        draw_bar(progress, driver, now_us);
+    }
+}
+
+void progress_print_total(const struct driver *driver)
+{
+    fprintf(stderr,
+            "raftsim: %" PRIu64 " runs in %s, %" PRIu64 "/s with %" PRIu32
+            " worker%s\n",
+            driver->n_runs, sim_seconds_cut(gone_us(driver), 1).text,
+            progress_bar_rate(&driver->bar, driver->n_runs), driver->n_workers,
+            driver->n_workers == 1 ? "" : "s");
+}
