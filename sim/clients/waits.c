@@ -120,14 +120,19 @@ static uint64_t part_of(const struct client *client, const struct span *span,
     return until_us > from_us ? until_us - from_us : 0;
 }
 
-/* Keeps the client's wait in `*longest` if more of it lies in this time. */
+/* Keeps the client's wait in `*longest` if more of it lies in this time. A wait
+ * that outlasts the time is judged again as a whole, so that it has one reason.
+ */
 SIM_RARE static void compare(const struct sim_clients *clients,
                              const struct client *client,
                              const struct span *span, uint64_t now_us,
                              enum sim_wait_end end, struct sim_wait *longest)
 {
     uint64_t waited_us = part_of(client, span, now_us);
-    if (waited_us <= longest->waited_us) {
+    bool is_same = longest->end == SIM_WAIT_GOES_ON && longest->waited_us > 0 &&
+                   longest->client == clients__number_of(clients, client) &&
+                   longest->from_us == client->wait.since_us;
+    if (waited_us <= longest->waited_us && !is_same) {
         return;
     }
     *longest = describe(clients, client, now_us, end);

@@ -88,9 +88,11 @@ struct sim_wait {
                                 wait ended */
     uint64_t entries_before; /* BACKLOG: not committed when it ended */
     struct sim_set nodes;    /* DISK: whose; LINKS: between whom; empty: between
-                                clients and servers; NO_MAJORITY: those that
-                                were down */
-    bool split; /* NO_MAJORITY: without those that were down, there was one */
+                                clients and servers; NO_MAJORITY: the voters that
+                                did not work */
+    bool split;              /* NO_MAJORITY: the others would have been one */
+    bool down, paused, hung; /* NO_MAJORITY: what was wrong with any of `nodes`;
+                                `hung` is about its disk */
     uint32_t max_sessions; /* SESSION_CLOSED: that the cluster keeps */
     uint64_t timeout_us; /* it turned away from that server only after so long,
                             as the scenario's clients do; 0: sooner */

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
-#include "sim/explain/rounds.h"
+#include "sim/explain/obstacles.h"
 
 struct why_account_line *why__add_line(struct why_account *account,
                                        uint32_t record, enum why_weight weight)
@@ -37,53 +37,66 @@ static struct sim_text text_of(struct why_account_line *line)
     return (struct sim_text){line->line.text, 0, sizeof line->line.text, true};
 }
 
+static void add_fact(struct why_account *account, struct why_fact fact,
+                     enum why_weight weight)
+{
+    struct why_walk walk = {.rec = account->rec, .current = REC_NONE};
+    struct sim_text text = text_of(why__add_line(account, fact.record, weight));
+    why__words(&walk, &fact, &text);
+}
+
 /* --- faults --------------------------------------------------------------- */
 
-static bool is_calm(const struct sim_recorder *rec,
-                    const struct rec_conditions *conditions)
+static bool is_calm(const struct sim_epoch *epoch)
 {
-    struct sim_set all = why__all_nodes(rec);
-    char room[SIM_WHY_LINE_SIZE];
-    struct sim_text text = sim_text_in(room, sizeof room);
-    return !conditions->links && sim_set_is_empty(&conditions->clocks) &&
-           sim_set_is_empty(&conditions->no_clients) &&
-           !why__add_conditions(&text, rec, conditions, &all);
+    struct sim_set all = sim_epoch_nodes(epoch, 0);
+    struct sim_set others =
+        sim_epoch_nodes(epoch, SIM_STATE_CLOCK_FAULTY | SIM_STATE_NO_CLIENTS);
+    return sim_set_is_empty(&others) && !sim_epoch_has_faults(epoch, &all);
 }
 
 /* When the faults began that were there at the start of that time. */
-static uint64_t find_beginning(const struct sim_recorder *rec, uint64_t from_us)
+static uint64_t find_beginning(const struct sim_timeline *timeline,
+                               uint64_t from_us)
 {
-    uint64_t began_us = from_us;
-    for (size_t i = rec->n_conditions; i > 0; i--) {
-        if (rec->conditions[i - 1].time_us > from_us) {
-            continue;
-        }
-        if (is_calm(rec, &rec->conditions[i - 1])) {
-            break;
-        }
-        began_us = rec->conditions[i - 1].time_us;
+    for (size_t i = sim_timeline_find(timeline, from_us) + 1;
+         i > 0 && !is_calm(sim_timeline_get(timeline, i - 1)); i--) {
+        from_us = sim_timeline_get(timeline, i - 1)->from_us;
     }
-    return began_us;
+    return from_us;
+}
+
+/* A line for that time which comes after the steps of it; of SIM_NONE: about
+ * the world. */
+static struct sim_text add_line_at(struct why_account *account, uint32_t node,
+                                   uint64_t time_us)
+{
+    const struct sim_recorder *rec = account->rec;
+    uint32_t last = rec__count_before(rec, time_us + 1) - 1;
+    struct why_account_line *line = why__add_line(
+        account, node != SIM_NONE ? rec__at(rec, node, last) : last,
+        WHY_ESSENTIAL);
+    line->line.time_us = time_us;
+    line->line.step = rec__get(rec, last)->step;
+    line->line.node = node;
+    line->record = node != SIM_NONE ? REC_NONE : last;
+    if (node == SIM_NONE) {
+        line->line.role = line->line.input = NULL;
+    }
+    return text_of(line);
 }
 
 /* How things are at the start of an account that tells of nothing before. */
 static void add_beginning(struct why_account *account)
 {
-    const struct sim_recorder *rec = account->rec;
-    uint32_t by = why__records_by(rec, account->time.from_us);
-    struct sim_set all = why__all_nodes(rec);
-    char room[SIM_WHY_LINE_SIZE] = "";
-    struct sim_text words = sim_text_in(room, sizeof room);
-    if (by > 0 && why__add_conditions(
-                      &words, rec,
-                      rec__conditions_at(rec, account->time.from_us), &all)) {
-        struct why_account_line *line =
-            why__add_line(account, by - 1, WHY_ESSENTIAL);
-        struct sim_text text = text_of(line);
-        line->line.time_us = account->time.from_us;
-        line->line.node = SIM_NONE;
-        line->line.role = line->line.input = NULL;
-        sim_text_add(&text, "at this time, %s", room);
+    uint64_t from_us = account->time.from_us;
+    const struct sim_epoch *epoch =
+        sim_timeline_at(&account->rec->timeline, from_us);
+    struct sim_set all = sim_epoch_nodes(epoch, 0);
+    if (sim_epoch_has_faults(epoch, &all)) {
+        struct sim_text text = add_line_at(account, SIM_NONE, from_us);
+        sim_text_put(&text, "at this time, ");
+        why__add_faults(&text, account->rec, from_us, &all);
     }
 }
 
@@ -106,11 +119,9 @@ static void add_faults(struct why_account *account, uint64_t until_us)
             continue;
         }
         answer_lost = answer_lost || answer;
-        struct why_walk walk = {.rec = rec, .current = REC_NONE};
-        struct why_fact fact = {.aspect = REC_OF_EVENT, .record = at};
-        struct sim_text text = text_of(why__add_line(
-            account, at, answer || ends ? WHY_USEFUL : WHY_ESSENTIAL));
-        why__words(&walk, &fact, &text);
+        add_fact(account,
+                 (struct why_fact){.aspect = REC_OF_EVENT, .record = at},
+                 answer || ends ? WHY_USEFUL : WHY_ESSENTIAL);
     }
 }
 
@@ -164,14 +175,11 @@ static bool has_told(const struct sim_recorder *rec, uint32_t record, uint32_t o
     return false;
 }
 
-static void add_end_of_reign(struct why_account *account, uint32_t record)
+static void add_step_down(struct why_account *account, uint32_t record)
 {
     const struct sim_recorder *rec = account->rec;
     const struct rec_record *r = rec__get(rec, record);
     const struct rec_message *letter = rec__input(rec, record);
-    if (r->kind != REC_STEP || r->view.role == SIM_LEADER) {
-        return; /* the fault that ended it is told */
-    }
     uint32_t successor = find_successor(rec, record);
     struct sim_text text =
         text_of(why__add_line(account, record, WHY_ESSENTIAL));
@@ -193,55 +201,38 @@ static void add_end_of_reign(struct why_account *account, uint32_t record)
     }
 }
 
-/* Leaders that stepped down when a newer one led already. */
-static void add_old_leaders(struct why_account *account, uint64_t until_us)
+/* From the last leader before that time to the first one after it. */
+static void add_leaders(struct why_account *account)
 {
     const struct sim_recorder *rec = account->rec;
+    struct why_fact before = {.aspect = REC_OF_ROLE, .record = REC_NONE};
     for (uint32_t at = 0; at < rec->n_records; at++) {
         const struct rec_record *r = rec__get(rec, at);
-        if (r->time_us > until_us) {
-            break;
+        if (r->kind != REC_STEP) {
+            continue;
         }
-        if (r->time_us >= account->began_us && r->kind == REC_STEP &&
-            r->view.role != SIM_LEADER &&
-            rec__view_before(rec, at).role == SIM_LEADER &&
-            why__reign_at(&account->reigns, r->time_us)->leader != SIM_NONE) {
-            add_end_of_reign(account, at);
+        struct sim_view was = rec__view_before(rec, at);
+        bool elected = r->view.role == SIM_LEADER &&
+                       (was.role != SIM_LEADER ||
+                        was.hard_state.term != r->view.hard_state.term);
+        if (r->time_us < account->began_us) {
+            before.record = elected ? at : before.record;
+        } else if (elected) {
+            add_fact(account,
+                     (struct why_fact){.aspect = REC_OF_ROLE, .record = at},
+                     WHY_ESSENTIAL);
+            if (r->time_us > account->time.until_us) {
+                break;
+            }
+        } else if (was.role == SIM_LEADER && r->view.role != SIM_LEADER &&
+                   r->time_us <= account->time.until_us) {
+            add_step_down(account, at);
         }
     }
-}
-
-static void add_leaders(struct why_account *account, uint64_t until_us)
-{
-    const struct why_reigns *reigns = &account->reigns;
-    bool came_later = false; /* the first leader after that time is told */
-    for (size_t i = 1; i < reigns->n; i++) {
-        const struct why_reign *reign = &reigns->items[i];
-        bool last_before = i + 1 == reigns->n ||
-                           reigns->items[i + 1].from_us > account->began_us;
-        if ((reign->from_us > until_us && came_later) ||
-            (reign->from_us < account->began_us && !last_before)) {
-            continue;
-        }
-        if (reign->leader == SIM_NONE) {
-            add_end_of_reign(account, reign->record);
-            continue;
-        }
-        came_later = reign->from_us > until_us;
-        uint32_t led =
-            rec__led(account->rec, reign->leader,
-                     rec__get(account->rec, rec__at(account->rec, reign->leader,
-                                                    reign->record))
-                         ->view.hard_state.term,
-                     reign->record);
-        if (led == REC_NONE) {
-            continue;
-        }
-        struct why_walk walk = {.rec = account->rec, .current = REC_NONE};
-        struct why_fact fact = {.aspect = REC_OF_ROLE, .record = led};
-        struct sim_text text =
-            text_of(why__add_line(account, led, WHY_ESSENTIAL));
-        why__words(&walk, &fact, &text);
+    if (before.record != REC_NONE &&
+        sim_timeline_at(&rec->timeline, account->began_us)->leader !=
+            SIM_NONE) {
+        add_fact(account, before, WHY_ESSENTIAL);
     }
 }
 
@@ -252,24 +243,17 @@ static void add_leaders(struct why_account *account, uint64_t until_us)
 static void add_changes(struct why_account *account, enum why_weight weight)
 {
     const struct sim_recorder *rec = account->rec;
-    uint64_t from_us = account->began_us;
-    uint64_t until_us = account->time.until_us;
-    sim_tip entry;
-    uint32_t at = why__change_by(rec, from_us, until_us, &entry);
-    if (at == REC_NONE) {
-        at = why__change_by(rec, 0, from_us, &entry);
-    }
-    for (; at != REC_NONE;
-         at = until_us == 0 || until_us < from_us
-                  ? REC_NONE
-                  : why__change_by(rec, from_us, until_us, &entry)) {
-        struct why_walk walk = {.rec = rec, .current = REC_NONE};
-        struct why_fact fact = {
-            .aspect = REC_OF_LOG, .record = at, .entry = entry};
-        struct sim_text text = text_of(why__add_line(account, at, weight));
-        why__words(&walk, &fact, &text);
-        uint64_t time_us = rec__get(rec, at)->time_us;
-        until_us = time_us > 0 ? time_us - 1 : 0;
+    uint32_t first = rec__count_before(rec, account->began_us);
+    uint32_t last = rec__last_change(
+        rec, rec__count_before(rec, account->time.until_us + 1));
+    for (uint32_t at = last; at != REC_NONE && (at == last || at >= first);
+         at = rec__last_change(rec, at)) {
+        sim_tip entry =
+            sim_log_tree_configuration(rec->tree, rec__get(rec, at)->tip);
+        add_fact(account,
+                 (struct why_fact){
+                     .aspect = REC_OF_LOG, .record = at, .entry = entry},
+                 weight);
     }
 }
 
@@ -281,19 +265,19 @@ static void add_changes(struct why_account *account, enum why_weight weight)
 
 struct kind_of_round {
     bool mixed; /* not all for the reasons of the first */
-    struct why_round first;
+    struct sim_round first;
     size_t line;
     uint32_t more;
     uint64_t last_us;
 };
 
-static bool is_alike(const struct why_round *a, const struct why_round *b)
+static bool is_alike(const struct sim_round *a, const struct sim_round *b)
 {
     return a->node == b->node && a->pre == b->pre &&
            memcmp(a->ballots, b->ballots, sizeof a->ballots) == 0;
 }
 
-static bool is_like(const struct why_round *a, const struct why_round *b)
+static bool is_like(const struct sim_round *a, const struct sim_round *b)
 {
     return a->node == b->node && a->pre == b->pre;
 }
@@ -301,7 +285,7 @@ static bool is_like(const struct why_round *a, const struct why_round *b)
 /* The place of the line that a round belongs to; `n`: it needs one of its own.
  */
 static size_t find_kind(const struct kind_of_round *kinds, size_t n,
-                        const struct why_round *round)
+                        const struct sim_round *round)
 {
     for (size_t i = 0; i < n; i++) {
         if (is_alike(&kinds[i].first, round)) {
@@ -322,11 +306,9 @@ static void add_elections(struct why_account *account)
     struct kind_of_round *kinds = NULL;
     size_t n = 0;
     size_t capacity = 0;
-    struct why_round round;
-    uint32_t letter =
-        rec__sent_from(rec, why__records_by(rec, account->began_us));
-    while (why__next_round(rec, &letter, &round) &&
-           rec__get(rec, round.record)->time_us < account->time.until_us) {
+    struct sim_round round = {0};
+    struct sim_interval time = {account->began_us, account->time.until_us};
+    while (sim_round_next(rec, time, &round)) {
         size_t i = find_kind(kinds, n, &round);
         if (round.won) {
             continue; /* the leader is told, or the campaign that follows */
@@ -343,7 +325,7 @@ static void add_elections(struct why_account *account)
         struct sim_text text =
             text_of(why__add_line(account, round.record,
                                   n <= MAX_KINDS ? WHY_ESSENTIAL : WHY_USEFUL));
-        why__words_of_round(rec, &round, &text);
+        why__add_round(&text, rec, &round);
     }
     for (size_t i = 0; i < n; i++) {
         struct why_account_line *line = &account->lines[kinds[i].line];
@@ -359,75 +341,42 @@ static void add_elections(struct why_account *account)
     free(kinds);
 }
 
-/* --- what a leader waits for ---------------------------------------------- */
-
-static void add_standstill(struct why_account *account,
-                           const struct sim_why_question *question)
-{
-    const struct sim_recorder *rec = account->rec;
-    enum why_goods goods = question->topic == SIM_WHY_NO_READS ? WHY_READS
-                           : question->topic == SIM_WHY_NO_ANSWERS
-                               ? WHY_ANSWERS
-                               : WHY_COMMITS;
-    struct why_time time = {question->from_us, question->until_us};
-    struct why_time gap = why__longest_without(rec, goods, time);
-    uint64_t led_us;
-    uint32_t leader = why__leader_in(&account->reigns, gap, &led_us);
-    struct why_time led = why__reign_in(&account->reigns, leader, gap);
-    struct why_time waited = why__waited_in(rec, leader, goods, led);
-    led = waited.until_us > waited.from_us ? waited : led;
-    uint32_t by = why__records_by(rec, led.from_us);
-    uint32_t at =
-        leader == SIM_NONE || by == 0 ? REC_NONE : rec__at(rec, leader, by - 1);
-    if (at == REC_NONE || led.from_us < account->time.from_us ||
-        led_us < (gap.until_us - gap.from_us) / 8 ||
-        !why__explains(rec, goods, time, gap.until_us - gap.from_us,
-                       question->count)) {
-        return;
-    }
-    struct why_account_line *line = why__add_line(account, at, WHY_ESSENTIAL);
-    struct sim_text text = text_of(line);
-    line->line.time_us = led.from_us;
-    line->line.step = rec__get(rec, by - 1)->step;
-    line->record = REC_NONE; /* after what happened then */
-    why__words_of_standstill(rec, leader, goods, led, &text);
-}
-
 /* --- the whole ------------------------------------------------------------ */
 
-bool why__asks(const struct sim_why_question *questions, size_t count,
-               enum sim_why_topic topic)
+static void add_stuck_leader(struct why_account *account,
+                             const struct sim_question *question)
 {
-    for (size_t i = 0; i < count; i++) {
-        if (questions[i].topic == topic) {
-            return true;
-        }
+    struct sim_diagnosis diagnosis;
+    const struct sim_cause *first = &diagnosis.causes[0];
+    sim_stall_diagnose_leader(account->watch, question, &diagnosis);
+    if (diagnosis.count > 0 && first->time.from_us >= account->time.from_us) {
+        struct sim_text text =
+            add_line_at(account, first->node, first->time.from_us);
+        why__add_causes(&text, account->rec, &diagnosis, true);
     }
-    return false;
 }
 
 void why__take_account(struct why_account *account,
-                       const struct sim_why_question *questions, size_t count)
+                       const struct sim_question *questions, size_t count)
 {
+    enum why_weight of_changes = WHY_USEFUL;
+    for (size_t i = 0; i < count; i++) {
+        of_changes = questions[i].topic == SIM_TOPIC_MEMBERS ? WHY_ESSENTIAL
+                                                             : of_changes;
+    }
     account->n = 0;
-    account->began_us =
-        account->brief ? account->time.from_us
-                       : find_beginning(account->rec, account->time.from_us);
+    account->began_us = account->time.from_us;
     if (account->brief) {
         add_beginning(account);
+    } else {
+        account->began_us =
+            find_beginning(&account->rec->timeline, account->began_us);
     }
     add_faults(account, account->time.until_us);
-    add_leaders(account, account->time.until_us);
-    add_old_leaders(account, account->time.until_us);
-    add_changes(account, why__asks(questions, count, SIM_WHY_MEMBERS)
-                             ? WHY_ESSENTIAL
-                             : WHY_USEFUL);
+    add_leaders(account);
+    add_changes(account, of_changes);
     add_elections(account);
     for (size_t i = 0; i < count; i++) {
-        if (questions[i].topic == SIM_WHY_NO_COMMITS ||
-            questions[i].topic == SIM_WHY_NO_READS ||
-            questions[i].topic == SIM_WHY_NO_ANSWERS) {
-            add_standstill(account, &questions[i]);
-        }
+        add_stuck_leader(account, &questions[i]);
     }
 }

@@ -3,8 +3,8 @@
 #ifndef SIM_WHY_ACCOUNT_H
 #define SIM_WHY_ACCOUNT_H
 
+#include "sim/explain/internal.h"
 #include "sim/explain/missed.h"
-#include "sim/explain/standstill.h"
 
 /* How much a line says; what says least is left out first. */
 enum why_weight { WHY_ESSENTIAL, WHY_USEFUL };
@@ -18,8 +18,8 @@ struct why_account_line {
 
 struct why_account {
     const struct sim_recorder *rec;
-    struct why_reigns reigns;
-    struct why_time time;
+    const struct sim_watch *watch;
+    struct sim_interval time;
     bool brief;        /* nothing is told from before that time */
     uint64_t began_us; /* what led there begins */
     struct why_account_line *lines;
@@ -30,13 +30,9 @@ struct why_account {
 struct why_account_line *why__add_line(struct why_account *account,
                                        uint32_t record, enum why_weight weight);
 
-/* All that the questions need; the account has `why`, `reigns`, `time` and
+/* All that the questions need; the account has `rec`, `watch`, `time` and
  * `brief`, and loses the lines that it had. */
 void why__take_account(struct why_account *account,
-                       const struct sim_why_question *questions, size_t count);
-
-/* Whether one of the questions is about that. */
-bool why__asks(const struct sim_why_question *questions, size_t count,
-               enum sim_why_topic topic);
+                       const struct sim_question *questions, size_t count);
 
 #endif

@@ -363,12 +363,12 @@ static void put_operations(const struct sim_recorder *rec,
 
 /* --- the world ------------------------------------------------------------ */
 
-static void put_blocked(const struct rec_conditions *conditions,
+static void put_blocked(const struct sim_epoch *epoch,
                         struct sim_json_writer *json)
 {
     sim_json_open_list(json, "blocked");
-    for (uint32_t from = 1; from <= SIM_MAX_NODES; from++) {
-        const struct sim_set *set = &conditions->blocked[from];
+    for (uint32_t from = 1; from <= epoch->n; from++) {
+        const struct sim_set *set = &epoch->of[from].blocked;
         for (uint32_t to = sim_set_next(set, SIM_NONE); to != SIM_NONE;
              to = sim_set_next(set, to)) {
             sim_json_open_list(json, NULL);
@@ -383,18 +383,27 @@ static void put_blocked(const struct rec_conditions *conditions,
 static void put_conditions(const struct sim_recorder *rec,
                            struct sim_json_writer *json)
 {
+    static const struct {
+        const char *name;
+        enum sim_state state;
+    } states[] = {
+        {"down", SIM_STATE_DOWN},
+        {"paused", SIM_STATE_PAUSED},
+        {"hung", SIM_STATE_DISK_HUNG},
+        {"disks", SIM_STATE_DISK_FAULTY},
+        {"clocks", SIM_STATE_CLOCK_FAULTY},
+        {"no_clients", SIM_STATE_NO_CLIENTS},
+    };
     sim_json_open_list(json, "conditions");
-    for (size_t i = 0; i < rec->n_conditions; i++) {
-        const struct rec_conditions *conditions = &rec->conditions[i];
+    for (size_t i = 0; i < rec->timeline.count; i++) {
+        const struct sim_epoch *epoch = sim_timeline_get(&rec->timeline, i);
         sim_json_open_object(json, NULL);
-        sim_json_put_number(json, "time_us", conditions->time_us);
-        put_set(json, "down", &conditions->down);
-        put_set(json, "paused", &conditions->paused);
-        put_set(json, "hung", &conditions->hung);
-        put_set(json, "disks", &conditions->disks);
-        put_set(json, "clocks", &conditions->clocks);
-        put_set(json, "no_clients", &conditions->no_clients);
-        put_blocked(conditions, json);
+        sim_json_put_number(json, "time_us", epoch->from_us);
+        for (size_t k = 0; k < sizeof states / sizeof *states; k++) {
+            struct sim_set nodes = sim_epoch_nodes(epoch, states[k].state);
+            put_set(json, states[k].name, &nodes);
+        }
+        put_blocked(epoch, json);
         sim_json_close_object(json);
     }
     sim_json_close_list(json);

@@ -4,6 +4,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/explain/account.h"
+#include "sim/explain/obstacles.h"
 
 static int compare_lines(const void *left, const void *right)
 {
@@ -79,99 +80,61 @@ static void give_lines(struct why_account *account, size_t max_lines,
     story->told = account->n > 0;
 }
 
-/* Where there is too much to tell of all the time: the part of it that says
- * most, which is the longest in which nothing came. */
-static struct why_time find_focus(const struct why_account *account,
-                                  const struct sim_why_question *question)
+static void add_rule(const struct sim_watch *watch,
+                     const struct sim_question *question,
+                     struct sim_why_story *story)
 {
-    struct why_time time = {question->from_us, question->until_us};
-    switch (question->topic) {
-    case SIM_WHY_NO_COMMITS:
-        return why__longest_without(account->rec, WHY_COMMITS, time);
-    case SIM_WHY_NO_READS:
-        return why__longest_without(account->rec, WHY_READS, time);
-    case SIM_WHY_NO_ANSWERS:
-        return why__longest_without(account->rec, WHY_ANSWERS, time);
-    case SIM_WHY_SLOW_ANSWER:
-        return (struct why_time){question->waited_from_us,
-                                 question->waited_until_us};
-    case SIM_WHY_NO_LEADER:
-        return why__reign_in(&account->reigns, SIM_NONE, time);
-    case SIM_WHY_OTHER_LEADER:
-    case SIM_WHY_NEW_TERMS:
-    case SIM_WHY_MEMBERS:
-    case SIM_WHY_LOG:
-    case SIM_WHY_STRAGGLER:
-    case SIM_WHY_MANY_COMMITS:
-    case SIM_WHY_ANYTHING:
-        break;
+    struct sim_diagnosis diagnosis;
+    if (story->rule == NULL) {
+        sim_stall_diagnose(watch, question, &diagnosis);
+        story->rule = why__rule_of_causes(&diagnosis);
     }
-    time.from_us = why__reign_at(&account->reigns, time.until_us)->from_us;
-    return time;
 }
 
-static void tell_focus(struct why_account *account,
-                       const struct sim_why_question *questions, size_t count,
-                       size_t max_lines, struct sim_why_story *story)
+void why__tell_missed(const struct sim_watch *watch,
+                      const struct sim_question *questions, size_t count,
+                      size_t max_lines, struct sim_why_story *story)
 {
-    size_t all = account->n;
-    struct why_time focus = find_focus(account, &questions[0]);
-    if (max_lines > 0 && account->n > max_lines &&
-        focus.until_us > focus.from_us) {
-        account->time = focus;
-        account->brief = true;
-        why__take_account(account, questions, count);
-    }
-    size_t left_out = all > account->n ? all - account->n : 0;
-    give_lines(account, max_lines, story);
-    story->n_left_out += left_out;
-}
-
-static void free_account(struct why_account *account)
-{
-    free(account->reigns.items);
-    free(account->lines);
-}
-
-void sim_why_tell_missed(const struct sim_recorder *rec,
-                         const struct sim_why_question *questions, size_t count,
-                         size_t max_lines, struct sim_why_story *story)
-{
-    struct why_account account = {
-        .rec = rec, .reigns = why__reigns(rec), .time = {UINT64_MAX, 0}};
-    char room[SIM_WHY_LINE_SIZE];
+    struct why_account account = {.rec = watch->cluster->recorder,
+                                  .watch = watch,
+                                  .time = questions[0].time};
     *story = (struct sim_why_story){0};
     for (size_t i = 0; i < count; i++) {
-        const struct sim_why_question *question = &questions[i];
-        const char *rule = sim_why_obstacle(rec, question, room);
-        story->rule = story->rule == NULL ? rule : story->rule;
-        account.time.from_us = question->from_us < account.time.from_us
-                                   ? question->from_us
-                                   : account.time.from_us;
-        account.time.until_us = question->until_us > account.time.until_us
-                                    ? question->until_us
-                                    : account.time.until_us;
+        add_rule(watch, &questions[i], story);
+        if (questions[i].time.from_us < account.time.from_us) {
+            account.time.from_us = questions[i].time.from_us;
+        }
+        if (questions[i].time.until_us > account.time.until_us) {
+            account.time.until_us = questions[i].time.until_us;
+        }
     }
     why__take_account(&account, questions, count);
-    tell_focus(&account, questions, count, max_lines, story);
-    free_account(&account);
+    size_t all = account.n;
+    struct sim_interval focus = sim_stall_focus(watch, &questions[0]);
+    if (max_lines > 0 && all > max_lines && sim_length_us(focus) > 0) {
+        account.time = focus;
+        account.brief = true;
+        why__take_account(&account, questions, count);
+    }
+    size_t left_out = all > account.n ? all - account.n : 0;
+    give_lines(&account, max_lines, story);
+    story->n_left_out += left_out;
+    free(account.lines);
 }
 
-void sim_why_add_missed(const struct sim_recorder *rec,
-                        const struct sim_why_question *question,
-                        size_t max_lines, struct sim_why_story *story)
+void why__add_missed(const struct sim_watch *watch,
+                     const struct sim_question *question, size_t max_lines,
+                     struct sim_why_story *story)
 {
-    struct why_account account = {
-        .rec = rec,
-        .reigns = why__reigns(rec),
-        .time = {question->from_us, question->until_us}};
-    char room[SIM_WHY_LINE_SIZE];
-    const char *rule = sim_why_obstacle(rec, question, room);
+    struct why_account account = {.rec = watch->cluster->recorder,
+                                  .watch = watch,
+                                  .time = question->time};
     size_t left_out = story->n_left_out;
     why__take_account(&account, question, 1);
     for (size_t i = 0; i < story->n_lines; i++) {
-        if (question->topic == SIM_WHY_NO_LEADER && !story->lines[i].breach &&
-            story->lines[i].time_us < question->until_us) {
+        if (question->topic == SIM_TOPIC_FEW_ELECTIONS &&
+            !story->lines[i].breach &&
+            story->lines[i].time_us < question->time.until_us) {
             continue; /* the elections are told already */
         }
         struct why_account_line *line =
@@ -182,6 +145,6 @@ void sim_why_add_missed(const struct sim_recorder *rec,
     free(story->lines);
     give_lines(&account, max_lines, story);
     story->n_left_out += left_out;
-    story->rule = story->rule == NULL ? rule : story->rule;
-    free_account(&account);
+    add_rule(watch, question, story);
+    free(account.lines);
 }

@@ -1,86 +1,47 @@
-/* What was in the way of an election, as a clause, for the other obstacles (see
- * standstill.h). */
+/* The causes that sim/stall/ finds, in words. */
 #ifndef SIM_WHY_OBSTACLES_H
 #define SIM_WHY_OBSTACLES_H
 
-#include "sim/explain/standstill.h"
+#include "sim/base/text.h"
+#include "sim/stall/causes.h"
 
-/* "from 2.1 s to 4.0 s" */
-void why__add_time(struct sim_text *text, struct why_time time);
+/* All of them, without a full stop. `in_line`: for a line of a story, which has
+ * the time and the node of the first before it. */
+void why__add_causes(struct sim_text *text, const struct sim_recorder *rec,
+                     const struct sim_diagnosis *diagnosis, bool in_line);
 
-/* Each adds nothing if that was not in the way, and returns the rule of the
- * paper or the dissertation that it comes from, or NULL. */
+/* The rule of the paper or the dissertation that they come from, or NULL. */
+const char *why__rule_of_causes(const struct sim_diagnosis *diagnosis);
 
-/* No majority of the voters worked, for a quarter of that time or more. */
-const char *why__add_no_majority(const struct sim_recorder *rec,
-                                 struct why_time time, struct sim_text *text);
+/* --- obstacle_words.c ----------------------------------------------------- */
 
-/* Why no node was elected. */
-const char *why__add_no_leader(const struct sim_recorder *rec,
-                               const struct why_reigns *reigns,
-                               struct why_time time, struct sim_text *text);
+extern const char *const why__cause_words[SIM_CAUSE_KIND_COUNT];
 
-/* How often that node asked for votes in vain, and why; false: it never did,
- * and nothing is added. */
-bool why__add_lost_rounds_of(const struct sim_recorder *rec, uint32_t node,
-                             struct why_time time, struct sim_text *text);
+/* --- ballots.c ------------------------------------------------------------ */
 
-/* What kept a leader away while an operation waited. Any other reason is in the
- * operation's own text. */
-const char *why__add_wait(const struct sim_recorder *rec,
-                          const struct why_reigns *reigns, struct why_time time,
-                          struct sim_text *text);
+struct why_ballot_words {
+    const char *of_voter; /* "down" */
+    const char *of_many;  /* "voters were down" */
+    const char *rule;     /* or NULL */
+};
 
-/* --- obstacles_pace.c ----------------------------------------------------- */
+extern const struct why_ballot_words why__ballots[SIM_BALLOT_COUNT];
 
-/* How many of the messages that left for that node (SIM_NONE: for any) in that
- * time were lost by chance, in percent. */
-uint32_t why__lost_percent(const struct sim_recorder *rec, uint32_t to,
-                           struct why_time time);
+/* "campaigns in term 5 and loses: votes from 1, 2 (2 of 5 voters); none from 4,
+ * 5 (down)" */
+void why__add_round(struct sim_text *text, const struct sim_recorder *rec,
+                    const struct sim_round *round);
 
-/* "every read_request to node 3 was lost (17 in all)": if most of what was lost
- * on the way there (SIM_NONE: anywhere) was all of one kind; false: it was not,
- * and nothing is added. */
-bool why__add_lost_kind(const struct sim_recorder *rec, uint32_t to,
-                        struct why_time time, struct sim_text *text);
+/* --- epochs.c ------------------------------------------------------------- */
 
-/* How long messages to that node (SIM_NONE: to any) took on average; 0: none
- * arrived. */
-uint64_t why__mean_message(const struct sim_recorder *rec, uint32_t to,
-                           struct why_time time);
+/* "3 is down; the network is split into 1, 2 | 4, 5": what
+ * sim_epoch_has_faults() finds among these nodes at that time. */
+void why__add_faults(struct sim_text *text, const struct sim_recorder *rec,
+                     uint64_t time_us, const struct sim_set *among);
 
-/* How long it took these nodes on average within that time to store an entry,
- * from when it was in their logs; 0: they stored none. */
-uint64_t why__mean_write(const struct sim_recorder *rec, const struct sim_set *nodes,
-                         struct why_time time);
-
-/* Clients asked for no more because they waited for answers for most of that
- * time; false: they did not, and nothing is added. `bandwidth`: what links
- * carry, in bytes a second; 0: unlimited. */
-bool why__add_slow_answers(const struct sim_recorder *rec, struct why_time time,
-                           uint64_t bandwidth, struct sim_text *text);
-
-/* "a leader sends a follower at most 1 message at a time", if entries waited
- * for each other because of that: on average for much longer than messages and
- * disks take; false: they did not, and nothing is added. */
-bool why__add_pipeline(const struct sim_recorder *rec, struct why_time time,
-                       struct sim_text *text);
-
-/* " (links carry 20000 bytes a second)"; nothing where that is 0. */
-void why__add_bandwidth(struct sim_text *text, uint64_t bandwidth);
-
-/* --- obstacles_node.c ----------------------------------------------------- */
-
-/* Why that node does not lead, though another one may, or nobody. */
-void why__add_no_reign(const struct sim_recorder *rec,
-                       const struct why_reigns *reigns, uint32_t node,
-                       struct why_time time, struct sim_text *text);
-
-/* Why that node is behind the others. `bandwidth`: of the link to it from the
- * leader, in bytes a second; 0: unlimited. */
-void why__add_straggler(const struct sim_recorder *rec,
-                        const struct why_reigns *reigns, uint32_t node,
-                        struct why_time time, uint64_t bandwidth,
-                        struct sim_text *text);
+/* The same of cut links alone, after the words `before`; nothing if none is
+ * cut. The sides of a split name all nodes that run. */
+void why__add_cuts(struct sim_text *text, const char *before,
+                   const struct sim_epoch *epoch, const struct sim_set *among);
 
 #endif

@@ -436,14 +436,39 @@ struct sim_set rec__heard_from(const struct sim_recorder *rec, uint32_t from,
 
 /* --- the world ------------------------------------------------------------ */
 
-static const struct rec_conditions usual;
-
-const struct rec_conditions *rec__conditions_at(const struct sim_recorder *rec,
-                                                uint64_t time_us)
+uint32_t rec__count_before(const struct sim_recorder *rec, uint64_t time_us)
 {
-    size_t n = rec->n_conditions;
-    while (n > 0 && rec->conditions[n - 1].time_us > time_us) {
-        n--;
+    uint32_t low = 0;
+    uint32_t high = (uint32_t)rec->n_records;
+    while (low < high) {
+        uint32_t middle = low + (high - low) / 2;
+        if (rec__get(rec, middle)->time_us < time_us) {
+            low = middle + 1;
+        } else {
+            high = middle;
+        }
     }
-    return n > 0 ? &rec->conditions[n - 1] : &usual;
+    return low;
+}
+
+const struct rec_record *rec__last_before(const struct sim_recorder *rec,
+                                          uint32_t node, uint64_t time_us)
+{
+    uint32_t end = rec__count_before(rec, time_us);
+    uint32_t at = end > 0 ? rec__at(rec, node, end - 1) : REC_NONE;
+    return at != REC_NONE ? rec__get(rec, at) : NULL;
+}
+
+uint32_t rec__last_change(const struct sim_recorder *rec, uint32_t end)
+{
+    for (uint32_t at = end; at > 0; at--) {
+        const struct rec_record *r = rec__get(rec, at - 1);
+        if (r->kind == REC_STEP && r->view.role == SIM_LEADER &&
+            sim_log_tree_configuration(rec->tree, r->tip) !=
+                sim_log_tree_configuration(rec->tree,
+                                           rec__tip_before(rec, at - 1))) {
+            return at - 1;
+        }
+    }
+    return REC_NONE;
 }

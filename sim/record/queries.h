@@ -162,9 +162,15 @@ uint32_t rec__asked(const struct sim_recorder *rec, uint32_t record,
 struct sim_set rec__heard_from(const struct sim_recorder *rec, uint32_t from,
                                uint32_t to, struct sim_set *doubtful);
 
-/* The conditions at that time. Never NULL; valid until the recorder gets
- * others. */
-const struct rec_conditions *rec__conditions_at(const struct sim_recorder *rec,
-                                                uint64_t time_us);
+/* How many records there were before that time. */
+uint32_t rec__count_before(const struct sim_recorder *rec, uint64_t time_us);
+
+/* The last START, CRASH or STEP of the node before that time; NULL: none. */
+const struct rec_record *rec__last_before(const struct sim_recorder *rec,
+                                          uint32_t node, uint64_t time_us);
+
+/* Where a leader last appended a change of the members before the record `end`;
+ * REC_NONE. */
+uint32_t rec__last_change(const struct sim_recorder *rec, uint32_t end);
 
 #endif

@@ -106,6 +106,7 @@ struct sim_recorder *sim_recorder_new(const struct sim_log_tree *tree,
     rec->tree = tree;
     rec->memberships = memberships;
     rec->n = n_nodes;
+    rec->timeline = sim_timeline_new(n_nodes, false);
     rec->leases = leases;
     rec->check = SIM_CHECK_COUNT;
     rec->failed = REC_NONE;
@@ -135,7 +136,7 @@ void sim_recorder_free(struct sim_recorder *rec)
     free(rec->operations);
     free(rec->tags);
     free(rec->texts);
-    free(rec->conditions);
+    sim_timeline_free(&rec->timeline);
     free(rec);
 }
 
@@ -361,15 +362,4 @@ void sim_recorder_lost(struct sim_recorder *rec, uint32_t number,
         sent->fate = fate;
         sent->lost_us = rec->time_us;
     }
-}
-
-void sim_recorder_note_conditions(struct sim_recorder *rec,
-                                  const struct rec_conditions *conditions)
-{
-    struct rec_conditions now = *conditions;
-    now.time_us = rec->time_us;
-    rec->conditions = sim_grow(rec->conditions, &rec->conditions_capacity,
-                               rec->n_conditions + 1, sizeof *rec->conditions);
-    rec->conditions[rec->n_conditions] = now;
-    rec->n_conditions++;
 }

@@ -17,6 +17,7 @@
 
 #include "sim/check/checks.h"
 #include "sim/clients/clients.h"
+#include "sim/record/timeline.h"
 #include "sim/trace/event.h"
 
 /* No record, or no message. */
@@ -105,22 +106,6 @@ struct rec_operation {
                     has not ended */
 };
 
-/* What the world around the nodes was like: which were up, which could reach
- * each other, whose disk worked. */
-struct rec_conditions {
-    uint64_t time_us; /* they begin; set by the recorder */
-    struct sim_set down, paused;
-    struct sim_set refusing; /* of `down`: to start from a corrupted disk */
-    struct sim_set hung;     /* disks that finish no write */
-    struct sim_set disks;    /* all that a fault hangs, slows or makes fail */
-    struct sim_set clocks;   /* that a fault makes run at another rate */
-    bool links;              /* some are cut, held, slow or lossy by a fault */
-    struct sim_set no_clients; /* clients do not reach it, or do not hear it */
-    int32_t rate_ppm[SIM_MAX_NODES + 1]; /* by node: what its clock gains */
-    struct sim_set blocked[SIM_MAX_NODES + 1]; /* by sender: whom no message of
-                                                  it reaches; [0] is unused */
-};
-
 struct sim_recorder {
     const struct sim_log_tree *tree;
     struct sim_memberships *memberships;
@@ -142,8 +127,7 @@ struct sim_recorder {
     size_t n_texts, texts_capacity;
     enum sim_check check; /* that ended the run; SIM_CHECK_COUNT: none */
     uint32_t failed;                   /* the step that failed it; REC_NONE */
-    struct rec_conditions *conditions; /* by time */
-    size_t n_conditions, conditions_capacity;
+    struct sim_timeline timeline;      /* whole; sim/stall/watch.h writes it */
     bool refused; /* the run ended as the simulator refused what the last step
                      put out: its log may be another than it wrote */
 };
@@ -196,10 +180,6 @@ void sim_recorder_event(struct sim_recorder *rec,
 /* A client begins or ends an operation, if the action says so. */
 void sim_recorder_ask(struct sim_recorder *rec,
                       const struct sim_client_action *action);
-
-/* The conditions are these from now on. */
-void sim_recorder_note_conditions(struct sim_recorder *rec,
-                                  const struct rec_conditions *conditions);
 
 /* The run ended because `check` failed: with that violation, or, for NULL,
  * because its last step broke the contract. */

@@ -130,7 +130,8 @@ void rec__add_clock(struct sim_text *text, const struct sim_recorder *rec,
                     uint32_t node, uint64_t time_us)
 {
     char percent[SIM_PERCENT_SIZE];
-    int32_t rate_ppm = rec__conditions_at(rec, time_us)->rate_ppm[node];
+    int32_t rate_ppm =
+        sim_timeline_at(&rec->timeline, time_us)->of[node].rate_ppm;
     uint32_t off_ppm = (uint32_t)(rate_ppm < 0 ? -rate_ppm : rate_ppm);
     const struct sim_node_options *options = rec->machines[node].options;
     if (off_ppm == 0) {

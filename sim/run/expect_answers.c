@@ -3,6 +3,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "sim/base/text.h"
 #include "sim/run/expect_internal.h"
 
 static const struct sim_expect_answers *
@@ -49,8 +50,6 @@ void expect__judge_answered_within(struct sim_expect_tracker *tracker,
                                    const struct stretch *stretch,
                                    uint64_t end_us)
 {
-    char within[EXPECT_DURATION_SIZE];
-    char text[SIM_WAIT_TEXT_SIZE];
     if (stretch->watched == 0) {
         return;
     }
@@ -66,33 +65,31 @@ void expect__judge_answered_within(struct sim_expect_tracker *tracker,
             return;
         }
     }
-    uint32_t number = tracker->n_missed;
-    expect__note(tracker, stretch, "/answered_within", NULL,
+    struct sim_question question = {
+        .topic = SIM_TOPIC_SLOW_ANSWER, .wait = wait, .waits = counts};
+    expect__note(tracker, stretch, "/answered_within", question, NULL,
                  "expected an answer to each operation within %s, but %" PRIu64
-                 " of %" PRIu64 " missed that; %s: %s",
-                 expect__duration(within_us, within), counts.late, counts.all,
-                 wait->waited_us > within_us ? "the longest" : "one of them",
-                 sim_wait_describe(wait, text));
-    if (tracker->n_missed > number) {
-        tracker->missed[number].waited_from_us = wait->from_us;
-        tracker->missed[number].waited_until_us = wait->until_us;
-        tracker->missed[number].waits = counts;
+                 " of %" PRIu64 " missed that; %s: ",
+                 sim_duration(within_us).text, counts.late, counts.all,
+                 wait->waited_us > within_us ? "the longest" : "one of them");
+}
+
+void sim_expect_follow_waits(struct sim_expect_tracker *tracker,
+                             uint64_t now_us)
+{
+    for (uint32_t i = 0; i < tracker->n_missed; i++) {
+        if (tracker->missed[i].question.wait != NULL) {
+            sim_clients_longest_wait(tracker->clients,
+                                     tracker->missed[i].watched, now_us);
+        }
     }
 }
 
-bool sim_expect_waited(const struct sim_expect_tracker *tracker,
-                       const char *pointer, uint64_t *from_us,
-                       uint64_t *until_us, struct sim_wait_counts *counts)
+void expect__tell_wait(struct missed *missed)
 {
-    for (uint32_t i = 0; i < tracker->n_missed; i++) {
-        const struct missed *missed = &tracker->missed[i];
-        if (missed->waited_until_us > 0 &&
-            strcmp(missed->unmet.pointer, pointer) == 0) {
-            *from_us = missed->waited_from_us;
-            *until_us = missed->waited_until_us;
-            *counts = missed->waits;
-            return true;
-        }
-    }
-    return false;
+    char wait[SIM_WAIT_TEXT_SIZE];
+    size_t used = strlen(missed->unmet.text);
+    struct sim_text rest = sim_text_in(missed->unmet.text + used,
+                                       sizeof missed->unmet.text - used);
+    sim_text_put(&rest, sim_wait_describe(missed->question.wait, wait));
 }

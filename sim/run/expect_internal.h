@@ -62,8 +62,9 @@ struct stretch {
 struct missed {
     struct sim_unmet unmet;
     struct late late;
-    uint64_t waited_from_us, waited_until_us; /* "answered_within"; else 0 */
-    struct sim_wait_counts waits;             /* the same */
+    enum sim_unmet_kind kind;
+    struct sim_question question;
+    uint32_t watched; /* that of its stretch */
 };
 
 struct sim_expect_tracker {
@@ -89,22 +90,19 @@ struct sim_expect_tracker {
 
 /* --- expect_judge.c ------------------------------------------------------- */
 
-/* Notes what `stretch` did not keep; `key` goes after its pointer. `late`: how
- * it may still come true; NULL: it cannot. */
+/* Notes what `stretch` did not keep; `key` goes after its pointer. The question
+ * is about its whole time, unless it has an end. `late`: how it may still come
+ * true; NULL: it cannot. */
 void expect__note(struct sim_expect_tracker *tracker,
                   const struct stretch *stretch, const char *key,
-                  const struct late *late, const char *format, ...)
-    __attribute__((format(printf, 5, 6)));
+                  struct sim_question question, const struct late *late,
+                  const char *format, ...)
+    __attribute__((format(printf, 6, 7)));
 
 /* Judges a stretch by the state at its end, at `end_us`. */
 void expect__judge(struct sim_expect_tracker *tracker,
                    const struct stretch *stretch, uint64_t end_us,
                    const struct sim_expect_sample *sample);
-
-#define EXPECT_DURATION_SIZE 32u
-
-/* "1.5s", "150ms", "7us": as a scenario writes it. */
-const char *expect__duration(uint64_t us, char text[EXPECT_DURATION_SIZE]);
 
 #define EXPECT_NAME_SIZE 32u
 
@@ -121,6 +119,9 @@ uint64_t expect__answers_at_least(const struct sim_expect_tracker *tracker,
 void expect__judge_answered_within(struct sim_expect_tracker *tracker,
                                    const struct stretch *stretch,
                                    uint64_t end_us);
+
+/* Completes the text of such a note, once the wait is over or the run is. */
+void expect__tell_wait(struct missed *missed);
 
 /* --- expect_late.c -------------------------------------------------------- */
 

@@ -4,19 +4,27 @@
 #include <stddef.h>
 #include <stdio.h>
 
+#include "sim/base/text.h"
 #include "sim/run/expect_internal.h"
 
 /* --- words --------------------------------------------------------------- */
 
 void expect__note(struct sim_expect_tracker *tracker,
                   const struct stretch *stretch, const char *key,
-                  const struct late *late, const char *format, ...)
+                  struct sim_question question, const struct late *late,
+                  const char *format, ...)
 {
     if (tracker->n_missed == SIM_MAX_UNMET) {
         return;
     }
     struct missed *missed = &tracker->missed[tracker->n_missed++];
     struct sim_unmet *unmet = &missed->unmet;
+    question.time.from_us = stretch->window->from_us;
+    if (question.time.until_us == 0) {
+        question.time.until_us = stretch->window->until_us;
+    }
+    missed->question = question;
+    missed->watched = stretch->watched;
     snprintf(unmet->pointer, sizeof unmet->pointer, "%s%s", stretch->pointer,
              key);
     va_list list;
@@ -27,25 +35,6 @@ void expect__note(struct sim_expect_tracker *tracker,
         missed->late = *late;
         tracker->n_awaited += late->came ? 0 : 1;
     }
-}
-
-const char *expect__duration(uint64_t us, char text[EXPECT_DURATION_SIZE])
-{
-    const char *unit = us >= 1000000 ? "s" : us >= 1000 ? "ms" : "us";
-    uint64_t one = us >= 1000000 ? 1000000 : us >= 1000 ? 1000 : 1;
-    int n = snprintf(text, EXPECT_DURATION_SIZE, "%" PRIu64, us / one);
-    size_t size = n > 0 ? (size_t)n : 0;
-    uint64_t rest = us % one;
-    const char *point = ".";
-    for (; rest > 0; rest %= one) {
-        one /= 10;
-        n = snprintf(text + size, EXPECT_DURATION_SIZE - size, "%s%" PRIu64,
-                     point, rest / one);
-        size += n > 0 ? (size_t)n : 0;
-        point = "";
-    }
-    snprintf(text + size, EXPECT_DURATION_SIZE - size, "%s", unit);
-    return text;
 }
 
 #define LEADER_SIZE 24u
@@ -76,35 +65,46 @@ const char *expect__in_words(const char *name, char words[EXPECT_NAME_SIZE])
     return words;
 }
 
-/* `field` is the offset of the count in struct sim_expect_sample. */
+/* A number that a stretch has to reach, or to stay below. */
+struct count {
+    const char *what; /* as keys have it: "write_error" */
+    uint64_t at_least, at_most;
+    size_t field; /* its offset in struct sim_expect_sample */
+    enum sim_topic too_few, too_many;
+};
+
 static void judge_count(struct sim_expect_tracker *tracker,
                         const struct stretch *stretch, uint64_t end_us,
-                        const char *what, uint64_t at_least, uint64_t at_most,
-                        size_t field, const struct sim_expect_sample *sample)
+                        const struct count *count,
+                        const struct sim_expect_sample *sample)
 {
     char key[EXPECT_NAME_SIZE + 16];
     char words[EXPECT_NAME_SIZE];
-    uint64_t before = expect__count(&stretch->start, field);
-    uint64_t seen = expect__count(sample, field) - before;
-    if (seen < at_least) {
+    uint64_t before = expect__count(&stretch->start, count->field);
+    uint64_t seen = expect__count(sample, count->field) - before;
+    if (seen < count->at_least) {
         struct late late = {.kind = LATE_COUNT,
-                            .what = what,
-                            .field = field,
-                            .needs = before + at_least,
-                            .number = at_least,
+                            .what = count->what,
+                            .field = count->field,
+                            .needs = before + count->at_least,
+                            .number = count->at_least,
                             .due_us = end_us};
-        snprintf(key, sizeof key, "/%ss_at_least", what);
-        expect__note(tracker, stretch, key, &late,
+        struct sim_question question = {.topic = count->too_few,
+                                        .count = count->at_least};
+        snprintf(key, sizeof key, "/%ss_at_least", count->what);
+        expect__note(tracker, stretch, key, question, &late,
                      "expected at least %" PRIu64 " %s%s, saw %" PRIu64,
-                     at_least, expect__in_words(what, words),
-                     at_least == 1 ? "" : "s", seen);
+                     count->at_least, expect__in_words(count->what, words),
+                     count->at_least == 1 ? "" : "s", seen);
     }
-    if (seen > at_most) {
-        snprintf(key, sizeof key, "/%ss_at_most", what);
-        expect__note(tracker, stretch, key, NULL,
-                     "expected at most %" PRIu64 " %s%s, saw %" PRIu64, at_most,
-                     expect__in_words(what, words), at_most == 1 ? "" : "s",
-                     seen);
+    if (seen > count->at_most) {
+        struct sim_question question = {.topic = count->too_many,
+                                        .count = count->at_most};
+        snprintf(key, sizeof key, "/%ss_at_most", count->what);
+        expect__note(tracker, stretch, key, question, NULL,
+                     "expected at most %" PRIu64 " %s%s, saw %" PRIu64,
+                     count->at_most, expect__in_words(count->what, words),
+                     count->at_most == 1 ? "" : "s", seen);
     }
 }
 
@@ -114,7 +114,9 @@ static void judge_terms(struct sim_expect_tracker *tracker,
 {
     uint64_t seen = sample->highest_term - stretch->start.highest_term;
     if (seen > stretch->window->terms_at_most) {
-        expect__note(tracker, stretch, "/terms_at_most", NULL,
+        expect__note(tracker, stretch, "/terms_at_most",
+                     (struct sim_question){.topic = SIM_TOPIC_MANY_ELECTIONS},
+                     NULL,
                      "expected the highest term to rise by at most %" PRIu64
                      ", but it rose from %" PRIu64 " to %" PRIu64,
                      stretch->window->terms_at_most,
@@ -127,24 +129,24 @@ static void judge_leader_within(struct sim_expect_tracker *tracker,
 {
     const struct sim_expect_window *window = stretch->window;
     uint64_t due_us = window->from_us + window->leader_within_us;
-    char wanted[EXPECT_DURATION_SIZE];
-    char seen[EXPECT_DURATION_SIZE];
     char when[EXPECT_TIME_SIZE];
     if (!window->has_leader_within) {
         return;
     }
     struct late late = {.kind = LATE_ANY_LEADER,
                         .due_us = due_us < end_us ? due_us : end_us};
-    expect__duration(window->leader_within_us, wanted);
+    struct sim_question question = {.topic = SIM_TOPIC_FEW_ELECTIONS,
+                                    .time.until_us = late.due_us};
+    struct sim_figure wanted = sim_duration(window->leader_within_us);
     if (!stretch->had_leader) {
-        expect__note(tracker, stretch, "/leader_within", &late,
-                     "expected a leader within %s, saw none", wanted);
+        expect__note(tracker, stretch, "/leader_within", question, &late,
+                     "expected a leader within %s, saw none", wanted.text);
     } else if (stretch->leader_after_us > window->leader_within_us) {
         expect__note(
-            tracker, stretch, "/leader_within", NULL,
+            tracker, stretch, "/leader_within", question, NULL,
             "expected a leader within %s, saw the first after %s: node %" PRIu32
             ", at %s",
-            wanted, expect__duration(stretch->leader_after_us, seen),
+            wanted.text, sim_duration(stretch->leader_after_us).text,
             stretch->first_leader,
             expect__seconds(window->from_us + stretch->leader_after_us, when));
     }
@@ -155,8 +157,6 @@ static void judge_new_leader(struct sim_expect_tracker *tracker,
 {
     uint64_t from_us = stretch->window->from_us;
     uint64_t within_us = sim_expect_new_leader_us(stretch->window);
-    char wanted[EXPECT_DURATION_SIZE];
-    char seen[EXPECT_DURATION_SIZE];
     char when[EXPECT_TIME_SIZE];
     struct late late = {
         .kind = LATE_COUNT,
@@ -165,17 +165,19 @@ static void judge_new_leader(struct sim_expect_tracker *tracker,
         .needs = stretch->start.elections + 1,
         .number = 1,
         .due_us = from_us + within_us < end_us ? from_us + within_us : end_us};
-    expect__duration(within_us, wanted);
+    struct sim_question question = {.topic = SIM_TOPIC_FEW_ELECTIONS,
+                                    .time.until_us = late.due_us};
+    struct sim_figure wanted = sim_duration(within_us);
     if (stretch->awaits_election) {
-        expect__note(tracker, stretch, "/new_leader_within", &late,
+        expect__note(tracker, stretch, "/new_leader_within", question, &late,
                      "expected a new leader within %s, but none was elected",
-                     wanted);
+                     wanted.text);
     } else if (within_us > 0 && stretch->elected_after_us > within_us) {
         expect__note(
-            tracker, stretch, "/new_leader_within", NULL,
+            tracker, stretch, "/new_leader_within", question, NULL,
             "expected a new leader within %s, saw the first after "
             "%s: node %" PRIu32 ", at %s",
-            wanted, expect__duration(stretch->elected_after_us, seen),
+            wanted.text, sim_duration(stretch->elected_after_us).text,
             stretch->elected,
             expect__seconds(from_us + stretch->elected_after_us, when));
     }
@@ -193,8 +195,10 @@ static void judge_leader(struct sim_expect_tracker *tracker,
     char wanted[LEADER_SIZE];
     char seen[LEADER_SIZE];
     if (window->has_leader && window->leader != sample->leader) {
-        expect__note(tracker, stretch, "/leader", &late,
-                     "expected %s at the end, saw %s",
+        expect__note(tracker, stretch, "/leader",
+                     (struct sim_question){.topic = SIM_TOPIC_OTHER_LEADER,
+                                           .node = window->leader},
+                     &late, "expected %s at the end, saw %s",
                      leader_words(window->leader, wanted),
                      leader_words(sample->leader, seen));
     }
@@ -216,7 +220,8 @@ static void judge_voters(struct sim_expect_tracker *tracker,
     if (sample->members != NULL) {
         sim_configuration_describe(sample->members, text[1]);
     }
-    expect__note(tracker, stretch, "/voters", &late,
+    expect__note(tracker, stretch, "/voters",
+                 (struct sim_question){.topic = SIM_TOPIC_MEMBERS}, &late,
                  "expected voters %s at the end, saw %s", text[0], text[1]);
 }
 
@@ -229,11 +234,13 @@ static void judge_log(struct sim_expect_tracker *tracker,
                         .window = stretch->window,
                         .log = place,
                         .due_us = end_us};
+    struct sim_question question = {
+        .topic = SIM_TOPIC_LOG, .node = log->node, .count = 1};
     char key[24];
     snprintf(key, sizeof key, "/log/%" PRIu32, place);
     sim_tip tip = sample->tips[log->node];
     if (tip == SIM_NO_TIP) {
-        expect__note(tracker, stretch, key, &late,
+        expect__note(tracker, stretch, key, question, &late,
                      "expected a log at node %" PRIu32 ", but it is down",
                      log->node);
         return;
@@ -241,8 +248,9 @@ static void judge_log(struct sim_expect_tracker *tracker,
     uint64_t end = sim_log_tree_position(tracker->tree, tip).index;
     for (uint64_t index = 1; index <= log->n_terms; index++) {
         uint64_t wanted = log->terms[index - 1];
+        question.count = index;
         if (index > end) {
-            expect__note(tracker, stretch, key, &late,
+            expect__note(tracker, stretch, key, question, &late,
                          "expected node %" PRIu32
                          " to hold an entry of term %" PRIu64
                          " at index %" PRIu64 ", but its log ends at %" PRIu64,
@@ -252,7 +260,7 @@ static void judge_log(struct sim_expect_tracker *tracker,
         sim_tip entry = sim_log_tree_ancestor(tracker->tree, tip, index);
         uint64_t found = sim_log_tree_position(tracker->tree, entry).term;
         if (found != wanted) {
-            expect__note(tracker, stretch, key, &late,
+            expect__note(tracker, stretch, key, question, &late,
                          "expected node %" PRIu32
                          " to hold an entry of term %" PRIu64
                          " at index %" PRIu64 ", but found term %" PRIu64,
@@ -269,33 +277,28 @@ void expect__judge(struct sim_expect_tracker *tracker,
                    const struct sim_expect_sample *sample)
 {
     const struct sim_expect_window *window = stretch->window;
-    const struct {
-        const char *what;
-        uint64_t at_least, at_most;
-        size_t field;
-    } counts[] = {
+    const struct count counts[] = {
         {"commit", window->commits_at_least, window->commits_at_most,
-         COUNT(commits)},
+         COUNT(commits), SIM_TOPIC_FEW_COMMITS, SIM_TOPIC_MANY_COMMITS},
         {"election", window->elections_at_least, window->elections_at_most,
-         COUNT(elections)},
+         COUNT(elections), SIM_TOPIC_FEW_ELECTIONS, SIM_TOPIC_MANY_ELECTIONS},
         {"snapshot", window->snapshots_at_least, SIM_UNLIMITED,
-         COUNT(snapshots)},
+         COUNT(snapshots), SIM_TOPIC_FEW_SNAPSHOTS, SIM_TOPIC_NONE},
         {"install", window->installs_at_least, window->installs_at_most,
-         COUNT(installs)},
-        {"read", window->reads_at_least, SIM_UNLIMITED, COUNT(reads)},
+         COUNT(installs), SIM_TOPIC_FEW_INSTALLS, SIM_TOPIC_MANY_INSTALLS},
+        {"read", window->reads_at_least, SIM_UNLIMITED, COUNT(reads),
+         SIM_TOPIC_FEW_READS, SIM_TOPIC_NONE},
         {"answer", expect__answers_at_least(tracker, stretch), SIM_UNLIMITED,
-         COUNT(answers)},
+         COUNT(answers), SIM_TOPIC_FEW_ANSWERS, SIM_TOPIC_NONE},
         {"write_error", window->write_errors_at_least, SIM_UNLIMITED,
-         COUNT(write_errors)},
+         COUNT(write_errors), SIM_TOPIC_FEW_WRITE_ERRORS, SIM_TOPIC_NONE},
         {"torn_record", window->torn_records_at_least, SIM_UNLIMITED,
-         COUNT(torn_records)},
+         COUNT(torn_records), SIM_TOPIC_FEW_TORN_RECORDS, SIM_TOPIC_NONE},
         {"refused_start", window->refused_starts_at_least, SIM_UNLIMITED,
-         COUNT(refused_starts)},
+         COUNT(refused_starts), SIM_TOPIC_FEW_REFUSED_STARTS, SIM_TOPIC_NONE},
     };
     for (size_t i = 0; i < sizeof counts / sizeof *counts; i++) {
-        judge_count(tracker, stretch, end_us, counts[i].what,
-                    counts[i].at_least, counts[i].at_most, counts[i].field,
-                    sample);
+        judge_count(tracker, stretch, end_us, &counts[i], sample);
     }
     expect__judge_answered_within(tracker, stretch, end_us);
     judge_terms(tracker, stretch, sample);

@@ -1,4 +1,5 @@
 #include "sim/run/last_requests.h"
+#include "sim/base/text.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -105,10 +106,16 @@ void sim_last_requests_deadline(struct sim_last_requests *last, uint64_t number)
     }
     last->go_on = false;
     snprintf(text, sizeof text,
-             "after the run, with nothing broken, a client asked %s at %" PRIu64
-             ".%06" PRIu64 " s and got no answer in time.",
-             sim_probe_request_name(last->request), last->asked_us / 1000000,
-             last->asked_us % 1000000);
+             "after the run, with nothing broken, a client asked %s at %s and "
+             "got no answer in time.",
+             sim_probe_request_name(last->request),
+             sim_seconds(last->asked_us).text);
+    bool reads = last->request == SIM_PROBE_READ ||
+                 last->request == SIM_PROBE_READ_LEASE;
+    last->missed = (struct sim_question){
+        .topic = reads ? SIM_TOPIC_FEW_READS : SIM_TOPIC_FEW_COMMITS,
+        .time = {last->asked_us, cluster->now_us},
+        .count = 1};
     sim_checker_set_time(cluster->checker, cluster->step, cluster->now_us);
     sim_checker_unserved(cluster->checker, SIM_CHECK_CLIENTS_NOT_SERVED, text);
 }

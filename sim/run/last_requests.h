@@ -13,7 +13,8 @@
 
 #include "sim/clients/clients.h"
 #include "sim/faults/faults.h"
-#include "sim/run/turn.h"
+#include "sim/stall/stall.h"
+#include "sim/stall/turn.h"
 #include "sim/world/cluster.h"
 
 struct sim_last_requests {
@@ -25,6 +26,8 @@ struct sim_last_requests {
     uint64_t asked_us;
     struct sim_turn turn; /* looked at when the deadline was set */
     uint64_t number;      /* of the deadline */
+    struct sim_question
+        missed; /* about the request that got no answer; all zero: none */
 };
 
 /* Nothing is asked for yet. All three outlive it. */

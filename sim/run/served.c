@@ -3,6 +3,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 
+#include "sim/base/text.h"
 #include "sim/check/checks.h"
 
 /* However soon a scenario wants progress when nothing is broken, a cluster that
@@ -59,10 +60,14 @@ static bool take_state(struct sim_served *served)
            now.granted != old.granted || now.n_running != old.n_running;
 }
 
-static void fail(const struct sim_served *served, enum sim_check check,
-                 const char *text)
+static void fail(struct sim_served *served, enum sim_check check,
+                 enum sim_topic topic, const char *text)
 {
     struct sim_cluster *cluster = served->cluster;
+    served->missed =
+        (struct sim_question){.topic = topic,
+                              .time = {served->since_us, cluster->now_us},
+                              .count = 1};
     sim_checker_set_time(cluster->checker, cluster->step, cluster->now_us);
     sim_checker_unserved(cluster->checker, check, text);
 }
@@ -83,12 +88,13 @@ static void look_at_elections(struct sim_served *served)
     if (elections > cluster->n &&
         sim_majority_works(cluster, served->injector, true)) {
         snprintf(text, sizeof text,
-                 "leaders do not stay: %" PRIu64 " were elected since %" PRIu64
-                 ".%06" PRIu64 " s, although a majority works and nothing has "
-                 "changed since %" PRIu64 ".%06" PRIu64 " s.",
-                 elections, from_us / 1000000, from_us % 1000000,
-                 served->since_us / 1000000, served->since_us % 1000000);
-        fail(served, SIM_CHECK_LEADERS_DO_NOT_STAY, text);
+                 "leaders do not stay: %" PRIu64
+                 " were elected since %s, although a majority works and "
+                 "nothing has changed since %s.",
+                 elections, sim_seconds(from_us).text,
+                 sim_seconds(served->since_us).text);
+        fail(served, SIM_CHECK_LEADERS_DO_NOT_STAY, SIM_TOPIC_MANY_ELECTIONS,
+             text);
     }
 }
 
@@ -108,12 +114,15 @@ static void look_at_clients(struct sim_served *served)
             served->clients, cluster->now_us - served->within_us, &unserved) &&
         sim_majority_works(cluster, served->injector, false)) {
         snprintf(text, sizeof text,
-                 "client %" PRIu32 " has been waiting for a %s since %" PRIu64
-                 ".%06" PRIu64 " s, and no other client got one, although a "
-                 "majority works.",
+                 "client %" PRIu32
+                 " has been waiting for a %s since %s, and no other client got "
+                 "one, although a majority works.",
                  unserved.client, requests[unserved.request],
-                 unserved.since_us / 1000000, unserved.since_us % 1000000);
-        fail(served, SIM_CHECK_CLIENTS_NOT_SERVED, text);
+                 sim_seconds(unserved.since_us).text);
+        bool reads = unserved.request == SIM_REQUEST_READ ||
+                     unserved.request == SIM_REQUEST_READ_LEASE;
+        fail(served, SIM_CHECK_CLIENTS_NOT_SERVED,
+             reads ? SIM_TOPIC_FEW_READS : SIM_TOPIC_FEW_COMMITS, text);
     }
 }
 

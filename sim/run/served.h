@@ -16,6 +16,7 @@
 #include "sim/faults/faults.h"
 #include "sim/faults/operator.h"
 #include "sim/run/majority.h"
+#include "sim/stall/stall.h"
 
 /* What begins the time anew when it changes. */
 struct sim_served_state {
@@ -37,6 +38,7 @@ struct sim_served {
     uint64_t next_look_us;
     bool counts_elections; /* patience_us is over: */
     uint64_t elections;    /* so many there were then */
+    struct sim_question missed; /* about what it found; all zero: none */
 };
 
 /* All outlive it. */

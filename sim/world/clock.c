@@ -44,6 +44,11 @@ void sim_clock_set_rate(struct sim_clock *clock, uint64_t now_us,
     clock->speed_ppm = speed_from_rate(rate_ppm);
 }
 
+int32_t sim_clock_rate_ppm(const struct sim_clock *clock)
+{
+    return (int32_t)clock->speed_ppm - (int32_t)MILLION;
+}
+
 void sim_clock_jump(struct sim_clock *clock, uint64_t now_us, uint64_t by_us)
 {
     rebase(clock, now_us);

@@ -37,6 +37,8 @@ struct sim_clock sim_clock_new(uint64_t offset_us, int32_t rate_ppm);
 void sim_clock_set_rate(struct sim_clock *clock, uint64_t now_us,
                         int32_t rate_ppm);
 
+int32_t sim_clock_rate_ppm(const struct sim_clock *clock);
+
 /* Shows `by_us` more from virtual time `now_us` on. The jumps of a clock stop
  * at 2^62 microseconds of local time, so that it never overflows. */
 void sim_clock_jump(struct sim_clock *clock, uint64_t now_us, uint64_t by_us);

@@ -11,7 +11,6 @@ support_sources = files(
   'broken_votes.c',
   'ruler_node.c',
   'sim_harness.c',
-  'tales.c',
   'why_harness.c',
 )
 

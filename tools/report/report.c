@@ -178,8 +178,7 @@ void report_order_unmet(const struct sim_result *result,
     uint32_t n = 0;
     for (int rest = 0; rest < 2; rest++) {
         for (uint32_t i = 0; i < result->n_unmet; i++) {
-            bool is_step =
-                strncmp(result->unmet[i].pointer, "/faults/", 8) == 0;
+            bool is_step = result->unmet_kinds[i] == SIM_UNMET_STEP;
             if (is_step != (rest == 1)) {
                 order[n++] = i;
             }

@@ -6,6 +6,7 @@ units += {'sim_base': files(
   'test_json_read.c',
   'test_percent.c',
   'test_table.c',
+  'test_text.c',
   'test_utf8.c',
   'test_window.c',
 )}

@@ -3,8 +3,6 @@ units += {'sim_run': files(
   'test_expect.c',
   'test_expect_answers.c',
   'test_last_requests.c',
-  'test_missed.c',
-  'test_missed_causes.c',
   'test_reclaim.c',
   'test_recording.c',
   'test_run_settings.c',

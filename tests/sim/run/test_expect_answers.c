@@ -43,7 +43,7 @@ Test(expect_answers, are_met_or_missed)
          "'during': [{'from': '2100ms', 'until': '2400ms',"
          " 'answered_within': '250ms'}]",
          "/expect/during/0/answered_within",
-         " to 2.400000 s and longer: node 1 was cut off from a majority"},
+         " s: node 1 was cut off from a majority"},
         {"",
          "'during': [{'from': '2100ms', 'until': '2400ms',"
          " 'answers_at_least': 1}]",

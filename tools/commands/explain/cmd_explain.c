@@ -193,7 +193,7 @@ static void print_last_steps(const struct explanation *explanation, FILE *out)
 static bool is_cut_short(const struct sim_result *result, uint32_t number)
 {
     return result->violated &&
-           strstr(result->unmet[number].text, "the run ended at ") != NULL;
+           result->unmet_kinds[number] == SIM_UNMET_CUT_SHORT;
 }
 
 static bool has_unmet(const struct sim_result *result)

@@ -1,4 +1,4 @@
-#include "sim/run/turn.h"
+#include "sim/stall/turn.h"
 
 static uint64_t find_log_end(const struct sim_cluster *cluster)
 {

@@ -1,4 +1,4 @@
-#include "sim/run/pace.h"
+#include "sim/stall/pace.h"
 
 /* How often a part may have to be waited for, in half of a wait. */
 #define PARTS 4u

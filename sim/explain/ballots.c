@@ -1,0 +1,121 @@
+/* Rounds of an election, in words. */
+#include <inttypes.h>
+
+#include "sim/explain/obstacles.h"
+#include "sim/record/words.h"
+
+const struct why_ballot_words why__ballots[SIM_BALLOT_COUNT] = {
+    [SIM_BALLOT_DOWN] = {"down", "voters were down", NULL},
+    [SIM_BALLOT_PAUSED] = {"paused", "voters were paused", NULL},
+    [SIM_BALLOT_CUT] = {"the link is cut", "links to voters were cut", NULL},
+    [SIM_BALLOT_LOST] = {"the request is lost", "requests for votes were lost",
+                         NULL},
+    [SIM_BALLOT_ANSWER_CUT] = {"the link for the answer is cut",
+                               "links from voters were cut", NULL},
+    [SIM_BALLOT_ANSWER_LOST] = {"the answer is lost",
+                                "votes were lost on their way", NULL},
+    [SIM_BALLOT_DISK] =
+        {"the disk is too slow",
+         "disks took longer to store a vote than the candidates waited",
+         "Votes have to be stored before they are sent (paper, Figure 2), so "
+         "the time that a disk takes counts as part of the time that a message "
+         "takes, which has to be much shorter than the election timeout "
+         "(paper, 5.6)."},
+    [SIM_BALLOT_LATE] = {"the messages are too slow",
+                         "answers came later than the candidates waited",
+                         "Messages have to be much faster than the election "
+                         "timeout (paper, 5.6)."},
+    [SIM_BALLOT_OVER] = {"the answer came after the candidate had given up",
+                         "candidates gave up for others", NULL},
+    [SIM_BALLOT_OPEN] = {"no answer yet when the run ended",
+                         "the run ended before answers came", NULL},
+    [SIM_BALLOT_SPLIT] =
+        {"voted for another candidate", "votes were split between candidates",
+         "Candidates that campaign at the same time can split the votes so "
+         "that none gets a majority. Election timeouts are drawn from a range "
+         "to make that rare; it has to be wider than messages take (paper, "
+         "5.2)."},
+    [SIM_BALLOT_KEPT] = {"kept its vote of an older term",
+                         "voters kept votes of older terms",
+                         "A server that adopts a new term has not voted in it "
+                         "yet (paper, 5.2)."},
+    [SIM_BALLOT_LOG] = {"the log there is more up-to-date",
+                        "the candidates' logs were behind those of the voters",
+                        "A server refuses its vote to a candidate whose log is "
+                        "less up-to-date than its own (paper, 5.4.1)."},
+    [SIM_BALLOT_LEADER] = {"has a leader", "voters still heard from a leader",
+                           "A server that hears from a leader refuses its vote "
+                           "(dissertation, 4.2.3)."},
+    [SIM_BALLOT_TERM] = {"already in that term or a newer one",
+                         "voters were in newer terms", NULL},
+    [SIM_BALLOT_REFUSED] = {"refused", "voters refused", NULL},
+    [SIM_BALLOT_SILENT] = {"no answer", "voters did not answer", NULL},
+};
+
+static bool are_witnesses(const struct sim_configuration *members,
+                          const struct sim_set *nodes)
+{
+    struct sim_set others = *nodes;
+    if (members != NULL) {
+        others = sim_set_without(nodes, &members->witnesses);
+    }
+    return sim_set_is_empty(&others);
+}
+
+/* Where members change at the commit, its log can know more than itself. */
+static void add_unknown_change(const struct sim_recorder *rec,
+                               const struct rec_record *r,
+                               struct sim_text *text)
+{
+    uint64_t latest =
+        sim_log_tree_position(rec->tree,
+                              sim_log_tree_configuration(rec->tree, r->tip))
+            .index;
+    if (rec__assumes(rec, r->node, SIM_ASSUMES_MEMBERS_AT_COMMIT) &&
+        r->view.configuration.index < latest) {
+        sim_text_add(text,
+                     "; these are the members before entry %" PRIu64
+                     ", which is not committed for all it knows",
+                     latest);
+    }
+}
+
+void why__add_round(struct sim_text *text, const struct sim_recorder *rec,
+                    const struct sim_round *round)
+{
+    const struct sim_configuration *members =
+        rec__members_of(rec, round->record);
+    const char *separator = "; none from ";
+    sim_text_add(text, "%s term %" PRIu64 " and %s: votes from ",
+                 round->pre ? "asks for pre-votes for" : "campaigns in",
+                 round->term, round->won ? "wins" : "loses");
+    rec__add_set(text, &round->given);
+    sim_text_add(text, " (");
+    rec__add_share(text, &round->given, members);
+    add_unknown_change(rec, rec__get(rec, round->record), text);
+    sim_text_add(text, ")");
+    for (int ballot = SIM_BALLOT_GIVEN + 1; ballot < SIM_BALLOT_COUNT;
+         ballot++) {
+        struct sim_set set = {{0}};
+        for (uint32_t node = sim_set_next(&round->voters, SIM_NONE);
+             node != SIM_NONE; node = sim_set_next(&round->voters, node)) {
+            if ((int)round->ballots[node] == ballot) {
+                sim_set_add(&set, node);
+            }
+        }
+        if (!sim_set_is_empty(&set)) {
+            sim_text_add(text, "%s", separator);
+            rec__add_set(text, &set);
+            sim_text_add(text, " (%s%s)", why__ballots[ballot].of_voter,
+                         ballot == SIM_BALLOT_LOG &&
+                                 are_witnesses(members, &set)
+                             ? "; a witness never leads itself"
+                             : "");
+            separator = ", from ";
+        }
+    }
+    if (members != NULL && sim_configuration_is_joint(members) &&
+        !sim_set_has(&members->voters, round->node)) {
+        sim_text_add(text, "; by its own log, its removal is not complete");
+    }
+}

@@ -1,0 +1,182 @@
+/* What was wrong in an epoch of the timeline, in words. */
+#include <inttypes.h>
+
+#include "sim/explain/obstacles.h"
+#include "sim/record/words.h"
+
+/* So many directions of links are named; "and others" stands for the rest. */
+#define NAMED_DIRECTIONS 3u
+
+static struct sim_set common(const struct sim_set *a, const struct sim_set *b)
+{
+    struct sim_set others = sim_set_without(a, b);
+    return sim_set_without(a, &others);
+}
+
+/* --- links ---------------------------------------------------------------- */
+
+/* Those of `among` to which the node's links are cut, or else degraded. */
+static struct sim_set affected(const struct sim_epoch *epoch, bool cut,
+                               uint32_t node, const struct sim_set *among)
+{
+    return common(among,
+                  cut ? &epoch->of[node].blocked : &epoch->of[node].degraded);
+}
+
+static bool has_links(const struct sim_epoch *epoch, bool cut,
+                      const struct sim_set *among)
+{
+    for (uint32_t node = sim_set_next(among, SIM_NONE); node != SIM_NONE;
+         node = sim_set_next(among, node)) {
+        struct sim_set to = affected(epoch, cut, node, among);
+        if (!sim_set_is_empty(&to)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* " from 2, 3 to 1, from 4 to 5" */
+static void add_directions(struct sim_text *text, const struct sim_epoch *epoch,
+                           bool cut, const struct sim_set *among)
+{
+    struct sim_set left = *among;
+    uint32_t named = 0;
+    for (uint32_t from = sim_set_next(&left, SIM_NONE); from != SIM_NONE;
+         from = sim_set_next(&left, SIM_NONE)) {
+        struct sim_set to = affected(epoch, cut, from, among);
+        struct sim_set senders = {{0}};
+        for (uint32_t node = from; node != SIM_NONE;
+             node = sim_set_next(&left, node)) {
+            struct sim_set own = affected(epoch, cut, node, among);
+            if (sim_set_equal(&own, &to)) {
+                sim_set_add(&senders, node);
+            }
+        }
+        left = sim_set_without(&left, &senders);
+        if (sim_set_is_empty(&to)) {
+            continue;
+        }
+        if (named == NAMED_DIRECTIONS) {
+            sim_text_put(text, ", and on other links");
+            return;
+        }
+        sim_text_put(text, named++ > 0 ? ", from " : " from ");
+        rec__add_set(text, &senders);
+        sim_text_put(text, " to ");
+        rec__add_set(text, &to);
+    }
+}
+
+/* How many groups the open links join, in each of which all reach each other
+ * and no other group; 0: they are not like that. */
+static uint32_t count_groups(const struct sim_epoch *epoch,
+                             const struct sim_set *among)
+{
+    uint32_t groups = 0;
+    for (uint32_t a = sim_set_next(among, SIM_NONE); a != SIM_NONE;
+         a = sim_set_next(among, a)) {
+        struct sim_set group = sim_set_without(among, &epoch->of[a].blocked);
+        groups += sim_set_next(&group, SIM_NONE) == a;
+        for (uint32_t b = sim_set_next(among, SIM_NONE); b != SIM_NONE;
+             b = sim_set_next(among, b)) {
+            struct sim_set other =
+                sim_set_without(among, &epoch->of[b].blocked);
+            if (sim_set_has(&group, b) != sim_set_equal(&group, &other)) {
+                return 0;
+            }
+        }
+    }
+    return groups;
+}
+
+static void add_groups(struct sim_text *text, const struct sim_epoch *epoch,
+                       const struct sim_set *among)
+{
+    struct sim_set left = *among;
+    struct sim_set unreached = sim_epoch_nodes(epoch, SIM_STATE_NO_CLIENTS);
+    struct sim_set reached = sim_set_without(among, &unreached);
+    const char *separator = "the network is split into ";
+    for (uint32_t a = sim_set_next(&left, SIM_NONE); a != SIM_NONE;
+         a = sim_set_next(&left, SIM_NONE)) {
+        struct sim_set group = sim_set_without(among, &epoch->of[a].blocked);
+        sim_text_put(text, separator);
+        rec__add_set(text, &group);
+        sim_text_put(text, sim_set_equal(&group, &reached) ? ", clients" : "");
+        left = sim_set_without(&left, &group);
+        separator = " | ";
+    }
+}
+
+void why__add_cuts(struct sim_text *text, const char *before,
+                   const struct sim_epoch *epoch, const struct sim_set *among)
+{
+    struct sim_set all = sim_epoch_nodes(epoch, 0);
+    all = sim_epoch_running(epoch, &all);
+    struct sim_set running = common(among, &all);
+    if (!has_links(epoch, true, &running)) {
+        return;
+    }
+    uint32_t groups = count_groups(epoch, &all);
+    sim_text_put(text, before);
+    if (groups > NAMED_DIRECTIONS && groups == sim_set_count(&all)) {
+        sim_text_put(text, "no node reaches any other");
+    } else if (groups > 0) {
+        add_groups(text, epoch, &all);
+    } else {
+        sim_text_put(text, "no message passes");
+        add_directions(text, epoch, true, &running);
+    }
+}
+
+/* --- nodes ---------------------------------------------------------------- */
+
+/* A node is named in the first row whose state it has. */
+static const struct {
+    enum sim_state state;
+    const char *one, *many;
+} states[] = {
+    {SIM_STATE_REFUSING, "refuses to start from its corrupted disk",
+     "refuse to start from their corrupted disks"},
+    {SIM_STATE_DOWN, "is down", "are down"},
+    {SIM_STATE_PAUSED, "is paused", "are paused"},
+    {SIM_STATE_DISK_HUNG, "has a disk that hangs", "have disks that hang"},
+    {SIM_STATE_DISK_FAULTY, "has a disk that is slow or fails",
+     "have disks that are slow or fail"},
+};
+
+void why__add_faults(struct sim_text *text, const struct sim_recorder *rec,
+                     uint64_t time_us, const struct sim_set *among)
+{
+    const struct sim_epoch *epoch = sim_timeline_at(&rec->timeline, time_us);
+    struct sim_set running = sim_epoch_running(epoch, among);
+    struct sim_set left = *among;
+    const char *separator = "";
+    for (size_t i = 0; i < sizeof states / sizeof *states; i++) {
+        struct sim_set all = sim_epoch_nodes(epoch, states[i].state);
+        struct sim_set these = common(&left, &all);
+        left = sim_set_without(&left, &these);
+        if (!sim_set_is_empty(&these)) {
+            sim_text_put(text, separator);
+            rec__add_set(text, &these);
+            sim_text_add(text, " %s",
+                         sim_set_count(&these) == 1 ? states[i].one
+                                                    : states[i].many);
+            separator = "; ";
+        }
+    }
+    for (uint32_t node = sim_set_next(&running, SIM_NONE); node != SIM_NONE;
+         node = sim_set_next(&running, node)) {
+        if (sim_epoch_has_wrong_clock(epoch, node)) {
+            sim_text_add(text, "%sthe clock of %" PRIu32 " ", separator, node);
+            rec__add_clock(text, rec, node, time_us);
+            separator = "; ";
+        }
+    }
+    if (has_links(epoch, false, &running)) {
+        sim_text_add(text, "%sa fault delays or drops messages", separator);
+        add_directions(text, epoch, false, &running);
+        separator = "; ";
+    }
+    why__add_cuts(text, separator, epoch, &running);
+}

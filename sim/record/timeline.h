@@ -1,0 +1,133 @@
+/* The timeline: what the world around the nodes was like, and who led, from one
+ * change to the next. Every run keeps one (see sim/stall/watch.h).
+ *
+ * A recorded run keeps all of it. Any other keeps at least the last
+ * SIM_TIMELINE_RECENT epochs; the oldest then stands for all time before it.
+ */
+#ifndef SIM_TIMELINE_H
+#define SIM_TIMELINE_H
+
+#include "sim/configuration.h"
+
+#define SIM_TIMELINE_RECENT 256u
+
+/* [from_us, until_us) */
+struct sim_interval {
+    uint64_t from_us, until_us;
+};
+
+static inline uint64_t sim_length_us(struct sim_interval time)
+{
+    return time.until_us - time.from_us;
+}
+
+static inline uint64_t sim_middle_us(struct sim_interval time)
+{
+    return time.from_us + sim_length_us(time) / 2;
+}
+
+static inline bool sim_is_within(struct sim_interval time, uint64_t time_us)
+{
+    return time_us >= time.from_us && time_us < time.until_us;
+}
+
+/* What can be true of a node, as bits. */
+enum sim_state {
+    SIM_STATE_DOWN = 1 << 0,
+    SIM_STATE_REFUSING = 1 << 1, /* down: to start from a corrupted disk */
+    SIM_STATE_PAUSED = 1 << 2,
+    SIM_STATE_DISK_FAULTY = 1 << 3, /* a fault hangs, slows or fails it */
+    SIM_STATE_DISK_HUNG = 1 << 4,   /* it finishes no write */
+    SIM_STATE_CLOCK_FAULTY = 1 << 5,
+    SIM_STATE_NO_CLIENTS = 1 << 6, /* they do not reach it, or do not hear it */
+    SIM_STATE_CUT_OFF = 1 << 7,    /* from a majority, or from the leader */
+    SIM_STATE_LINKS_FAULTY = 1
+                             << 8, /* those links are open, but slow or lossy */
+    SIM_STATE_LEADING = 1 << 9,    /* in its own view */
+    SIM_STATE_LEADER = 1 << 10,    /* the epoch's; of SIM_NONE: there is none */
+    SIM_STATE_NO_MEMBERS = 1 << 11, /* it is up, and its log names none */
+
+    /* Of SIM_NONE, which stands for the cluster: */
+    SIM_STATE_NO_MAJORITY = 1 << 12,    /* no node can lead */
+    SIM_STATE_ONLY_WITNESSES = 1 << 13, /* and only witnesses have a majority */
+    SIM_STATE_OUT_OF_REACH = 1 << 14,   /* one can, but clients reach no node
+                                           that is connected to a majority */
+
+    /* A node works unless it has one of these. */
+    SIM_STATES_NOT_WORKING =
+        SIM_STATE_DOWN | SIM_STATE_PAUSED | SIM_STATE_DISK_HUNG,
+};
+
+struct sim_epoch_node {
+    uint32_t states;
+    int32_t rate_ppm;        /* what its clock gains */
+    struct sim_set blocked;  /* nodes that none of its messages reach */
+    struct sim_set degraded; /* others, to which a fault delays or drops them */
+};
+
+/* A time in which none of this changed. */
+struct sim_epoch {
+    uint64_t from_us;
+    uint32_t n;                       /* nodes */
+    uint32_t leader;                  /* the live one of the highest term */
+    struct sim_configuration members; /* by the newest log of a working node */
+    struct sim_epoch_node of[];       /* [0] to [n] */
+};
+
+struct sim_timeline {
+    uint32_t n_nodes;
+    bool is_bounded;
+    unsigned char *epochs; /* oldest first; never none */
+    size_t count, capacity;
+};
+
+/* Begins with an epoch without faults and without a leader. */
+struct sim_timeline sim_timeline_new(uint32_t n_nodes, bool is_bounded);
+void sim_timeline_free(struct sim_timeline *timeline);
+
+/* An empty epoch to fill in. sim_timeline_commit() then keeps it unless it is
+ * like the one before. Both invalidate pointers to epochs. */
+struct sim_epoch *sim_timeline_draft(struct sim_timeline *timeline,
+                                     uint64_t now_us);
+void sim_timeline_commit(struct sim_timeline *timeline);
+
+/* The epoch of this number, below `count`; the number of the epoch of a time;
+ * that epoch. */
+const struct sim_epoch *sim_timeline_get(const struct sim_timeline *timeline,
+                                         size_t number);
+size_t sim_timeline_find(const struct sim_timeline *timeline, uint64_t time_us);
+const struct sim_epoch *sim_timeline_at(const struct sim_timeline *timeline,
+                                        uint64_t time_us);
+
+/* When something was true within an interval. All zero: never. */
+struct sim_extent {
+    uint64_t us;                 /* in all */
+    struct sim_interval longest; /* without a break */
+    uint64_t last_us;            /* when it last ended */
+};
+
+/* When the node had all of these states. */
+struct sim_extent sim_timeline_extent(const struct sim_timeline *timeline,
+                                      struct sim_interval time, uint32_t node,
+                                      uint32_t states);
+
+/* The nodes that had all of these states for `least_us` or more, and at all. */
+struct sim_set sim_timeline_nodes(const struct sim_timeline *timeline,
+                                  struct sim_interval time, uint32_t states,
+                                  uint64_t least_us);
+
+/* The nodes that have any of these states; 0: all nodes. */
+struct sim_set sim_epoch_nodes(const struct sim_epoch *epoch, uint32_t states);
+
+/* Those of `among` that are up and not paused. */
+struct sim_set sim_epoch_running(const struct sim_epoch *epoch,
+                                 const struct sim_set *among);
+
+/* Whether the node's clock is wrong enough to matter. */
+bool sim_epoch_has_wrong_clock(const struct sim_epoch *epoch, uint32_t node);
+
+/* Whether anything is wrong with these nodes, or the links between them. */
+bool sim_epoch_has_faults(const struct sim_epoch *epoch,
+                          const struct sim_set *among);
+
+#endif

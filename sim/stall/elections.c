@@ -1,0 +1,198 @@
+/* Why no node was elected. */
+#include "sim/stall/internal.h"
+
+/* The rounds of an interval, and how often votes failed for each reason. */
+struct tally {
+    uint64_t rounds, lost;
+    uint64_t ballots[SIM_BALLOT_COUNT];
+    uint32_t last[SIM_BALLOT_COUNT]; /* the record of the last such round */
+};
+
+static struct tally count_rounds(const struct sim_recorder *rec, uint32_t node,
+                                 struct sim_interval time)
+{
+    struct tally tally = {0};
+    struct sim_round round = {0};
+    while (sim_round_next(rec, time, &round)) {
+        if (node != SIM_NONE && round.node != node) {
+            continue;
+        }
+        tally.rounds++;
+        tally.lost += !round.won;
+        for (uint32_t voter = 1; voter <= rec->n && !round.won; voter++) {
+            tally.ballots[round.ballots[voter]]++;
+            tally.last[round.ballots[voter]] = round.record;
+        }
+    }
+    return tally;
+}
+
+/* The message that a round lost last by chance; NULL: none. */
+static const struct rec_message *find_lost(const struct stall *stall,
+                                           uint32_t record)
+{
+    struct sim_round round = sim_round_of(stall->rec, record);
+    struct sim_interval time = {rec__get(stall->rec, record)->time_us,
+                                round.end_us};
+    struct stall_traffic there =
+        stall__traffic(stall, round.node, SIM_NONE, time);
+    return there.all.sample != NULL
+               ? there.all.sample
+               : stall__traffic(stall, SIM_NONE, round.node, time).all.sample;
+}
+
+bool stall__lost_rounds(struct stall *stall, uint32_t node,
+                        struct sim_interval time)
+{
+    struct tally tally = count_rounds(stall->rec, node, time);
+    enum sim_ballot most = SIM_BALLOT_GIVEN + 1;
+    for (enum sim_ballot i = most; i < SIM_BALLOT_COUNT; i++) {
+        most = tally.ballots[i] > tally.ballots[most] ? i : most;
+    }
+    if (tally.ballots[most] == 0) {
+        return false;
+    }
+    const struct rec_record *last = rec__get(stall->rec, tally.last[most]);
+    if (tally.lost > 1) {
+        stall__add(stall, SIM_CAUSE_LOST_ROUNDS,
+                   (struct sim_cause){.ballot = most,
+                                      .figures = {tally.lost, tally.rounds}});
+    }
+    for (enum sim_ballot i = SIM_BALLOT_GIVEN + 1; i < SIM_BALLOT_COUNT; i++) {
+        if (tally.lost > 1 && i != most &&
+            10 * tally.ballots[i] >= 9 * tally.ballots[most]) {
+            stall__add(stall, SIM_CAUSE_OTHER_BALLOTS,
+                       (struct sim_cause){.ballot = i});
+        }
+    }
+    stall__add(stall, SIM_CAUSE_LOST_ROUND,
+               (struct sim_cause){.time = {last->time_us, last->time_us},
+                                  .node = last->node,
+                                  .record = tally.last[most],
+                                  .ballot = most});
+    if (most == SIM_BALLOT_LATE) {
+        const struct sim_node_options *options =
+            stall__options(stall, last->node);
+        uint64_t message_us =
+            stall__traffic(stall, SIM_NONE, SIM_NONE, time).mean_us;
+        stall__add(
+            stall, SIM_CAUSE_SHORT_TIMEOUTS,
+            (struct sim_cause){.figures = {options->election_timeout_min_us,
+                                           options->election_timeout_max_us,
+                                           message_us}});
+    } else if (most == SIM_BALLOT_LOST || most == SIM_BALLOT_ANSWER_LOST) {
+        stall__add_origin(stall, find_lost(stall, tally.last[most]));
+    }
+    return true;
+}
+
+/* --- no round was lost ---------------------------------------------------- */
+
+/* A leader led for most of the time, and followers heard it. */
+static bool leader_was_heard(struct stall *stall, struct sim_interval time)
+{
+    struct sim_interval rest = time; /* after the last campaign */
+    struct sim_round round = {0};
+    while (sim_round_next(stall->rec, time, &round)) {
+        rest.from_us = rec__get(stall->rec, round.record)->time_us;
+    }
+    struct sim_extent led;
+    uint32_t leader = stall__main_leader(stall, rest, &led);
+    const struct sim_epoch *epoch =
+        sim_timeline_at(stall->timeline, sim_middle_us(rest));
+    struct sim_set hearers = {{0}};
+    struct sim_set heard = {{0}}; /* by the leader */
+    if (led.us <= sim_length_us(time) / 2) {
+        return false;
+    }
+    for (uint32_t node = 1; node <= epoch->n; node++) {
+        if (stall__traffic(stall, leader, node, rest).all.arrived > 0) {
+            sim_set_add(&hearers, node);
+        }
+        if (!sim_set_has(&epoch->of[node].blocked, leader)) {
+            sim_set_add(&heard, node);
+        }
+    }
+    hearers = sim_epoch_running(epoch, &hearers);
+    heard = sim_epoch_running(epoch, &heard);
+    if (sim_set_is_empty(&hearers)) {
+        return false;
+    }
+    stall__add(
+        stall, SIM_CAUSE_LEADER_HEARD,
+        (struct sim_cause){.time = rest, .node = leader, .nodes = hearers});
+    stall__add_faults(stall, SIM_CAUSE_FAULTS_MEANWHILE, sim_middle_us(rest),
+                      NULL);
+    if (!stall__options(stall, leader)->check_quorum &&
+        !sim_configuration_is_quorum(&epoch->members, &heard)) {
+        stall__add(stall, SIM_CAUSE_NO_CHECK_QUORUM,
+                   (struct sim_cause){.node = leader});
+    }
+    return true;
+}
+
+/* Whether a timer of a node that did not lead fired in that time. */
+static bool has_timeouts(const struct sim_recorder *rec,
+                         struct sim_interval time)
+{
+    uint32_t end = rec__count_before(rec, time.until_us);
+    for (uint32_t at = rec__count_before(rec, time.from_us); at < end; at++) {
+        const struct rec_record *r = rec__get(rec, at);
+        if (r->kind == REC_STEP && r->input == SIM_INPUT_TIMER &&
+            r->view.role != SIM_LEADER) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* The longest part of the time without a leader in which no node campaigned. */
+static struct sim_interval find_quiet(const struct stall *stall,
+                                      struct sim_interval time)
+{
+    struct sim_extent leaderless =
+        sim_timeline_extent(stall->timeline, time, SIM_NONE, SIM_STATE_LEADER);
+    struct sim_interval longest = {0};
+    struct sim_round round = {0};
+    time = leaderless.us > 0 ? leaderless.longest : time;
+    uint64_t last_us = time.from_us;
+    while (sim_round_next(stall->rec, time, &round)) {
+        stall__close_gap(&longest, &last_us,
+                         rec__get(stall->rec, round.record)->time_us);
+    }
+    stall__close_gap(&longest, &last_us, time.until_us);
+    return longest;
+}
+
+static void no_campaign(struct stall *stall, struct sim_interval time)
+{
+    struct sim_interval quiet = find_quiet(stall, time);
+    struct sim_round next = {0};
+    sim_round_next(stall->rec, (struct sim_interval){quiet.until_us, SIM_NEVER},
+                   &next);
+    const struct sim_node_options *options = stall__options(stall, next.node);
+    bool is_overdue = sim_length_us(quiet) > options->election_timeout_max_us &&
+                      has_timeouts(stall->rec, quiet);
+    stall__add(
+        stall, is_overdue ? SIM_CAUSE_NO_CAMPAIGN : SIM_CAUSE_NO_TIMEOUT,
+        (struct sim_cause){.time = quiet,
+                           .figures = {options->election_timeout_min_us,
+                                       options->election_timeout_max_us}});
+    stall__add_faults(stall, SIM_CAUSE_FAULTS_MEANWHILE, sim_middle_us(quiet),
+                      NULL);
+    if (next.node != SIM_NONE) {
+        uint64_t next_us = rec__get(stall->rec, next.record)->time_us;
+        stall__add(
+            stall, SIM_CAUSE_NEXT_CAMPAIGN,
+            (struct sim_cause){.time = {next_us, next_us}, .node = next.node});
+    }
+}
+
+void stall__few_elections(struct stall *stall, struct sim_interval time)
+{
+    if (!stall__no_majority(stall, time) &&
+        !stall__lost_rounds(stall, SIM_NONE, time) &&
+        !leader_was_heard(stall, time)) {
+        no_campaign(stall, time);
+    }
+}

@@ -1,0 +1,161 @@
+/* What the files of the diagnosis call of each other. A function that returns
+ * bool has added causes if it returns true, and otherwise none. */
+#ifndef SIM_STALL_INTERNAL_H
+#define SIM_STALL_INTERNAL_H
+
+#include "sim/stall/stall.h"
+
+struct stall {
+    const struct sim_cluster *cluster;
+    const struct sim_scenario *scenario;
+    const struct sim_clients *clients;
+    const struct sim_timeline *timeline;
+    const struct sim_recorder *rec; /* NULL: only waits are judged */
+    struct sim_diagnosis *diagnosis;
+};
+
+/* --- stall.c -------------------------------------------------------------- */
+
+/* Empties the diagnosis. */
+struct stall stall__begin(const struct sim_watch *watch,
+                          struct sim_diagnosis *diagnosis);
+
+/* Causes beyond SIM_MAX_CAUSES are left out. */
+void stall__add(struct stall *stall, enum sim_cause_kind kind,
+                struct sim_cause cause);
+
+/* Adds a cause of this kind if anything was wrong among the nodes then (NULL:
+ * among all), unless it is there already. */
+bool stall__add_faults(struct stall *stall, enum sim_cause_kind kind,
+                       uint64_t time_us, const struct sim_set *among);
+
+/* The set of two nodes, either of which may be SIM_NONE. */
+struct sim_set stall__pair(uint32_t a, uint32_t b);
+
+/* The last moment of the interval, and its epoch. */
+uint64_t stall__last_us(struct sim_interval time);
+const struct sim_epoch *stall__at_end(const struct stall *stall,
+                                      struct sim_interval time);
+
+/* The node that led longest, and when; SIM_NONE: none led. */
+uint32_t stall__main_leader(const struct stall *stall, struct sim_interval time,
+                            struct sim_extent *led);
+
+/* The settings of a node; of SIM_NONE, those of the scenario. */
+const struct sim_node_options *stall__options(const struct stall *stall,
+                                              uint32_t node);
+
+/* --- majority.c, waits.c: from the timeline and the settings -------------- */
+
+/* Those of `among` that exchange messages with the node, itself included. */
+struct sim_set stall__linked(const struct sim_epoch *epoch, uint32_t node,
+                             const struct sim_set *among);
+
+/* Completes the epoch of this moment with its members and its majority. */
+void stall__note_majority(const struct sim_cluster *cluster,
+                          struct sim_epoch *epoch);
+
+/* No majority worked, for a third of the time or more. */
+bool stall__no_majority(struct stall *stall, struct sim_interval time);
+
+void stall__judge_wait(struct sim_wait_judge *judge, struct sim_wait *wait);
+
+/* Details of the reason that stall__judge_wait() gave. */
+void stall__slow_answer(struct stall *stall,
+                        const struct sim_question *question);
+
+/* --- measure.c: from the records ------------------------------------------ */
+
+/* The messages that left from one node to another; SIM_NONE: any. */
+struct stall_traffic {
+    uint32_t from, to;
+    struct stall_counts {
+        uint64_t sent, arrived;
+        uint64_t lost;                    /* by chance or by a rule, */
+        const struct rec_message *sample; /* and the last of those */
+    } all, by_kind[SIM_MESSAGE_KIND_COUNT];
+    uint64_t in_flight;                 /* at the end */
+    uint64_t mean_us;                   /* of those that arrived; 0: none did */
+    uint64_t snapshots;                 /* that were begun, */
+    const struct rec_message *snapshot; /* and the first message of the last */
+};
+
+struct stall_traffic stall__traffic(const struct stall *stall, uint32_t from,
+                                    uint32_t to, struct sim_interval time);
+
+/* Something came at `now_us`, and the one before it at `*last_us`: keeps the
+ * longest time between two. */
+void stall__close_gap(struct sim_interval *longest, uint64_t *last_us,
+                      uint64_t now_us);
+
+struct stall_activity {
+    struct stall_requests {
+        uint64_t asked, served;
+        uint64_t refused;        /* for now, by a leader */
+        struct sim_interval gap; /* the longest in which none was served */
+    } commands, reads;
+    struct sim_interval unanswered; /* the longest in which no client was */
+    uint64_t commit_us;             /* from append to commit, on average */
+    uint32_t n_clients;
+    uint64_t operations, waited_us; /* that clients waited for; in all */
+};
+
+struct stall_activity stall__activity(const struct stall *stall,
+                                      struct sim_interval time);
+
+/* --- messages.c ----------------------------------------------------------- */
+
+/* The fault, rule or link of the scenario that lost the message, which may be
+ * NULL. */
+void stall__add_origin(struct stall *stall, const struct rec_message *lost);
+
+/* How many were lost, or that all of one kind were; and by what. */
+bool stall__losses(struct stall *stall, const struct stall_traffic *traffic);
+
+/* How long they took, and the bandwidth if it is limited. */
+void stall__add_message_time(struct stall *stall,
+                             const struct stall_traffic *traffic);
+
+/* Snapshots that `node` was sent by that time and that did not do. */
+bool stall__snapshots(struct stall *stall, uint32_t node, uint64_t until_us);
+
+void stall__no_message(struct stall *stall,
+                       const struct sim_question *question);
+
+/* --- elections.c, leadership.c -------------------------------------------- */
+
+/* The rounds that `node` lost; SIM_NONE: that any node lost. */
+bool stall__lost_rounds(struct stall *stall, uint32_t node,
+                        struct sim_interval time);
+void stall__few_elections(struct stall *stall, struct sim_interval time);
+void stall__many_elections(struct stall *stall, struct sim_interval time);
+void stall__other_leader(struct stall *stall, uint32_t node,
+                         struct sim_interval time);
+
+/* --- service.c, leader.c, slow.c ------------------------------------------ */
+
+/* Too few commits, reads or answers. */
+void stall__service(struct stall *stall, const struct sim_question *question);
+
+/* Why the leader of that time served nothing of that topic. */
+void stall__stuck_leader(struct stall *stall, enum sim_topic topic,
+                         uint32_t leader, struct sim_interval time);
+
+/* Why a cluster that works all the time served too little. */
+void stall__slow_service(struct stall *stall,
+                         const struct sim_question *question,
+                         const struct stall_activity *activity);
+
+/* --- logs.c --------------------------------------------------------------- */
+
+/* What was wrong with the node, and with the way to it from the leader. */
+void stall__surroundings(struct stall *stall, uint32_t node,
+                         struct sim_interval time);
+void stall__straggler(struct stall *stall, uint32_t node,
+                      struct sim_interval time);
+void stall__other_members(struct stall *stall, struct sim_interval time);
+void stall__other_log(struct stall *stall, const struct sim_question *question);
+void stall__many_commits(struct stall *stall,
+                         const struct sim_question *question);
+
+#endif

@@ -1,0 +1,213 @@
+/* A leader that serves nothing: since when something waits for it, and for
+ * which nodes it waits. */
+#include "sim/stall/internal.h"
+
+/* --- its followers -------------------------------------------------------- */
+
+/* The last answer of the node that the leader got by then to what it sent as
+ * leader; NULL: none. */
+static const struct rec_message *last_answer(const struct sim_recorder *rec,
+                                             uint32_t leader, uint32_t node,
+                                             uint64_t until_us)
+{
+    const struct rec_record *last = rec__last_before(rec, leader, until_us);
+    for (uint32_t at = last != NULL ? (uint32_t)(last - rec->records)
+                                    : REC_NONE;
+         at != REC_NONE; at = rec__get(rec, at)->before) {
+        const struct rec_message *got = rec__input(rec, at);
+        if (got != NULL && got->from == node &&
+            (got->message.kind == SIM_MESSAGE_APPEND_RESPONSE ||
+             got->message.kind == SIM_MESSAGE_INSTALL_RESPONSE)) {
+            return got;
+        }
+    }
+    return NULL;
+}
+
+/* A voter that answers, but has not got what the leader had for half of the
+ * time or longer. */
+static void add_stuck(struct stall *stall, uint32_t leader, uint32_t node,
+                      struct sim_interval time)
+{
+    const struct sim_recorder *rec = stall->rec;
+    const struct rec_record *r = rec__last_before(rec, node, time.until_us);
+    const struct rec_record *led =
+        rec__last_before(rec, leader, sim_middle_us(time) + 1);
+    if (r->kind == REC_CRASH || led == NULL) {
+        return;
+    }
+    while (r->before != REC_NONE && rec__get(rec, r->before)->tip == r->tip) {
+        r = rec__get(rec, r->before);
+    }
+    if (r->time_us <= sim_middle_us(time) &&
+        led->view.last.index > r->view.last.index) {
+        stall__add(stall, SIM_CAUSE_LOG_STUCK,
+                   (struct sim_cause){
+                       .time = {r->time_us, time.until_us},
+                       .node = node,
+                       .figures = {r->view.last.index, r->view.last.term}});
+        stall__snapshots(stall, node, time.until_us);
+    }
+}
+
+static void add_nodes(struct stall *stall, enum sim_cause_kind kind,
+                      struct sim_cause cause)
+{
+    if (!sim_set_is_empty(&cause.nodes)) {
+        stall__add(stall, kind, cause);
+    }
+}
+
+/* The voters that have not answered for half of the time or longer, and those
+ * that answer in vain. */
+static void add_voters(struct stall *stall, uint32_t leader,
+                       const struct sim_configuration *members,
+                       struct sim_interval time)
+{
+    struct sim_interval late = {sim_middle_us(time), time.until_us};
+    struct sim_cause never = {0};
+    struct sim_cause silent = {0};
+    struct sim_cause rejecting = {0};
+    struct sim_set answering = {{0}};
+    for (uint32_t node = 1; node <= stall->cluster->n; node++) {
+        if (node == leader || !sim_configuration_is_voter(members, node)) {
+            continue;
+        }
+        const struct rec_message *last =
+            last_answer(stall->rec, leader, node, time.until_us);
+        uint64_t last_us =
+            last != NULL ? rec__get(stall->rec, last->arrived)->time_us : 0;
+        if (last == NULL) {
+            sim_set_add(&never.nodes, node);
+        } else if (last_us <= late.from_us) {
+            sim_set_add(&silent.nodes, node);
+            silent.time.from_us =
+                last_us > silent.time.from_us ? last_us : silent.time.from_us;
+        } else if (last->message.kind == SIM_MESSAGE_APPEND_RESPONSE &&
+                   !last->message.granted &&
+                   stall__traffic(stall, leader, node, late).snapshot == NULL) {
+            sim_set_add(&rejecting.nodes, node);
+        } else {
+            sim_set_add(&answering, node);
+        }
+    }
+    add_nodes(stall, SIM_CAUSE_SILENT_SINCE, silent);
+    add_nodes(stall, SIM_CAUSE_SILENT, never);
+    add_nodes(stall, SIM_CAUSE_REJECTING, rejecting);
+    for (uint32_t node = sim_set_next(&answering, SIM_NONE); node != SIM_NONE;
+         node = sim_set_next(&answering, node)) {
+        add_stuck(stall, leader, node, time);
+    }
+}
+
+/* --- its clients ---------------------------------------------------------- */
+
+/* What reached the leader in a time. */
+struct work {
+    uint64_t entry_us; /* when it first had an entry to commit; SIM_NEVER */
+    uint64_t read_us;  /* when it was first asked for a read; SIM_NEVER */
+    uint32_t put_off;  /* the last command that it put off; REC_NONE */
+};
+
+static struct work find_work(const struct sim_recorder *rec, uint32_t leader,
+                             struct sim_interval time)
+{
+    struct work work = {SIM_NEVER, SIM_NEVER, REC_NONE};
+    const struct rec_record *r = rec__last_before(rec, leader, time.until_us);
+    for (; r != NULL;
+         r = r->before != REC_NONE ? rec__get(rec, r->before) : NULL) {
+        bool is_first =
+            r->time_us <= time.from_us; /* how it was at the start */
+        if (r->view.last.index > r->view.commit_index) {
+            work.entry_us = is_first ? time.from_us : r->time_us;
+        }
+        if (is_first) {
+            break;
+        }
+        work.read_us = r->input == SIM_INPUT_READ ? r->time_us : work.read_us;
+        if (r->input == SIM_INPUT_PROPOSAL && r->put_off &&
+            work.put_off == REC_NONE) {
+            work.put_off = (uint32_t)(r - rec->records);
+        }
+    }
+    return work;
+}
+
+/* The node that the leader last began to transfer its leadership to by then, in
+ * the same term; SIM_NONE: none, or the best suited. */
+static uint32_t find_successor(const struct sim_recorder *rec, uint32_t record)
+{
+    uint64_t term = rec__get(rec, record)->view.hard_state.term;
+    for (uint32_t at = record;
+         at != REC_NONE && rec__get(rec, at)->view.hard_state.term == term;
+         at = rec__get(rec, at)->before) {
+        const struct rec_record *r = rec__get(rec, at);
+        if (r->kind == REC_STEP && r->input == SIM_INPUT_TRANSFER &&
+            r->accepted) {
+            return r->transfer_to;
+        }
+    }
+    return SIM_NONE;
+}
+
+/* What is said of a leader that is asked and serves nothing, and of one that is
+ * not asked. */
+static const struct {
+    enum sim_cause_kind stuck, idle;
+} kinds[] = {
+    [SIM_TOPIC_FEW_COMMITS] = {SIM_CAUSE_NO_COMMITS, SIM_CAUSE_NO_COMMANDS},
+    [SIM_TOPIC_FEW_READS] = {SIM_CAUSE_NO_READS, SIM_CAUSE_NO_READ_REQUESTS},
+    [SIM_TOPIC_FEW_ANSWERS] = {SIM_CAUSE_NO_SERVICE, SIM_CAUSE_NO_REQUESTS},
+};
+
+/* Since when something of that topic waits for the leader; SIM_NEVER. */
+static uint64_t waiting_since(const struct work *work, enum sim_topic topic)
+{
+    uint64_t entry_us =
+        topic != SIM_TOPIC_FEW_READS ? work->entry_us : SIM_NEVER;
+    uint64_t read_us =
+        topic != SIM_TOPIC_FEW_COMMITS ? work->read_us : SIM_NEVER;
+    return entry_us < read_us ? entry_us : read_us;
+}
+
+void stall__stuck_leader(struct stall *stall, enum sim_topic topic,
+                         uint32_t leader, struct sim_interval time)
+{
+    const struct sim_epoch *epoch =
+        sim_timeline_at(stall->timeline, sim_middle_us(time));
+    struct work work = find_work(stall->rec, leader, time);
+    struct stall_activity after = stall__activity(
+        stall, (struct sim_interval){time.from_us + 1, time.until_us});
+    uint64_t served = after.commands.served + after.reads.served;
+    struct sim_cause cause = {.time = time, .node = leader};
+    if (waiting_since(&work, topic) == SIM_NEVER && served == 0) {
+        topic =
+            SIM_TOPIC_FEW_ANSWERS; /* clients wait for others before they ask */
+    }
+    if (waiting_since(&work, topic) != SIM_NEVER &&
+        (topic != SIM_TOPIC_FEW_ANSWERS || served == 0)) {
+        struct sim_set members = sim_configuration_members(&epoch->members);
+        cause.time.from_us = waiting_since(&work, topic);
+        stall__add(stall, kinds[topic].stuck, cause);
+        stall__add_faults(stall, SIM_CAUSE_FAULTS, sim_middle_us(cause.time),
+                          &members);
+        add_voters(stall, leader, &epoch->members, cause.time);
+        return;
+    }
+    if (waiting_since(&work, topic) != SIM_NEVER) {
+        stall__add(stall, SIM_CAUSE_NO_ANSWERS, cause);
+    } else if (work.put_off != REC_NONE && topic != SIM_TOPIC_FEW_READS) {
+        stall__add(stall, SIM_CAUSE_PUTS_OFF, cause);
+        cause.other = find_successor(stall->rec, work.put_off);
+    } else {
+        stall__add(stall, kinds[topic].idle, cause);
+    }
+    if (cause.other != SIM_NONE) {
+        stall__add(stall, SIM_CAUSE_TRANSFERRING, cause);
+    } else if ((epoch->of[leader].states & SIM_STATE_NO_CLIENTS) != 0) {
+        stall__add(stall, SIM_CAUSE_NO_CLIENTS, cause);
+    } else {
+        stall__add_faults(stall, SIM_CAUSE_FAULTS_MEANWHILE,
+                          sim_middle_us(time), NULL);
+    }
+}

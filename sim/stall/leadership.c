@@ -1,0 +1,271 @@
+/* Why the leader changed, and why it is not the one that was expected. */
+#include "sim/stall/internal.h"
+
+static struct sim_interval moment(uint64_t time_us)
+{
+    return (struct sim_interval){time_us, time_us};
+}
+
+/* The last entries, heartbeat or snapshot that the node got before the
+ * record; NULL: none. */
+static const struct rec_message *
+last_from_leader(const struct sim_recorder *rec, uint32_t record)
+{
+    for (uint32_t at = rec__get(rec, record)->before; at != REC_NONE;
+         at = rec__get(rec, at)->before) {
+        const struct rec_message *got = rec__input(rec, at);
+        if (got != NULL && (got->message.kind == SIM_MESSAGE_APPEND_REQUEST ||
+                            got->message.kind == SIM_MESSAGE_INSTALL_REQUEST)) {
+            return got;
+        }
+    }
+    return NULL;
+}
+
+/* The record in which the node last stopped leading, not after `record`;
+ * REC_NONE. */
+static uint32_t find_step_down(const struct sim_recorder *rec, uint32_t record)
+{
+    for (uint32_t at = record; at != REC_NONE; at = rec__get(rec, at)->before) {
+        const struct rec_record *r = rec__get(rec, at);
+        if ((r->kind == REC_CRASH || r->view.role != SIM_LEADER) &&
+            r->kind != REC_START &&
+            rec__view_before(rec, at).role == SIM_LEADER) {
+            return at;
+        }
+    }
+    return REC_NONE;
+}
+
+/* Returns the node whose newer term made it step down, or SIM_NONE. */
+static uint32_t add_step_down(struct stall *stall, uint32_t record)
+{
+    const struct rec_record *r = rec__get(stall->rec, record);
+    const struct rec_message *got = rec__input(stall->rec, record);
+    stall__add(stall, SIM_CAUSE_LED_UNTIL,
+               (struct sim_cause){.time = moment(r->time_us), .node = r->node});
+    if (got == NULL ||
+        got->message.term <=
+            rec__view_before(stall->rec, record).hard_state.term) {
+        return SIM_NONE;
+    }
+    stall__add(
+        stall, SIM_CAUSE_NEWER_TERM,
+        (struct sim_cause){.node = got->from, .figures = {got->message.term}});
+    return got->from;
+}
+
+static void add_no_pre_vote(struct stall *stall, uint32_t candidate)
+{
+    if (candidate != SIM_NONE && !stall__options(stall, candidate)->pre_vote) {
+        stall__add(stall, SIM_CAUSE_NO_PRE_VOTE,
+                   (struct sim_cause){.node = candidate});
+    }
+}
+
+/* --- too many elections --------------------------------------------------- */
+
+static bool is_needless(const struct stall *stall,
+                        const struct rec_record *campaign)
+{
+    uint32_t leader =
+        stall__at_end(stall, (struct sim_interval){0, campaign->time_us})
+            ->leader;
+    return leader != SIM_NONE && leader != campaign->node;
+}
+
+/* The last campaign of that time; while another node led, if there was one. */
+static uint32_t find_campaign(const struct stall *stall,
+                              struct sim_interval time)
+{
+    uint32_t last = REC_NONE;
+    uint32_t needless = REC_NONE;
+    struct sim_round round = {0};
+    while (sim_round_next(stall->rec, time, &round)) {
+        if (!round.pre) {
+            last = round.record;
+            needless = is_needless(stall, rec__get(stall->rec, last))
+                           ? last
+                           : needless;
+        }
+    }
+    return needless != REC_NONE ? needless : last;
+}
+
+/* The node campaigned because it had not heard from the leader. */
+static void add_silence(struct stall *stall, const struct rec_record *campaign,
+                        const struct rec_message *heard,
+                        struct sim_interval time)
+{
+    uint32_t node = campaign->node;
+    uint64_t heard_us = rec__get(stall->rec, heard->arrived)->time_us;
+    uint64_t timeout_us = stall__options(stall, node)->election_timeout_min_us;
+    uint64_t heartbeat_us =
+        stall__options(stall, heard->from)->heartbeat_interval_us;
+    struct sim_interval silence = {heard_us, campaign->time_us};
+    struct sim_set both = stall__pair(node, heard->from);
+    stall__add(stall, SIM_CAUSE_LAST_HEARD_LEADER,
+               (struct sim_cause){.time = silence, .node = heard->from});
+    if (2 * heartbeat_us > timeout_us) {
+        stall__add(stall, SIM_CAUSE_RARE_HEARTBEATS,
+                   (struct sim_cause){.node = node,
+                                      .figures = {heartbeat_us, timeout_us}});
+    }
+    if (!stall__add_faults(stall, SIM_CAUSE_FAULTS_MEANWHILE, silence.until_us,
+                           &both) &&
+        !stall__add_faults(stall, SIM_CAUSE_FAULTS_BEFORE,
+                           sim_middle_us(silence), &both)) {
+        struct stall_traffic lately =
+            stall__traffic(stall, heard->from, node, silence);
+        stall__losses(stall, &lately);
+    }
+    add_no_pre_vote(stall, is_needless(stall, campaign) ? node : SIM_NONE);
+    struct stall_traffic traffic =
+        stall__traffic(stall, heard->from, node, time);
+    if (2 * traffic.mean_us > timeout_us) {
+        stall__add_message_time(stall, &traffic);
+    }
+}
+
+void stall__many_elections(struct stall *stall, struct sim_interval time)
+{
+    const struct sim_recorder *rec = stall->rec;
+    uint32_t record = find_campaign(stall, time);
+    if (record == REC_NONE) {
+        return;
+    }
+    const struct rec_record *r = rec__get(rec, record);
+    uint64_t term = r->view.hard_state.term;
+    uint32_t began = rec__campaigned(rec, r->node, term, record);
+    const struct rec_message *order =
+        began != REC_NONE ? rec__input(rec, began) : NULL;
+    const struct rec_message *heard = last_from_leader(rec, record);
+    uint32_t led = find_step_down(rec, record);
+    stall__add(stall, SIM_CAUSE_CAMPAIGN,
+               (struct sim_cause){.time = moment(r->time_us),
+                                  .node = r->node,
+                                  .figures = {term}});
+    if (order != NULL && order->message.kind == SIM_MESSAGE_TIMEOUT_NOW) {
+        struct sim_set both = stall__pair(r->node, order->from);
+        stall__add(stall, SIM_CAUSE_TOLD_TO_CAMPAIGN,
+                   (struct sim_cause){.time = moment(order->left_us),
+                                      .node = order->from});
+        stall__add_faults(stall, SIM_CAUSE_FAULTS_MEANWHILE, r->time_us, &both);
+    } else if (led != REC_NONE && (heard == NULL || heard->arrived < led)) {
+        add_step_down(stall, led);
+    } else if (heard == NULL) {
+        stall__add(stall, SIM_CAUSE_NEVER_HEARD_LEADER,
+                   (struct sim_cause){.node = r->node});
+    } else {
+        add_silence(stall, r, heard, time);
+    }
+}
+
+/* --- another leader ------------------------------------------------------- */
+
+/* When `from` last told `to` to campaign in that time; SIM_NEVER. */
+static uint64_t find_handover(const struct sim_recorder *rec, uint32_t from,
+                              uint32_t to, struct sim_interval time)
+{
+    for (size_t i = rec->n_messages; i > 0; i--) {
+        const struct rec_message *sent = &rec->messages[i - 1];
+        if (sent->message.kind == SIM_MESSAGE_TIMEOUT_NOW &&
+            sent->from == from && sent->to == to &&
+            sim_is_within(time, sent->left_us)) {
+            return sent->left_us;
+        }
+    }
+    return SIM_NEVER;
+}
+
+/* The node has led: why it does no more. */
+static bool lost_leadership(struct stall *stall, uint32_t node,
+                            const struct sim_epoch *end,
+                            struct sim_interval time)
+{
+    const struct sim_recorder *rec = stall->rec;
+    const struct rec_record *r = rec__last_before(rec, node, time.until_us);
+    uint32_t led = r != NULL ? find_step_down(rec, (uint32_t)(r - rec->records))
+                             : REC_NONE;
+    const uint8_t *priorities = end->members.priorities;
+    if (led == REC_NONE || end->leader == SIM_NONE) {
+        return false;
+    }
+    uint64_t told_us = find_handover(rec, node, end->leader, time);
+    if (told_us == SIM_NEVER) {
+        add_no_pre_vote(stall, add_step_down(stall, led));
+        return true;
+    }
+    struct sim_cause cause = {
+        .time = moment(told_us),
+        .node = node,
+        .other = end->leader,
+        .figures = {priorities[end->leader - 1], priorities[node - 1]}};
+    stall__add(stall, SIM_CAUSE_HANDED_OVER, cause);
+    if (cause.figures[0] > cause.figures[1]) {
+        stall__add(stall, SIM_CAUSE_HIGHER_PRIORITY, cause);
+    }
+    return true;
+}
+
+/* A leader was asked in vain to transfer its leadership to the node. */
+static void add_transfer(struct stall *stall, uint32_t node,
+                         struct sim_interval time)
+{
+    uint32_t first = rec__count_before(stall->rec, time.from_us);
+    for (uint32_t at = rec__count_before(stall->rec, time.until_us); at > first;
+         at--) {
+        const struct rec_record *r = rec__get(stall->rec, at - 1);
+        if (r->kind == REC_STEP && r->input == SIM_INPUT_TRANSFER &&
+            r->accepted && r->transfer_to == node) {
+            stall__add(stall, SIM_CAUSE_TRANSFER_FAILED,
+                       (struct sim_cause){.time = moment(r->time_us),
+                                          .node = node,
+                                          .other = r->node});
+            stall__snapshots(stall, node, r->time_us);
+            return;
+        }
+    }
+}
+
+void stall__other_leader(struct stall *stall, uint32_t node,
+                         struct sim_interval time)
+{
+    const struct sim_epoch *end = stall__at_end(stall, time);
+    const struct sim_configuration *members = &end->members;
+    if (end->leader != SIM_NONE) {
+        const struct rec_record *r =
+            rec__last_before(stall->rec, end->leader, time.until_us + 1);
+        uint32_t led =
+            rec__led(stall->rec, end->leader, r->view.hard_state.term,
+                     (uint32_t)(r - stall->rec->records));
+        uint64_t since_us =
+            led != REC_NONE ? rec__get(stall->rec, led)->time_us : end->from_us;
+        stall__add(stall, SIM_CAUSE_OTHER_LEADER,
+                   (struct sim_cause){.time = {since_us, time.until_us},
+                                      .node = end->leader});
+    }
+    if (node == SIM_NONE || node == end->leader) {
+        return;
+    }
+    stall__surroundings(stall, node, time);
+    if (!lost_leadership(stall, node, end, time)) {
+        if (!sim_configuration_is_voter(members, node)) {
+            stall__add(stall,
+                       sim_set_has(&members->learners, node)
+                           ? SIM_CAUSE_LEARNER
+                           : SIM_CAUSE_NOT_MEMBER,
+                       (struct sim_cause){.node = node});
+        } else if (!stall__lost_rounds(stall, node, time)) {
+            stall__add(stall, SIM_CAUSE_NEVER_CAMPAIGNED,
+                       (struct sim_cause){.node = node});
+        }
+        add_transfer(stall, node, time);
+    }
+    if (end->leader != SIM_NONE &&
+        !stall__options(stall, end->leader)->priority_takeover &&
+        members->priorities[node - 1] > members->priorities[end->leader - 1]) {
+        stall__add(stall, SIM_CAUSE_NO_TAKEOVER,
+                   (struct sim_cause){.node = node, .other = end->leader});
+    }
+}

@@ -1,0 +1,158 @@
+/* Why a log, or the members, are not as expected. */
+#include "sim/stall/internal.h"
+
+/* More than a leader has in flight to a follower as a rule. */
+#define MANY_IN_FLIGHT 32u
+
+void stall__surroundings(struct stall *stall, uint32_t node,
+                         struct sim_interval time)
+{
+    uint32_t leader = stall__at_end(stall, time)->leader;
+    leader = leader == node ? SIM_NONE : leader;
+    struct sim_set both = stall__pair(node, leader);
+    struct stall_traffic there = stall__traffic(stall, leader, node, time);
+    struct stall_traffic back = stall__traffic(stall, node, leader, time);
+    if (stall__add_faults(stall, SIM_CAUSE_FAULTS_AT_END, stall__last_us(time),
+                          &both)) {
+        return;
+    }
+    if (there.in_flight > MANY_IN_FLIGHT) {
+        stall__add(stall, SIM_CAUSE_IN_FLIGHT,
+                   (struct sim_cause){.other = leader,
+                                      .node = node,
+                                      .figures = {there.in_flight}});
+    }
+    if (there.in_flight > MANY_IN_FLIGHT ||
+        there.mean_us > stall__options(stall, node)->election_timeout_min_us) {
+        stall__add_message_time(stall, &there);
+    }
+    if (!stall__losses(stall, &there)) {
+        stall__losses(stall, &back);
+    }
+}
+
+void stall__straggler(struct stall *stall, uint32_t node,
+                      struct sim_interval time)
+{
+    struct sim_set members =
+        sim_configuration_members(&stall__at_end(stall, time)->members);
+    if (node == SIM_NONE) {
+        return;
+    }
+    if (!sim_set_has(&members, node)) {
+        stall__add(stall, SIM_CAUSE_NOT_MEMBER,
+                   (struct sim_cause){.node = node});
+        return;
+    }
+    const struct rec_record *r =
+        rec__last_before(stall->rec, node, time.until_us);
+    if (r != NULL) {
+        stall__add(stall, SIM_CAUSE_LOG_END,
+                   (struct sim_cause){
+                       .node = node,
+                       .figures = {r->view.last.index, r->view.last.term}});
+    }
+    stall__surroundings(stall, node, time);
+    stall__snapshots(stall, node, time.until_us);
+}
+
+/* Whether the node's log lacks what the leader knows to be committed. */
+static bool is_behind(const struct stall *stall, uint32_t node, uint32_t leader,
+                      uint64_t until_us)
+{
+    const struct rec_record *own = rec__last_before(stall->rec, node, until_us);
+    const struct rec_record *led =
+        leader != SIM_NONE ? rec__last_before(stall->rec, leader, until_us)
+                           : NULL;
+    return own == NULL || led == NULL ||
+           own->view.last.index < led->view.commit_index;
+}
+
+void stall__other_members(struct stall *stall, struct sim_interval time)
+{
+    const struct sim_epoch *end = stall__at_end(stall, time);
+    uint32_t learner = sim_set_next(&end->members.learners, SIM_NONE);
+    uint32_t at = rec__last_change(
+        stall->rec, rec__count_before(stall->rec, time.until_us));
+    if (end->leader == SIM_NONE) {
+        stall__add(stall, SIM_CAUSE_LEADERLESS_AT_END,
+                   (struct sim_cause){.time = time});
+    }
+    if (at == REC_NONE) {
+        stall__add(stall, SIM_CAUSE_NO_CHANGE,
+                   (struct sim_cause){.time = time});
+    } else {
+        const struct rec_record *r = rec__get(stall->rec, at);
+        const struct sim_log_tree *tree = stall->rec->tree;
+        struct sim_position entry = sim_log_tree_position(
+            tree, sim_log_tree_configuration(tree, r->tip));
+        stall__add(stall, SIM_CAUSE_LAST_CHANGE,
+                   (struct sim_cause){.time = {r->time_us, time.until_us},
+                                      .node = r->node,
+                                      .figures = {entry.index, entry.term}});
+    }
+    if (learner != SIM_NONE &&
+        is_behind(stall, learner, end->leader, time.until_us)) {
+        stall__straggler(stall, learner,
+                         (struct sim_interval){0, time.until_us});
+        return;
+    }
+    if (learner != SIM_NONE) {
+        stall__add(stall, SIM_CAUSE_STILL_LEARNER,
+                   (struct sim_cause){.node = learner});
+    }
+    stall__add_faults(stall, SIM_CAUSE_FAULTS_AT_END, stall__last_us(time),
+                      NULL);
+}
+
+void stall__other_log(struct stall *stall, const struct sim_question *question)
+{
+    const struct sim_recorder *rec = stall->rec;
+    uint32_t node = question->node;
+    const struct rec_record *r =
+        rec__last_before(rec, node, question->time.until_us);
+    sim_tip entry =
+        r == NULL || r->kind == REC_CRASH
+            ? SIM_NO_TIP
+            : sim_log_tree_ancestor(rec->tree, r->tip, question->count);
+    uint32_t got = entry == SIM_NO_TIP ? REC_NONE
+                                       : rec__got(rec, node, entry,
+                                                  (uint32_t)(r - rec->records));
+    if (got == REC_NONE) {
+        stall__straggler(stall, node, question->time);
+        return;
+    }
+    struct sim_position place = sim_log_tree_position(rec->tree, entry);
+    const struct rec_message *sent = rec__input(rec, got);
+    stall__add(stall, SIM_CAUSE_HAS_ENTRY,
+               (struct sim_cause){.time = {rec__get(rec, got)->time_us,
+                                           question->time.until_us},
+                                  .node = node,
+                                  .figures = {place.index, place.term}});
+    if (sent != NULL) {
+        stall__add(stall, SIM_CAUSE_FROM_LEADER,
+                   (struct sim_cause){.node = sent->from});
+    }
+}
+
+void stall__many_commits(struct stall *stall,
+                         const struct sim_question *question)
+{
+    uint64_t before = 0; /* committed when that time began */
+    uint32_t end = rec__count_before(stall->rec, question->time.until_us);
+    for (uint32_t at = 0; at < end; at++) {
+        const struct rec_record *r = rec__get(stall->rec, at);
+        if (r->kind != REC_STEP || r->view.commit_index <= before) {
+            continue;
+        }
+        if (r->time_us < question->time.from_us) {
+            before = r->view.commit_index;
+        } else if (r->view.commit_index - before > question->count) {
+            stall__add(stall, SIM_CAUSE_EXTRA_COMMIT,
+                       (struct sim_cause){.time = {r->time_us, r->time_us},
+                                          .node = r->node,
+                                          .record = at});
+            return;
+        }
+    }
+}

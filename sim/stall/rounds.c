@@ -1,0 +1,272 @@
+#include "sim/stall/rounds.h"
+
+static bool asks_for_votes(const struct rec_message *sent)
+{
+    return sent->message.kind == SIM_MESSAGE_VOTE_REQUEST ||
+           sent->message.kind == SIM_MESSAGE_PRE_VOTE_REQUEST;
+}
+
+/* Whether the step sends requests for votes. */
+static bool begins_round(const struct sim_recorder *rec, uint32_t record)
+{
+    for (uint32_t i = rec__sent_from(rec, record);
+         i < rec->n_messages && rec->messages[i].made == record; i++) {
+        if (asks_for_votes(&rec->messages[i])) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* --- its end -------------------------------------------------------------- */
+
+static void find_end(const struct sim_recorder *rec, struct sim_round *round)
+{
+    const struct sim_view *began = &rec__get(rec, round->record)->view;
+    round->end = (uint32_t)rec->n_records;
+    round->end_us = rec->time_us;
+    for (uint32_t at = round->record + 1; at < rec->n_records; at++) {
+        const struct rec_record *r = rec__get(rec, at);
+        if (r->node != round->node || r->kind == REC_DURABLE) {
+            continue;
+        }
+        bool goes_on = r->kind == REC_STEP && r->view.role == began->role &&
+                       r->view.hard_state.term == began->hard_state.term;
+        if (!goes_on || begins_round(rec, at)) {
+            round->end = at;
+            round->end_us = r->time_us;
+            round->won = r->kind == REC_STEP &&
+                         (r->view.role == SIM_LEADER ||
+                          (round->pre && r->view.role == SIM_CANDIDATE));
+            return;
+        }
+    }
+}
+
+/* --- the votes ------------------------------------------------------------ */
+
+static enum sim_ballot of_loss(const struct rec_message *sent)
+{
+    switch (sent->fate) {
+    case REC_LOST_BY_CUT:
+        return SIM_BALLOT_CUT;
+    case REC_LOST_BY_CHANCE:
+        return SIM_BALLOT_LOST;
+    case REC_FOUND_DOWN:
+        return SIM_BALLOT_DOWN;
+    case REC_NEVER_LEFT:
+        return SIM_BALLOT_DISK;
+    case REC_ARRIVED:
+    case REC_UNDER_WAY:
+        break;
+    }
+    return SIM_BALLOT_LATE;
+}
+
+/* Whether the node asks for votes again, once the round is over. */
+static bool asks_again(const struct sim_recorder *rec,
+                       const struct sim_round *round)
+{
+    for (uint32_t at = round->end; at < rec->n_records; at++) {
+        if (rec__get(rec, at)->node == round->node && begins_round(rec, at)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Of a message that comes too late: whether it waited longer for a disk than on
+ * its way, or the run ended too soon. */
+static enum sim_ballot of_delay(const struct sim_recorder *rec,
+                                const struct sim_round *round,
+                                const struct rec_message *sent)
+{
+    uint64_t made_us = rec__get(rec, sent->made)->time_us;
+    if (sent->left_us == SIM_NEVER) {
+        return SIM_BALLOT_DISK;
+    }
+    uint64_t arrived_us = sent->arrived == REC_NONE
+                              ? rec->time_us
+                              : rec__get(rec, sent->arrived)->time_us;
+    if (sent->left_us - made_us > arrived_us - sent->left_us) {
+        return SIM_BALLOT_DISK;
+    }
+    return sent->arrived == REC_NONE && !asks_again(rec, round)
+               ? SIM_BALLOT_OPEN
+               : SIM_BALLOT_LATE;
+}
+
+static enum sim_ballot of_refusal(const struct sim_recorder *rec,
+                                  const struct sim_round *round,
+                                  const struct rec_message *request)
+{
+    struct sim_view before = rec__view_before(rec, request->arrived);
+    struct sim_hard_state after =
+        rec__get(rec, request->arrived)->view.hard_state;
+    if (after.term > request->message.term ||
+        (round->pre && after.term == request->message.term)) {
+        return SIM_BALLOT_TERM;
+    }
+    if (sim_position_compare(before.last, request->message.place) > 0) {
+        return SIM_BALLOT_LOG;
+    }
+    if (!round->pre && after.vote != SIM_NONE && after.vote != round->node) {
+        uint32_t voted = rec__voted(rec, request->to, after.term, after.vote,
+                                    request->arrived);
+        return voted != REC_NONE && rec__keeps_old_vote(rec, voted)
+                   ? SIM_BALLOT_KEPT
+                   : SIM_BALLOT_SPLIT;
+    }
+    return before.leader != SIM_NONE ? SIM_BALLOT_LEADER : SIM_BALLOT_REFUSED;
+}
+
+/* The voter's answer to a request that arrived; NULL: there is none. */
+static const struct rec_message *answer_to(const struct sim_recorder *rec,
+                                           const struct sim_round *round,
+                                           const struct rec_message *request)
+{
+    enum sim_message_kind kind =
+        round->pre ? SIM_MESSAGE_PRE_VOTE_RESPONSE : SIM_MESSAGE_VOTE_RESPONSE;
+    for (uint32_t i = rec__sent_from(rec, request->arrived);
+         i < rec->n_messages && (rec->messages[i].made <= request->arrived ||
+                                 rec->messages[i].made < round->end);
+         i++) {
+        const struct rec_message *sent = &rec->messages[i];
+        if (sent->from == request->to && sent->to == round->node &&
+            sent->message.kind == kind) {
+            return sent;
+        }
+    }
+    return NULL;
+}
+
+/* An answer that never came. */
+static enum sim_ballot of_lost_answer(const struct rec_message *answer)
+{
+    switch (answer->fate) {
+    case REC_LOST_BY_CUT:
+        return SIM_BALLOT_ANSWER_CUT;
+    case REC_LOST_BY_CHANCE:
+        return SIM_BALLOT_ANSWER_LOST;
+    case REC_NEVER_LEFT: /* its sender went down before */
+        return SIM_BALLOT_DOWN;
+    case REC_FOUND_DOWN:
+    case REC_ARRIVED:
+    case REC_UNDER_WAY:
+        break;
+    }
+    return SIM_BALLOT_LATE;
+}
+
+static bool is_paused(const struct sim_recorder *rec,
+                      const struct sim_round *round, uint32_t voter)
+{
+    return (sim_timeline_at(&rec->timeline, round->end_us)->of[voter].states &
+            SIM_STATE_PAUSED) != 0;
+}
+
+/* Whether a message ended the round: what comes after that is not late. */
+static bool is_ended_by_message(const struct sim_recorder *rec,
+                                const struct sim_round *round)
+{
+    return round->end < rec->n_records &&
+           rec__get(rec, round->end)->kind == REC_STEP &&
+           rec__get(rec, round->end)->input == SIM_INPUT_MESSAGE;
+}
+
+static enum sim_ballot ballot_of(const struct sim_recorder *rec,
+                                 const struct sim_round *round,
+                                 const struct rec_message *request)
+{
+    if (request->arrived == REC_NONE) {
+        return request->fate == REC_UNDER_WAY ? of_delay(rec, round, request)
+                                              : of_loss(request);
+    }
+    if (request->arrived > round->end && is_paused(rec, round, request->to)) {
+        return SIM_BALLOT_PAUSED;
+    }
+    if (request->arrived > round->end && !is_ended_by_message(rec, round)) {
+        return of_delay(rec, round, request);
+    }
+    const struct rec_message *answer = answer_to(rec, round, request);
+    if (answer == NULL) {
+        return rec__view_before(rec, request->arrived).leader != SIM_NONE
+                   ? SIM_BALLOT_LEADER
+                   : SIM_BALLOT_SILENT;
+    }
+    if (!answer->message.granted) {
+        return of_refusal(rec, round, request);
+    }
+    if (answer->arrived != REC_NONE) {
+        return answer->arrived <= round->end     ? SIM_BALLOT_GIVEN
+               : is_ended_by_message(rec, round) ? SIM_BALLOT_OVER
+                                                 : of_delay(rec, round, answer);
+    }
+    return answer->fate == REC_UNDER_WAY ? of_delay(rec, round, answer)
+                                         : of_lost_answer(answer);
+}
+
+static void count_votes(const struct sim_recorder *rec, struct sim_round *round)
+{
+    const struct sim_configuration *members =
+        rec__members_of(rec, round->record);
+    if (members != NULL) {
+        round->voters = sim_set_union(&members->voters, &members->old_voters);
+    }
+    for (uint32_t i = rec__sent_from(rec, round->record);
+         i < rec->n_messages && rec->messages[i].made == round->record; i++) {
+        const struct rec_message *sent = &rec->messages[i];
+        if (asks_for_votes(sent)) {
+            sim_set_add(&round->voters, sent->to);
+            round->ballots[sent->to] = ballot_of(rec, round, sent);
+            if (round->ballots[sent->to] == SIM_BALLOT_GIVEN) {
+                sim_set_add(&round->given, sent->to);
+            }
+        }
+    }
+    if (sim_set_has(&round->voters, round->node)) {
+        sim_set_add(&round->given, round->node);
+    }
+    for (uint32_t node = 1; node <= rec->n; node++) {
+        if ((round->ballots[node] == SIM_BALLOT_LATE ||
+             round->ballots[node] == SIM_BALLOT_OPEN) &&
+            is_paused(rec, round, node)) {
+            round->ballots[node] = SIM_BALLOT_PAUSED;
+        }
+    }
+}
+
+struct sim_round sim_round_of(const struct sim_recorder *rec, uint32_t record)
+{
+    const struct rec_message *first =
+        &rec->messages[rec__sent_from(rec, record)];
+    while (!asks_for_votes(first)) {
+        first++;
+    }
+    struct sim_round round = {
+        .record = record,
+        .node = first->from,
+        .pre = first->message.kind == SIM_MESSAGE_PRE_VOTE_REQUEST,
+        .term = first->message.term,
+    };
+    find_end(rec, &round);
+    count_votes(rec, &round);
+    return round;
+}
+
+bool sim_round_next(const struct sim_recorder *rec, struct sim_interval time,
+                    struct sim_round *round)
+{
+    uint32_t from = round->node != SIM_NONE
+                        ? round->record + 1
+                        : rec__count_before(rec, time.from_us);
+    uint32_t end = rec__count_before(rec, time.until_us);
+    for (uint32_t i = rec__sent_from(rec, from);
+         i < rec->n_messages && rec->messages[i].made < end; i++) {
+        if (asks_for_votes(&rec->messages[i])) {
+            *round = sim_round_of(rec, rec->messages[i].made);
+            return true;
+        }
+    }
+    return false;
+}

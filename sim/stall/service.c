@@ -1,0 +1,152 @@
+/* Why there were too few commits, reads or answers: for a long time there were
+ * none, or they were slow all along. */
+#include "sim/stall/internal.h"
+
+static bool is_about_service(enum sim_topic topic)
+{
+    return topic == SIM_TOPIC_FEW_COMMITS || topic == SIM_TOPIC_FEW_READS ||
+           topic == SIM_TOPIC_FEW_ANSWERS;
+}
+
+static uint64_t count_served(enum sim_topic topic,
+                             const struct stall_activity *activity)
+{
+    return (topic != SIM_TOPIC_FEW_READS ? activity->commands.served : 0) +
+           (topic != SIM_TOPIC_FEW_COMMITS ? activity->reads.served : 0);
+}
+
+static struct sim_interval gap_of(enum sim_topic topic,
+                                  const struct stall_activity *activity)
+{
+    return topic == SIM_TOPIC_FEW_COMMITS ? activity->commands.gap
+           : topic == SIM_TOPIC_FEW_READS ? activity->reads.gap
+                                          : activity->unanswered;
+}
+
+/* Whether that part of the time is why too few came: at the pace of the rest,
+ * there would have been enough. Half of the time always is. */
+static bool explains(const struct sim_question *question,
+                     const struct stall_activity *activity, uint64_t part_us)
+{
+    uint64_t all_us = sim_length_us(question->time);
+    if (part_us >= all_us / 2) {
+        return all_us > 0;
+    }
+    uint64_t served = count_served(question->topic, activity);
+    uint64_t each_us = served > 0 ? (all_us - part_us) / served : all_us;
+    return part_us >= all_us / 8 &&
+           (each_us == 0 || all_us / each_us >= question->count);
+}
+
+/* Why none came in the gap; false: the cluster worked, but too slowly for its
+ * clients. */
+static bool explain_gap(struct stall *stall, enum sim_topic topic,
+                        struct sim_interval gap)
+{
+    struct sim_extent led;
+    uint32_t leader = stall__main_leader(stall, gap, &led);
+    if (stall__no_majority(stall, gap)) {
+        return true;
+    }
+    if (leader == SIM_NONE || led.us < sim_length_us(gap) / 2) {
+        stall__add(stall, SIM_CAUSE_LEADERLESS,
+                   (struct sim_cause){.time = gap});
+        stall__few_elections(stall, gap);
+        return true;
+    }
+    const struct sim_epoch *epoch =
+        sim_timeline_at(stall->timeline, sim_middle_us(led.longest));
+    struct stall_activity within = stall__activity(stall, led.longest);
+    if ((epoch->of[leader].states & SIM_STATE_NO_CLIENTS) == 0 &&
+        topic == SIM_TOPIC_FEW_ANSWERS && count_served(topic, &within) > 1) {
+        return false;
+    }
+    stall__stuck_leader(stall, topic, leader, led.longest);
+    return true;
+}
+
+/* With the reads that went through the log, there were enough. */
+static bool reads_were_logged(struct stall *stall,
+                              const struct sim_question *question)
+{
+    uint64_t logged = sim_clients_count(stall->clients).reads_logged;
+    if (question->topic != SIM_TOPIC_FEW_READS || question->count == 0 ||
+        logged == 0 || logged + stall->cluster->reads < question->count) {
+        return false;
+    }
+    stall__add(stall, SIM_CAUSE_READS_THROUGH_LOG,
+               (struct sim_cause){.figures = {logged}});
+    return true;
+}
+
+void stall__service(struct stall *stall, const struct sim_question *question)
+{
+    struct stall_activity activity = stall__activity(stall, question->time);
+    struct sim_interval gap = gap_of(question->topic, &activity);
+    uint64_t leaderless_us =
+        sim_timeline_extent(stall->timeline, question->time, SIM_NONE,
+                            SIM_STATE_LEADER)
+            .us;
+    bool by_gap = explains(question, &activity, sim_length_us(gap));
+    if (!by_gap && leaderless_us > sim_length_us(question->time) / 8) {
+        stall__add(stall, SIM_CAUSE_LEADERLESS_IN_ALL,
+                   (struct sim_cause){.figures = {leaderless_us}});
+        by_gap = explains(question, &activity, leaderless_us);
+    }
+    if ((activity.reads.asked == 0 || !by_gap) &&
+        activity.commands.served > 0 && reads_were_logged(stall, question)) {
+        return;
+    }
+    if (!by_gap || !explain_gap(stall, question->topic, gap)) {
+        stall__slow_service(stall, question, &activity);
+        stall__add_faults(stall, SIM_CAUSE_FAULTS_MEANWHILE, sim_middle_us(gap),
+                          NULL);
+    }
+}
+
+void sim_stall_diagnose_leader(const struct sim_watch *watch,
+                               const struct sim_question *question,
+                               struct sim_diagnosis *diagnosis)
+{
+    struct stall stall = stall__begin(watch, diagnosis);
+    if (!is_about_service(question->topic)) {
+        return;
+    }
+    struct stall_activity activity = stall__activity(&stall, question->time);
+    struct sim_interval gap = gap_of(question->topic, &activity);
+    struct sim_extent led;
+    uint32_t leader = stall__main_leader(&stall, gap, &led);
+    if (leader != SIM_NONE && led.us >= sim_length_us(gap) / 8 &&
+        explains(question, &activity, sim_length_us(gap))) {
+        stall__stuck_leader(&stall, question->topic, leader, led.longest);
+    }
+}
+
+struct sim_interval sim_stall_focus(const struct sim_watch *watch,
+                                    const struct sim_question *question)
+{
+    struct sim_diagnosis unused;
+    struct stall stall = stall__begin(watch, &unused);
+    struct sim_interval time = question->time;
+    if (is_about_service(question->topic)) {
+        struct stall_activity activity = stall__activity(&stall, time);
+        return gap_of(question->topic, &activity);
+    }
+    if (question->topic == SIM_TOPIC_SLOW_ANSWER) {
+        return (struct sim_interval){question->wait->from_us,
+                                     question->wait->until_us};
+    }
+    if (question->topic == SIM_TOPIC_FEW_ELECTIONS) {
+        return sim_timeline_extent(stall.timeline, time, SIM_NONE,
+                                   SIM_STATE_LEADER)
+            .longest;
+    }
+    /* Since the leader last changed. */
+    size_t i = sim_timeline_find(stall.timeline, time.until_us);
+    uint32_t leader = sim_timeline_get(stall.timeline, i)->leader;
+    while (i > 0 && sim_timeline_get(stall.timeline, i - 1)->leader == leader) {
+        i--;
+    }
+    return (struct sim_interval){sim_timeline_get(stall.timeline, i)->from_us,
+                                 time.until_us};
+}

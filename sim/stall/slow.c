@@ -1,0 +1,219 @@
+/* Why a cluster that works all the time serves too little: a setting holds it
+ * back, clients wait for slow answers, or they ask for no more. */
+#include "sim/stall/internal.h"
+#include "sim/stall/pace.h"
+
+#define MILLION UINT64_C(1000000)
+
+/* A leader that takes so little may refuse commands of ordinary size. */
+#define FEW_BYTES (UINT64_C(1) << 20)
+
+/* Where more are in flight to a follower, entries hardly wait for each other.
+ */
+#define FEW_MESSAGES 4u
+
+/* What was measured of the time in question. */
+struct pace {
+    struct sim_interval time;
+    const struct stall_activity *activity;
+    const struct sim_node_options *options; /* of its leader */
+    struct stall_traffic traffic;
+    uint64_t round_us; /* a message there and back, and a write */
+};
+
+static bool add(struct stall *stall, enum sim_cause_kind kind, uint64_t first,
+                uint64_t second, uint64_t third)
+{
+    stall__add(stall, kind,
+               (struct sim_cause){.figures = {first, second, third}});
+    return true;
+}
+
+static void add_commit_time(struct stall *stall, const struct pace *pace)
+{
+    if (pace->activity->commit_us > 0) {
+        add(stall, SIM_CAUSE_COMMIT_TIME, pace->activity->commit_us, 0, 0);
+    }
+}
+
+/* Messages; and writes on the nodes that take a quarter of the longest or more.
+ */
+static void add_speeds(struct stall *stall, const struct pace *pace)
+{
+    uint64_t us[SIM_MAX_NODES + 1];
+    uint64_t longest_us = 0;
+    struct sim_cause slow = {0};
+    for (uint32_t node = 1; node <= stall->cluster->n; node++) {
+        struct sim_set one = stall__pair(node, SIM_NONE);
+        us[node] = sim_stall_write_us(stall->rec, &one, pace->time);
+        longest_us = us[node] > longest_us ? us[node] : longest_us;
+    }
+    for (uint32_t node = 1; node <= stall->cluster->n; node++) {
+        if (us[node] > longest_us / 4) {
+            sim_set_add(&slow.nodes, node);
+        }
+    }
+    stall__add_message_time(stall, &pace->traffic);
+    if (longest_us > 0) {
+        slow.figures[0] =
+            sim_stall_write_us(stall->rec, &slow.nodes, pace->time);
+        stall__add(stall, SIM_CAUSE_WRITE_TIME, slow);
+    }
+}
+
+/* --- settings ------------------------------------------------------------- */
+
+/* Most commands were never answered, because their sessions had been closed or
+ * clients did not wait long enough. */
+static bool commands_were_given_up(struct stall *stall, const struct pace *pace)
+{
+    struct sim_clients_counters asked = sim_clients_count(stall->clients);
+    uint64_t expired = sim_clients_expired(stall->clients);
+    uint64_t begun = asked.begun + asked.scripted;
+    if (asked.given_up == 0 || 2 * asked.given_up < begun) {
+        return false;
+    }
+    if (2 * expired >= begun) {
+        return add(stall, SIM_CAUSE_SESSIONS_CLOSED, expired, begun,
+                   pace->options->max_sessions);
+    }
+    add(stall, SIM_CAUSE_CLIENTS_GAVE_UP, asked.given_up, begun,
+        stall->scenario->workload.give_up_us);
+    add_commit_time(stall, pace);
+    return true;
+}
+
+/* Clients turn to another server before an answer can be there. */
+static bool clients_are_impatient(struct stall *stall)
+{
+    const struct sim_workload *workload = &stall->scenario->workload;
+    uint64_t needs_us = 2 * sim_pace_usual_us(&workload->delay);
+    return needs_us >= workload->timeout_us &&
+           add(stall, SIM_CAUSE_CLIENTS_IMPATIENT, needs_us,
+               workload->timeout_us, 0);
+}
+
+/* Reads were to be answered by lease, and leases end before they can begin. */
+static bool leases_are_short(struct stall *stall, const struct pace *pace)
+{
+    uint64_t drift_ppm = pace->options->clock_drift_ppm;
+    uint64_t lease_us = pace->options->election_timeout_min_us *
+                        (MILLION - drift_ppm) / (MILLION + drift_ppm);
+    uint64_t needs_us = 2 * sim_pace_usual_us(&stall->scenario->network.delay);
+    return pace->options->lease_reads && needs_us >= lease_us &&
+           stall->scenario->workload.weights[SIM_OPERATION_READ_LEASE] > 0 &&
+           stall->cluster->read_counts.by_way[SIM_WAY_LEASE] == 0 &&
+           add(stall, SIM_CAUSE_SHORT_LEASES, drift_ppm, lease_us, needs_us);
+}
+
+static bool leaders_refuse(struct stall *stall, const struct pace *pace)
+{
+    const struct stall_requests *commands = &pace->activity->commands;
+    const struct stall_requests *reads = &pace->activity->reads;
+    if (commands->refused > 0 && commands->refused >= commands->served &&
+        pace->options->max_uncommitted_bytes <= FEW_BYTES) {
+        return add(stall, SIM_CAUSE_COMMANDS_REFUSED, commands->refused,
+                   pace->options->max_uncommitted_bytes, 0);
+    }
+    return reads->refused > 0 && 2 * reads->refused >= reads->served &&
+           pace->options->max_pending_reads <= SIM_FEW_READS &&
+           add(stall, SIM_CAUSE_READS_REFUSED, reads->refused,
+               pace->options->max_pending_reads, 0);
+}
+
+/* Entries wait for each other much longer than messages and disks take. */
+static bool pipeline_is_narrow(struct stall *stall, const struct pace *pace)
+{
+    if (pace->options->max_inflight_messages > FEW_MESSAGES ||
+        pace->activity->commit_us <= 3 * pace->round_us) {
+        return false;
+    }
+    add(stall, SIM_CAUSE_PIPELINE, pace->options->max_inflight_messages,
+        pace->options->max_entries_per_message, 0);
+    add_commit_time(stall, pace);
+    add_speeds(stall, pace);
+    return true;
+}
+
+/* --- clients -------------------------------------------------------------- */
+
+/* Clients spent a quarter of the run with servers that did not answer. */
+static void add_timeouts(struct stall *stall, const struct pace *pace)
+{
+    uint64_t timeout_us = stall->scenario->workload.timeout_us;
+    uint64_t timeouts = 0;
+    for (uint32_t node = 1; node <= stall->cluster->n; node++) {
+        uint64_t silent;
+        sim_clients_latency_of_node(stall->clients, node, &silent);
+        timeouts += silent;
+    }
+    if (timeouts * timeout_us >
+        sim_length_us(pace->time) * pace->activity->n_clients / 4) {
+        add(stall, SIM_CAUSE_CLIENTS_TIMED_OUT, timeout_us, timeouts, 0);
+    }
+}
+
+/* Clients asked for no more because they waited for most of the time. */
+static bool clients_wait(struct stall *stall, const struct pace *pace)
+{
+    const struct stall_activity *activity = pace->activity;
+    if (activity->waited_us <=
+        sim_length_us(pace->time) * activity->n_clients / 2) {
+        return false;
+    }
+    if (leaders_refuse(stall, pace)) {
+        return true;
+    }
+    uint64_t mean_us = activity->waited_us / activity->operations;
+    add(stall, SIM_CAUSE_CLIENTS_WAIT, activity->n_clients, mean_us,
+        (activity->n_clients * MILLION + mean_us / 2) / mean_us);
+    if (!stall__losses(stall, &pace->traffic) &&
+        mean_us <= 4 * pace->round_us) {
+        add_speeds(stall, pace);
+    }
+    add_timeouts(stall, pace);
+    return true;
+}
+
+/* All came that was asked for. */
+static void add_demand(struct stall *stall, enum sim_topic topic,
+                       const struct pace *pace)
+{
+    const struct stall_activity *activity = pace->activity;
+    if (topic != SIM_TOPIC_FEW_READS) {
+        add(stall, SIM_CAUSE_FEW_COMMANDS, activity->commands.asked,
+            activity->commands.served, 0);
+        add_commit_time(stall, pace);
+    }
+    if (topic != SIM_TOPIC_FEW_COMMITS) {
+        add(stall, SIM_CAUSE_FEW_READS, activity->reads.asked,
+            activity->reads.served, 0);
+    }
+}
+
+void stall__slow_service(struct stall *stall,
+                         const struct sim_question *question,
+                         const struct stall_activity *activity)
+{
+    struct sim_extent led;
+    struct sim_set all =
+        sim_epoch_nodes(stall__at_end(stall, question->time), 0);
+    struct pace pace = {
+        .time = question->time,
+        .activity = activity,
+        .options = stall__options(
+            stall, stall__main_leader(stall, question->time, &led)),
+        .traffic = stall__traffic(stall, SIM_NONE, SIM_NONE, question->time),
+    };
+    pace.round_us = 2 * pace.traffic.mean_us +
+                    sim_stall_write_us(stall->rec, &all, pace.time);
+    bool explained = clients_are_impatient(stall) ||
+                     (question->topic == SIM_TOPIC_FEW_READS
+                          ? leases_are_short(stall, &pace)
+                          : commands_were_given_up(stall, &pace)) ||
+                     pipeline_is_narrow(stall, &pace) ||
+                     clients_wait(stall, &pace);
+    if (!explained) {
+        add_demand(stall, question->topic, &pace);
+    }
+}

@@ -1,0 +1,246 @@
+/* Which diagnosis answers which question; and the questions that the settings
+ * and the counts of a run answer alone. */
+#include "sim/stall/internal.h"
+
+struct stall stall__begin(const struct sim_watch *watch,
+                          struct sim_diagnosis *diagnosis)
+{
+    diagnosis->count = 0;
+    return (struct stall){.cluster = watch->cluster,
+                          .scenario = watch->cluster->scenario,
+                          .clients = watch->clients,
+                          .timeline = watch->timeline,
+                          .rec = watch->cluster->recorder,
+                          .diagnosis = diagnosis};
+}
+
+void stall__add(struct stall *stall, enum sim_cause_kind kind,
+                struct sim_cause cause)
+{
+    cause.kind = kind;
+    if (stall->diagnosis->count < SIM_MAX_CAUSES) {
+        stall->diagnosis->causes[stall->diagnosis->count++] = cause;
+    }
+}
+
+bool stall__add_faults(struct stall *stall, enum sim_cause_kind kind,
+                       uint64_t time_us, const struct sim_set *among)
+{
+    const struct sim_epoch *epoch = sim_timeline_at(stall->timeline, time_us);
+    struct sim_set nodes = among != NULL ? *among : sim_epoch_nodes(epoch, 0);
+    if (!sim_epoch_has_faults(epoch, &nodes)) {
+        return false;
+    }
+    for (size_t i = 0; i < stall->diagnosis->count; i++) {
+        const struct sim_cause *told = &stall->diagnosis->causes[i];
+        if (told->kind == kind &&
+            sim_timeline_at(stall->timeline, told->time.from_us) == epoch) {
+            return true;
+        }
+    }
+    stall__add(stall, kind,
+               (struct sim_cause){.time = {time_us, time_us}, .nodes = nodes});
+    return true;
+}
+
+struct sim_set stall__pair(uint32_t a, uint32_t b)
+{
+    struct sim_set pair = {{0}};
+    if (a != SIM_NONE) {
+        sim_set_add(&pair, a);
+    }
+    if (b != SIM_NONE) {
+        sim_set_add(&pair, b);
+    }
+    return pair;
+}
+
+uint64_t stall__last_us(struct sim_interval time)
+{
+    return time.until_us - (time.until_us > time.from_us);
+}
+
+const struct sim_epoch *stall__at_end(const struct stall *stall,
+                                      struct sim_interval time)
+{
+    return sim_timeline_at(stall->timeline, stall__last_us(time));
+}
+
+uint32_t stall__main_leader(const struct stall *stall, struct sim_interval time,
+                            struct sim_extent *led)
+{
+    uint32_t leader = SIM_NONE;
+    *led = (struct sim_extent){0};
+    for (uint32_t node = 1; node <= stall->cluster->n; node++) {
+        struct sim_extent own =
+            sim_timeline_extent(stall->timeline, time, node, SIM_STATE_LEADER);
+        if (own.us > led->us) {
+            *led = own;
+            leader = node;
+        }
+    }
+    return leader;
+}
+
+const struct sim_node_options *stall__options(const struct stall *stall,
+                                              uint32_t node)
+{
+    return node == SIM_NONE ? &stall->scenario->raft
+                            : sim_scenario_raft(stall->scenario, node);
+}
+
+/* --- what the scenario did not bring about -------------------------------- */
+
+static void add_figures(struct stall *stall, enum sim_cause_kind kind,
+                        uint64_t first, uint64_t second)
+{
+    stall__add(stall, kind, (struct sim_cause){.figures = {first, second}});
+}
+
+static void few_snapshots(struct stall *stall, struct sim_interval time)
+{
+    uint64_t every = stall->scenario->snapshots.every;
+    add_figures(stall,
+                every > 0 ? SIM_CAUSE_SNAPSHOT_INTERVAL
+                          : SIM_CAUSE_SNAPSHOTS_OFF,
+                every, stall__activity(stall, time).commands.served);
+}
+
+static void few_installs(struct stall *stall, struct sim_interval time)
+{
+    for (uint32_t node = 1; node <= stall->cluster->n; node++) {
+        if (stall__snapshots(stall, node, time.until_us)) {
+            stall__surroundings(stall, node, time);
+            return;
+        }
+    }
+    add_figures(stall, SIM_CAUSE_NO_SNAPSHOT_NEEDED, 0, 0);
+    if (stall->scenario->snapshots.every == 0 ||
+        stall->cluster->snapshots == 0) {
+        few_snapshots(stall, (struct sim_interval){0, time.until_us});
+    } else if (stall->scenario->snapshots.keep > 0) {
+        add_figures(stall, SIM_CAUSE_ENTRIES_KEPT,
+                    stall->scenario->snapshots.keep, 0);
+    }
+}
+
+/* Whether clocks drift in this run, but never by more than leases allow for. */
+static bool are_leases_safe(const struct stall *stall)
+{
+    int64_t allowed_ppm = stall->scenario->raft.clock_drift_ppm;
+    bool drifts = false;
+    for (size_t i = 0; i < stall->timeline->count; i++) {
+        const struct sim_epoch *epoch = sim_timeline_get(stall->timeline, i);
+        for (uint32_t node = 1; node <= epoch->n; node++) {
+            int64_t rate_ppm = epoch->of[node].rate_ppm;
+            if (rate_ppm > allowed_ppm || -rate_ppm > allowed_ppm) {
+                return false;
+            }
+            drifts = drifts || rate_ppm != 0;
+        }
+    }
+    return drifts;
+}
+
+static void no_violation(struct stall *stall)
+{
+    const struct sim_scenario *scenario = stall->scenario;
+    bool evaluated = sim_checker_evaluated(stall->cluster->checker,
+                                           scenario->expect.property) > 0;
+    add_figures(stall,
+                evaluated ? SIM_CAUSE_PROPERTY_HELD
+                          : SIM_CAUSE_PROPERTY_NOT_EVALUATED,
+                0, 0);
+    if (scenario->expect.property != SIM_LINEARIZABILITY ||
+        scenario->workload.weights[SIM_OPERATION_READ_LEASE] == 0) {
+        return;
+    }
+    if (!scenario->raft.lease_reads) {
+        add_figures(stall, SIM_CAUSE_LEASES_OFF, 0, 0);
+    } else if (are_leases_safe(stall)) {
+        add_figures(stall, SIM_CAUSE_LEASES_SAFE, 0, 0);
+    }
+}
+
+/* -------------------------------------------------------------------------- */
+
+void sim_stall_diagnose(const struct sim_watch *watch,
+                        const struct sim_question *question,
+                        struct sim_diagnosis *diagnosis)
+{
+    struct stall stall = stall__begin(watch, diagnosis);
+    const struct sim_cluster *cluster = watch->cluster;
+    struct sim_interval time = question->time;
+    uint32_t node = question->node;
+    if ((stall__at_end(&stall, time)->of[node].states & SIM_STATE_REFUSING) !=
+        0) {
+        stall__add(&stall, SIM_CAUSE_REFUSED_START,
+                   (struct sim_cause){.node = node});
+        return;
+    }
+    switch (question->topic) {
+    case SIM_TOPIC_NONE:
+        break;
+    case SIM_TOPIC_FEW_ELECTIONS:
+        stall__few_elections(&stall, time);
+        break;
+    case SIM_TOPIC_MANY_ELECTIONS:
+        stall__many_elections(&stall, time);
+        break;
+    case SIM_TOPIC_OTHER_LEADER:
+        stall__other_leader(&stall, node, time);
+        break;
+    case SIM_TOPIC_FEW_COMMITS:
+    case SIM_TOPIC_FEW_READS:
+    case SIM_TOPIC_FEW_ANSWERS:
+        stall__service(&stall, question);
+        break;
+    case SIM_TOPIC_MANY_COMMITS:
+        stall__many_commits(&stall, question);
+        break;
+    case SIM_TOPIC_SLOW_ANSWER:
+        stall__slow_answer(&stall, question);
+        break;
+    case SIM_TOPIC_MEMBERS:
+        stall__other_members(&stall, time);
+        break;
+    case SIM_TOPIC_NOT_JOINT:
+        add_figures(&stall, SIM_CAUSE_NOT_JOINT, 0, 0);
+        break;
+    case SIM_TOPIC_LOG:
+        stall__other_log(&stall, question);
+        break;
+    case SIM_TOPIC_STRAGGLER:
+        stall__straggler(&stall, node, time);
+        break;
+    case SIM_TOPIC_NO_MESSAGE:
+        stall__no_message(&stall, question);
+        break;
+    case SIM_TOPIC_FEW_SNAPSHOTS:
+        few_snapshots(&stall, time);
+        break;
+    case SIM_TOPIC_FEW_INSTALLS:
+        few_installs(&stall, time);
+        break;
+    case SIM_TOPIC_MANY_INSTALLS:
+        add_figures(&stall, SIM_CAUSE_SNAPSHOT_NEEDED, 0, 0);
+        add_figures(&stall, SIM_CAUSE_ENTRIES_KEPT,
+                    stall.scenario->snapshots.keep, 0);
+        break;
+    case SIM_TOPIC_FEW_WRITE_ERRORS:
+        add_figures(&stall, SIM_CAUSE_FEW_WRITE_ERRORS, cluster->write_errors,
+                    0);
+        break;
+    case SIM_TOPIC_FEW_TORN_RECORDS:
+        add_figures(&stall, SIM_CAUSE_FEW_TORN_RECORDS, cluster->crashes,
+                    cluster->restarts);
+        break;
+    case SIM_TOPIC_FEW_REFUSED_STARTS:
+        add_figures(&stall, SIM_CAUSE_FEW_REFUSED_STARTS,
+                    cluster->restarts + cluster->n_refused, 0);
+        break;
+    case SIM_TOPIC_NO_VIOLATION:
+        no_violation(&stall);
+        break;
+    }
+}

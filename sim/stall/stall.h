@@ -1,0 +1,76 @@
+/* The diagnosis of stalls: why something did not happen that was expected, or
+ * happened too often.
+ *
+ * A violation has a step to go back from. What never happened has none, so this
+ * looks at the time in question. The timeline, which every run has, tells the
+ * main cause of a client's wait (sim/stall/watch.h). The records of a recorded
+ * run add which elections failed and for want of whose votes, which nodes a
+ * leader waited for, and what was slow.
+ */
+#ifndef SIM_STALL_H
+#define SIM_STALL_H
+
+#include "sim/stall/causes.h"
+#include "sim/stall/watch.h"
+
+enum sim_topic {
+    SIM_TOPIC_NONE, /* nothing can be said, unless `node` refuses to start */
+    SIM_TOPIC_FEW_ELECTIONS,  /* no leader was elected, or too few were */
+    SIM_TOPIC_MANY_ELECTIONS, /* or too many terms began */
+    SIM_TOPIC_OTHER_LEADER,   /* `node` does not lead at the end; SIM_NONE: one
+                                 does */
+    SIM_TOPIC_FEW_COMMITS,    /* fewer than `count`, */
+    SIM_TOPIC_FEW_READS,
+    SIM_TOPIC_FEW_ANSWERS,
+    SIM_TOPIC_MANY_COMMITS, /* or more */
+    SIM_TOPIC_SLOW_ANSWER,  /* `wait`, the longest of `waits`, was too long */
+    SIM_TOPIC_MEMBERS,      /* they are other ones at the end */
+    SIM_TOPIC_NOT_JOINT,    /* no change of them was joint */
+    SIM_TOPIC_LOG,          /* that of `node` differs from index `count` on */
+    SIM_TOPIC_STRAGGLER,    /* `node` is behind the others */
+    SIM_TOPIC_NO_MESSAGE,   /* such as `trigger` waits for */
+    SIM_TOPIC_FEW_SNAPSHOTS,
+    SIM_TOPIC_FEW_INSTALLS,
+    SIM_TOPIC_MANY_INSTALLS,
+    SIM_TOPIC_FEW_WRITE_ERRORS,
+    SIM_TOPIC_FEW_TORN_RECORDS,
+    SIM_TOPIC_FEW_REFUSED_STARTS,
+    SIM_TOPIC_NO_VIOLATION, /* of the property that the scenario names */
+};
+
+/* What was missed. Whatever finds that out also fills this in. */
+struct sim_question {
+    enum sim_topic topic;
+    struct sim_interval time;
+    uint64_t count;
+    uint32_t node;
+    const struct sim_trigger *trigger;
+    const struct sim_wait *wait;
+    struct sim_wait_counts waits;
+};
+
+/* The causes, in a run with a recorder; there may be none. They point into the
+ * question. */
+void sim_stall_diagnose(const struct sim_watch *watch,
+                        const struct sim_question *question,
+                        struct sim_diagnosis *diagnosis);
+
+/* The part of the time in question that tells most: as a rule the longest in
+ * which nothing came. */
+struct sim_interval sim_stall_focus(const struct sim_watch *watch,
+                                    const struct sim_question *question);
+
+/* What a leader waited for in that part, whatever the main cause is; no causes
+ * if none led, or the question is not about commits, reads or answers. The
+ * first has the leader and the time. */
+void sim_stall_diagnose_leader(const struct sim_watch *watch,
+                               const struct sim_question *question,
+                               struct sim_diagnosis *diagnosis);
+
+/* How long these nodes took on average to store an entry, from when it was in
+ * their logs; 0: they stored none. */
+uint64_t sim_stall_write_us(const struct sim_recorder *rec,
+                            const struct sim_set *nodes,
+                            struct sim_interval time);
+
+#endif

@@ -1,0 +1,178 @@
+/* Why a client waited: what the timeline says of most of its wait, or else what
+ * the scenario's settings make an answer take. */
+#include "sim/stall/internal.h"
+#include "sim/stall/pace.h"
+#include "sim/stall/turn.h"
+
+/* What can be wrong with the server that a client waits for. */
+static const struct {
+    uint32_t states;
+    enum sim_wait_reason reason;
+} troubles[] = {
+    {SIM_STATE_DOWN, SIM_WAIT_DOWN},
+    {SIM_STATE_PAUSED, SIM_WAIT_PAUSED},
+    {SIM_STATE_NO_CLIENTS, SIM_WAIT_CLIENTS_CUT},
+    {SIM_STATE_CUT_OFF, SIM_WAIT_CUT_OFF},
+    {SIM_STATE_DISK_FAULTY, SIM_WAIT_DISK},
+    {SIM_STATE_LINKS_FAULTY, SIM_WAIT_LINKS},
+};
+
+/* The time of the wait, as far back as every run keeps its timeline: the reason
+ * is the same with a recorder and without. */
+static struct sim_interval time_of(const struct sim_timeline *timeline,
+                                   const struct sim_wait *wait)
+{
+    struct sim_interval time = {wait->from_us, wait->until_us};
+    size_t last = sim_timeline_find(timeline, stall__last_us(time));
+    if (last - sim_timeline_find(timeline, time.from_us) >=
+        SIM_TIMELINE_RECENT / 2) {
+        time.from_us =
+            sim_timeline_get(timeline, last - SIM_TIMELINE_RECENT / 2)->from_us;
+    }
+    return time;
+}
+
+static void take_no_majority(const struct stall *stall, struct sim_wait *wait)
+{
+    const struct sim_cause *cause = &stall->diagnosis->causes[0];
+    const struct sim_epoch *epoch =
+        sim_timeline_at(stall->timeline, cause->time.from_us);
+    wait->reason = SIM_WAIT_NO_MAJORITY;
+    for (uint32_t node = 1; node <= epoch->n; node++) {
+        uint32_t states = epoch->of[node].states;
+        if (!sim_configuration_is_voter(&epoch->members, node)) {
+            continue;
+        }
+        if ((states & SIM_STATES_NOT_WORKING) != 0) {
+            sim_set_add(&wait->nodes, node);
+        }
+        wait->down = wait->down || (states & SIM_STATE_DOWN) != 0;
+        wait->paused = wait->paused || (states & SIM_STATE_PAUSED) != 0;
+        wait->hung = wait->hung ||
+                     (states & SIM_STATES_NOT_WORKING) == SIM_STATE_DISK_HUNG;
+    }
+    struct sim_set working = sim_set_without(&cause->nodes, &wait->nodes);
+    wait->split = cause->kind == SIM_CAUSE_NO_MAJORITY &&
+                  sim_configuration_is_quorum(&epoch->members, &working);
+}
+
+/* Sets the reason to what lasted longest, and returns for how long. */
+static uint64_t take_longest(const struct stall *stall,
+                             struct sim_interval time, struct sim_wait *wait)
+{
+    uint64_t longest_us = wait->leaderless_us;
+    wait->reason = longest_us > 0 ? SIM_WAIT_NO_LEADER : SIM_WAIT_NO_ANSWER;
+    for (size_t i = 0; i < sizeof troubles / sizeof *troubles; i++) {
+        uint64_t us = sim_timeline_extent(stall->timeline, time, wait->node,
+                                          troubles[i].states)
+                          .us;
+        if (us > longest_us) {
+            longest_us = us;
+            wait->reason = troubles[i].reason;
+        }
+    }
+    if (wait->reason == SIM_WAIT_CUT_OFF && wait->led_until_us > 0) {
+        wait->reason = SIM_WAIT_LEADER_CUT_OFF;
+    }
+    return longest_us;
+}
+
+/* Nothing was wrong with the server for long. The reason so far stays if there
+ * is no other: then a request was lost meanwhile. */
+static void take_other(const struct stall *stall, struct sim_interval time,
+                       struct sim_wait *wait)
+{
+    const struct sim_cluster *cluster = stall->cluster;
+    struct sim_set members =
+        sim_configuration_members(sim_cluster_members(cluster));
+    struct sim_set faulty =
+        sim_timeline_nodes(stall->timeline, time, SIM_STATE_DISK_FAULTY,
+                           (sim_length_us(time) + 1) / 2);
+    struct sim_set absent =
+        sim_timeline_nodes(stall->timeline, time, SIM_STATE_DOWN, 0);
+    if (!sim_set_has(&members, wait->node)) {
+        wait->reason = SIM_WAIT_NOT_MEMBER;
+    } else if (!sim_pace_explains(cluster, &faulty, &absent, wait)) {
+        wait->reason =
+            wait->entries_before > 0 ? SIM_WAIT_BACKLOG : wait->reason;
+        wait->lossy = sim_network_loses(cluster->network);
+        wait->bandwidth = stall->scenario->network.bandwidth;
+    }
+}
+
+static void take_settings(const struct sim_scenario *scenario,
+                          struct sim_wait *wait)
+{
+    if (wait->left_us - wait->asked_us >= scenario->workload.timeout_us) {
+        wait->timeout_us = scenario->workload.timeout_us;
+    }
+    if ((wait->asks_for == SIM_OPERATION_READ ||
+         wait->asks_for == SIM_OPERATION_READ_LEASE) &&
+        scenario->raft.max_pending_reads <= SIM_FEW_READS) {
+        wait->max_reads = scenario->raft.max_pending_reads;
+    }
+}
+
+void stall__judge_wait(struct sim_wait_judge *judge, struct sim_wait *wait)
+{
+    struct sim_diagnosis diagnosis;
+    struct stall stall =
+        stall__begin((const struct sim_watch *)judge, &diagnosis);
+    const struct sim_timeline *timeline = stall.timeline;
+    struct sim_interval time = time_of(timeline, wait);
+    uint64_t all_us = sim_length_us(time);
+    uint64_t backlog = sim_turn_backlog(stall.cluster);
+    wait->leaderless_us =
+        sim_timeline_extent(timeline, time, SIM_NONE, SIM_STATE_LEADER).us;
+    wait->led_until_us =
+        sim_timeline_extent(timeline, time, wait->node,
+                            SIM_STATE_LEADING | SIM_STATE_CUT_OFF)
+            .last_us;
+    /* More entries than clients: some are of attempts before the latest. */
+    wait->entries_before =
+        backlog > stall.scenario->workload.clients ? backlog : 0;
+    if (wait->end == SIM_WAIT_FORGOTTEN) {
+        wait->reason = SIM_WAIT_SESSION_CLOSED;
+        wait->max_sessions = stall.scenario->raft.max_sessions;
+    } else if (stall__no_majority(&stall, time)) {
+        take_no_majority(&stall, wait);
+    } else if (2 * sim_timeline_extent(timeline, time, SIM_NONE,
+                                       SIM_STATE_OUT_OF_REACH)
+                       .us >=
+               all_us) {
+        wait->reason = SIM_WAIT_OUT_OF_REACH;
+    } else {
+        take_settings(stall.scenario, wait);
+        sim_set_add(&wait->nodes, wait->node);
+        uint64_t longest_us = take_longest(&stall, time, wait);
+        if (wait->reason != SIM_WAIT_LEADER_CUT_OFF &&
+            longest_us * (wait->reason == SIM_WAIT_NO_LEADER ? 3 : 2) <
+                all_us) {
+            take_other(&stall, time, wait);
+        }
+    }
+}
+
+void stall__slow_answer(struct stall *stall,
+                        const struct sim_question *question)
+{
+    const struct sim_wait *wait = question->wait;
+    struct sim_interval time = time_of(stall->timeline, wait);
+    if (wait->reason == SIM_WAIT_NO_MAJORITY) {
+        stall__no_majority(stall, time);
+    } else if (wait->reason == SIM_WAIT_NO_LEADER) {
+        stall__lost_rounds(stall, SIM_NONE, time);
+    } else if (wait->lossy || wait->reason == SIM_WAIT_LINKS) {
+        struct stall_traffic traffic =
+            stall__traffic(stall, SIM_NONE, SIM_NONE, time);
+        stall__losses(stall, &traffic);
+    }
+    uint32_t n_reasons = 0;
+    for (int i = 0; i < SIM_WAIT_REASON_COUNT; i++) {
+        n_reasons += question->waits.late_by[i] > 0;
+    }
+    if (n_reasons > 1) {
+        stall__add(stall, SIM_CAUSE_LATE_ANSWERS,
+                   (struct sim_cause){.waits = &question->waits});
+    }
+}

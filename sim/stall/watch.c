@@ -1,0 +1,125 @@
+#include "sim/stall/watch.h"
+
+#include "sim/base/rare.h"
+#include "sim/stall/internal.h"
+
+static uint32_t when(bool is_so, enum sim_state state)
+{
+    return is_so ? (uint32_t)state : 0;
+}
+
+static void note_machines(const struct sim_watch *watch,
+                          struct sim_epoch *epoch)
+{
+    struct sim_set disks = sim_injector_nodes(watch->injector, SIM_ACTION_DISK);
+    struct sim_set clocks =
+        sim_injector_nodes(watch->injector, SIM_ACTION_CLOCK);
+    for (uint32_t node = 1; node <= epoch->n; node++) {
+        const struct sim_machine *machine = &watch->cluster->machines[node];
+        bool up = machine->node != NULL;
+        epoch->of[node].rate_ppm = sim_clock_rate_ppm(&machine->clock);
+        epoch->of[node].states =
+            when(!up, SIM_STATE_DOWN) |
+            when(machine->refused, SIM_STATE_REFUSING) |
+            when(up && machine->paused, SIM_STATE_PAUSED) |
+            when(sim_set_has(&disks, node), SIM_STATE_DISK_FAULTY) |
+            when(sim_disk_is_hung(machine->disk), SIM_STATE_DISK_HUNG) |
+            when(sim_set_has(&clocks, node), SIM_STATE_CLOCK_FAULTY) |
+            when(machine->requests_cut + machine->answers_cut > 0,
+                 SIM_STATE_NO_CLIENTS) |
+            when(up && sim_configuration_is_empty(&machine->members),
+                 SIM_STATE_NO_MEMBERS) |
+            when(up && machine->view.role == SIM_LEADER, SIM_STATE_LEADING);
+    }
+    epoch->of[epoch->leader].states |= SIM_STATE_LEADER;
+}
+
+/* The state of the node's links to a majority of `others`, which may include
+ * itself. */
+static uint32_t state_of_links(const struct sim_epoch *epoch, uint32_t node,
+                               const struct sim_set *others)
+{
+    struct sim_set open = stall__linked(epoch, node, others);
+    struct sim_set usual = sim_set_without(&open, &epoch->of[node].degraded);
+    for (uint32_t other = 1; other <= epoch->n; other++) {
+        if (sim_set_has(&epoch->of[other].degraded, node)) {
+            sim_set_remove(&usual, other);
+        }
+    }
+    return !sim_set_has_majority(&open, others)
+               ? SIM_STATE_CUT_OFF
+               : when(!sim_set_has_majority(&usual, others),
+                      SIM_STATE_LINKS_FAULTY);
+}
+
+static void note_links(const struct sim_cluster *cluster,
+                       struct sim_epoch *epoch)
+{
+    const struct sim_network *network = cluster->network;
+    for (uint32_t from = 1; from <= epoch->n; from++) {
+        for (uint32_t to = 1; to <= epoch->n; to++) {
+            if (to == from || sim_network_is_usual(network, from, to)) {
+                continue;
+            }
+            bool blocked = sim_network_is_blocked(network, from, to) ||
+                           sim_network_is_held(network, from, to);
+            sim_set_add(blocked ? &epoch->of[from].blocked
+                                : &epoch->of[from].degraded,
+                        to);
+        }
+    }
+    struct sim_set leader = sim_epoch_nodes(epoch, SIM_STATE_LEADER);
+    for (uint32_t node = 1; node <= epoch->n; node++) {
+        epoch->of[node].states |=
+            state_of_links(epoch, node, &sim_cluster_members(cluster)->voters) |
+            (epoch->leader == SIM_NONE ? 0
+                                       : state_of_links(epoch, node, &leader));
+    }
+}
+
+SIM_RARE static void note(const struct sim_watch *watch)
+{
+    const struct sim_cluster *cluster = watch->cluster;
+    struct sim_epoch *epoch =
+        sim_timeline_draft(watch->timeline, cluster->now_us);
+    epoch->leader = cluster->leader;
+    note_machines(watch, epoch);
+    if (sim_injector_has_links(watch->injector)) {
+        note_links(cluster, epoch);
+    }
+    stall__note_majority(cluster, epoch);
+    sim_timeline_commit(watch->timeline);
+}
+
+void sim_watch_look(struct sim_watch *watch, bool undone)
+{
+    uint64_t seen = sim_faults_count(watch->faults) + watch->cluster->roles +
+                    watch->cluster->views;
+    if (seen != watch->seen || undone) {
+        watch->seen = seen;
+        note(watch);
+    }
+}
+
+void sim_watch_init(struct sim_watch *watch, const struct sim_cluster *cluster,
+                    struct sim_clients *clients,
+                    const struct sim_injector *injector,
+                    const struct sim_faults *faults)
+{
+    *watch = (struct sim_watch){
+        .base = {stall__judge_wait},
+        .cluster = cluster,
+        .clients = clients,
+        .injector = injector,
+        .faults = faults,
+        .own = sim_timeline_new(cluster->n, true),
+    };
+    watch->timeline =
+        cluster->recorder != NULL ? &cluster->recorder->timeline : &watch->own;
+    sim_clients_judge_waits(clients, &watch->base);
+}
+
+void sim_watch_free(struct sim_watch *watch)
+{
+    sim_timeline_free(&watch->own);
+}

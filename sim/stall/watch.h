@@ -1,0 +1,32 @@
+/* Keeps the timeline of a run, and finds out from it why a client waited. */
+#ifndef SIM_STALL_WATCH_H
+#define SIM_STALL_WATCH_H
+
+#include "sim/clients/waits.h"
+#include "sim/faults/faults.h"
+#include "sim/record/timeline.h"
+
+struct sim_watch {
+    struct sim_wait_judge base;
+    const struct sim_cluster *cluster;
+    const struct sim_clients *clients;
+    const struct sim_injector *injector;
+    const struct sim_faults *faults;
+    struct sim_timeline *timeline; /* the recorder's, or else `own` */
+    struct sim_timeline own;
+    uint64_t
+        seen; /* faults, and changes of roles and members, at the last look */
+};
+
+/* All four outlive the watch, whose address must stay. It becomes the judge of
+ * the clients' waits. */
+void sim_watch_init(struct sim_watch *watch, const struct sim_cluster *cluster,
+                    struct sim_clients *clients,
+                    const struct sim_injector *injector,
+                    const struct sim_faults *faults);
+void sim_watch_free(struct sim_watch *watch);
+
+/* After each event, in which a fault was `undone` or not. */
+void sim_watch_look(struct sim_watch *watch, bool undone);
+
+#endif

@@ -1,0 +1,40 @@
+/* The builder of text, and the forms of times. */
+#include "sim/base/text.h"
+
+#include <criterion/criterion.h>
+#include <stdlib.h>
+#include <string.h>
+
+Test(text, grows_as_needed)
+{
+    struct sim_text text = {0};
+    for (int i = 0; i < 1000; i++) {
+        sim_text_add(&text, "%03d", i);
+    }
+    sim_text_put(&text, "%s");
+    cr_expect_eq(text.size, strlen(text.bytes));
+    cr_expect_str_eq(text.bytes + 2994, "998999%s");
+    free(text.bytes);
+}
+
+Test(text, a_buffer_is_cut_between_characters_and_stays_so)
+{
+    char buffer[8];
+    struct sim_text text = sim_text_in(buffer, sizeof buffer);
+    sim_text_put(&text, "abc\xc3\xa4xy");
+    cr_expect_str_eq(buffer, "abc\xc3\xa4xy");
+    sim_text_put(&text, "z");
+    sim_text_put(&text, "!");
+    cr_expect_str_eq(buffer, "abc...");
+    cr_expect_eq(text.size, 6);
+}
+
+Test(text, times)
+{
+    cr_expect_str_eq(sim_seconds(1004311).text, "1.004311 s");
+    cr_expect_str_eq(sim_seconds(UINT64_MAX).text, "18446744073709.551615 s");
+    cr_expect_str_eq(sim_seconds_cut(1099999, 2).text, "1.09 s");
+    cr_expect_str_eq(sim_duration(0).text, "0us");
+    cr_expect_str_eq(sim_duration(3846).text, "3.846ms");
+    cr_expect_str_eq(sim_duration(1050000).text, "1.05s");
+}

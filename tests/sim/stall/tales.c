@@ -1,0 +1,140 @@
+#include "tests/sim/stall/tales.h"
+
+#include <criterion/criterion.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "sim/explain/why.h"
+#include "tests/support/sim_harness.h"
+
+#define SEEDS 20u
+
+struct sim_simulation *run_to_end(const struct sim_scenario *scenario,
+                                  uint64_t seed, bool recorded)
+{
+    struct sim_options options = {
+        .seed = seed,
+        .node_type = &sim_raft_node_type,
+        .checks = true,
+        .explain = recorded,
+        .max_steps = 5000000,
+    };
+    struct sim_simulation *simulation = sim_simulation_new(scenario, &options);
+    while (sim_simulation_advance(simulation, UINT64_MAX) ==
+           SIM_VERDICT_RUNNING) {
+    }
+    return simulation;
+}
+
+static bool begins_with(const char *text, const char *words)
+{
+    for (; *words != '\0'; words++) {
+        size_t n =
+            *words == '#' ? strspn(text, "0123456789.") : *words == *text;
+        if (n == 0) {
+            return false;
+        }
+        text += n;
+    }
+    return true;
+}
+
+static bool has_words(const char *text, const char *words)
+{
+    while (*text != '\0' && !begins_with(text, words)) {
+        text++;
+    }
+    return *text != '\0';
+}
+
+/* The lines hold these words, in this order. */
+static void expect_lines(const struct sim_why_story *story,
+                         const struct tale *tale)
+{
+    size_t found = 0;
+    for (size_t i = 0; i < story->n_lines; i++) {
+        if (found < MAX_LINES && tale->lines[found] != NULL &&
+            has_words(story->lines[i].text, tale->lines[found])) {
+            found++;
+        }
+        cr_expect(i == 0 ||
+                  story->lines[i - 1].time_us <= story->lines[i].time_us);
+    }
+    if (found < MAX_LINES && tale->lines[found] != NULL) {
+        for (size_t i = 0; i < story->n_lines; i++) {
+            fprintf(stderr, "  %s\n", story->lines[i].text);
+        }
+        cr_expect(false, "%s: no line '%s'", tale->body, tale->lines[found]);
+    }
+}
+
+static void expect_words(const char *body, const char *text, const char *words)
+{
+    cr_expect(words == NULL ? text == NULL || text[0] == '\0'
+                            : text != NULL && has_words(text, words),
+              "%s: '%s' in '%s'", body, words != NULL ? words : "nothing",
+              text != NULL ? text : "nothing");
+}
+
+static void expect_story(struct sim_simulation *simulation, uint32_t number,
+                         const struct tale *tale)
+{
+    struct sim_why_story story;
+    char text[SIM_OBSTACLE_SIZE];
+    cr_assert(sim_simulation_tell_why(simulation, 24, &story) ||
+                  sim_simulation_tell_missed(simulation, 24, &story),
+              "%s", tale->body);
+    sim_simulation_tell_obstacle(simulation, number, text);
+    expect_words(tale->body, text, tale->words);
+    expect_words(tale->body, story.rule, tale->rule);
+    expect_lines(&story, tale);
+    sim_why_story_free(&story);
+}
+
+static bool has_causes(const struct sim_simulation *simulation, uint32_t number,
+                       const struct tale *tale)
+{
+    struct sim_question question;
+    struct sim_diagnosis diagnosis;
+    size_t found = 0;
+    sim_simulation_diagnose(simulation, number, &question, &diagnosis);
+    for (size_t i = 0; i < diagnosis.count; i++) {
+        found += diagnosis.causes[i].kind == tale->causes[found];
+        cr_expect_neq(diagnosis.causes[i].kind, tale->never, "%s", tale->body);
+    }
+    return tale->causes[found] == SIM_CAUSE_NONE;
+}
+
+static void expect_tale(const struct tale *tale)
+{
+    char text[2048];
+    uint32_t shown = 0;
+    int size = snprintf(text, sizeof text, "{'description': 'For a test.', %s}",
+                        tale->body);
+    cr_assert(size > 0 && (size_t)size < sizeof text);
+    for (unsigned seed = 1; seed <= SEEDS; seed++) {
+        struct sim_scenario *scenario = harness_parse(text, seed);
+        struct sim_simulation *simulation = run_to_end(scenario, seed, true);
+        const struct sim_result *result = sim_simulation_result(simulation);
+        uint32_t number = result->violated ? SIM_OBSTACLE_TO_PROGRESS : 0;
+        if (result->verdict != SIM_VERDICT_AS_EXPECTED) {
+            bool has = has_causes(simulation, number, tale);
+            cr_expect(has || tale->by_chance, "%s: other causes with seed %u",
+                      tale->body, seed);
+            shown += has;
+        }
+        if (seed == 1) {
+            expect_story(simulation, number, tale);
+        }
+        sim_simulation_free(simulation);
+        sim_scenario_free(scenario);
+    }
+    cr_expect_geq(shown, 2, "%s", tale->body);
+}
+
+void expect_tales(const struct tale *tales, size_t count)
+{
+    for (size_t i = 0; i < count; i++) {
+        expect_tale(&tales[i]);
+    }
+}

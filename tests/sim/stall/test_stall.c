@@ -1,0 +1,228 @@
+/* The timeline, and what has to hold of every diagnosis under random faults. */
+#include <criterion/criterion.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "sim/explain/obstacles.h"
+#include "sim/run/internal.h"
+#include "tests/sim/stall/tales.h"
+#include "tests/support/sim_harness.h"
+
+#define MS UINT64_C(1000)
+
+/* Node 1 is down in every other of `count` milliseconds, from the second on. */
+static struct sim_timeline flapping(uint64_t count, bool is_bounded)
+{
+    struct sim_timeline timeline = sim_timeline_new(2, is_bounded);
+    for (uint64_t i = 0; i < count; i++) {
+        for (uint64_t again = 0; again < 2; again++) {
+            sim_timeline_draft(&timeline, i * MS + again)->of[1].states =
+                i % 2 == 1 ? SIM_STATE_DOWN : 0;
+            sim_timeline_commit(&timeline);
+        }
+    }
+    return timeline;
+}
+
+Test(timeline, keeps_changes_only_and_measures_them)
+{
+    struct sim_timeline timeline = flapping(6, false);
+    struct sim_interval time = {1500, 9 * MS};
+    struct sim_extent down =
+        sim_timeline_extent(&timeline, time, 1, SIM_STATE_DOWN);
+    cr_expect_eq(timeline.count, 6);
+    cr_expect_eq(down.us, 500 + 1 * MS + 4 * MS);
+    cr_expect_eq(down.longest.from_us, 5 * MS);
+    cr_expect_eq(down.last_us, 9 * MS);
+    cr_expect_eq(sim_timeline_extent(&timeline, time, 2, SIM_STATE_DOWN).us, 0);
+    sim_timeline_free(&timeline);
+}
+
+Test(timeline, a_bounded_one_keeps_the_recent_epochs)
+{
+    struct sim_timeline timeline = flapping(5000, true);
+    struct sim_interval recent = {(5000 - SIM_TIMELINE_RECENT) * MS, 5000 * MS};
+    cr_expect_leq(timeline.count, 2 * SIM_TIMELINE_RECENT + 1);
+    cr_expect_eq(sim_timeline_extent(&timeline, recent, 1, SIM_STATE_DOWN).us,
+                 sim_length_us(recent) / 2);
+    sim_timeline_free(&timeline);
+}
+
+/* --- random faults -------------------------------------------------------- */
+
+static const char random_faults[] =
+    "{'description': 'd', 'duration': '6s', 'nodes': {'one_of': [3, 4, 5]},"
+    " 'workload': {'clients': 3, 'timeout': {'one_of': ['50ms', '500ms']}},"
+    " 'disk': {'fsync': {'one_of': ['1ms', '1ms', '40ms']}}, 'nemeses': ["
+    "  {'every': {'exponential': '3s'}, 'crash': 'a node', 'for': "
+    "'900ms'},"
+    "  {'every': {'exponential': '3s'}, 'pause': 'a node', 'for': "
+    "'700ms'},"
+    "  {'every': {'exponential': '3s'}, 'isolate': 'a node', 'for': "
+    "'1s'},"
+    "  {'every': {'exponential': '5s'}, 'for': '1s', 'disk': "
+    "{'nodes': 'followers', 'hangs': true}},"
+    "  {'every': {'exponential': '5s'}, 'for': '2s', 'disk': "
+    "{'nodes': 'followers', 'fsync': '700ms'}}],"
+    " 'expect': {'answered_within': '1ms', 'during': ["
+    "  {'from': '1s', 'until': '2s', 'answered_within': '1ms', "
+    "'commits_at_least': 900},"
+    "  {'from': '2s', 'until': '3s', 'answered_within': '1ms', "
+    "'reads_at_least': 900},"
+    "  {'from': '3s', 'until': '4s', 'answered_within': '1ms', "
+    "'answers_at_least': 900},"
+    "  {'from': '4s', 'elections_at_least': 90, 'leader': 1, 'voters': [1]},"
+    "  {'from': '1s', 'terms_at_most': 0, 'commits_at_most': 0}]}}";
+
+#define SEEDS 200u
+
+/* A wait can be the longest of the run and of several time windows. */
+Test(stall, a_wait_has_one_reason_with_and_without_a_recorder)
+{
+    uint32_t compared = 0;
+    for (unsigned seed = 1; seed <= SEEDS; seed++) {
+        struct sim_scenario *scenario = harness_parse(random_faults, seed);
+        struct sim_simulation *plain = run_to_end(scenario, seed, false);
+        struct sim_simulation *recorded = run_to_end(scenario, seed, true);
+        const struct sim_result *result = sim_simulation_result(plain);
+        for (uint32_t i = 0; i < result->n_unmet; i++) {
+            struct sim_question question;
+            struct sim_diagnosis diagnosis;
+            sim_simulation_diagnose(recorded, i, &question, &diagnosis);
+            cr_assert_str_eq(result->unmet[i].text,
+                             sim_simulation_result(recorded)->unmet[i].text);
+            const struct sim_wait *wait = question.wait;
+            if (wait == NULL) {
+                continue;
+            }
+            bool lacks = diagnosis.count > 0 &&
+                         diagnosis.causes[0].kind == SIM_CAUSE_NO_MAJORITY;
+            cr_assert_eq(lacks, wait->reason == SIM_WAIT_NO_MAJORITY, "seed %u",
+                         seed);
+            if (wait->client == result->longest_wait.client &&
+                wait->from_us == result->longest_wait.from_us) {
+                cr_assert_eq(wait->reason, result->longest_wait.reason,
+                             "seed %u: %s", seed, result->unmet[i].text);
+                compared += wait->until_us > question.time.until_us;
+            }
+        }
+        sim_simulation_free(plain);
+        sim_simulation_free(recorded);
+        sim_scenario_free(scenario);
+    }
+    cr_assert_geq(compared, SEEDS / 4);
+}
+
+/* Whether an entry was appended and committed within one epoch of that time.
+ * Across epochs, nodes can store it in turn. */
+static bool commits_new_entry(const struct sim_recorder *rec,
+                              struct sim_interval time)
+{
+    for (uint32_t at = 0; at < rec->n_records; at++) {
+        const struct rec_record *r = rec__get(rec, at);
+        if (r->kind != REC_STEP || !sim_is_within(time, r->time_us) ||
+            r->view.commit_index <= rec__view_before(rec, at).commit_index) {
+            continue;
+        }
+        uint32_t appended = rec__first_with(rec, rec__commit_tip(rec, at));
+        if (rec__get(rec, appended)->time_us >
+            sim_timeline_at(&rec->timeline, r->time_us)->from_us) {
+            return true;
+        }
+    }
+    return false;
+}
+
+Test(stall, nothing_new_is_committed_where_no_majority_is_said_to_work)
+{
+    uint32_t claims = 0;
+    for (unsigned seed = 1; seed <= SEEDS; seed++) {
+        struct sim_scenario *scenario = harness_parse(random_faults, seed);
+        struct sim_simulation *simulation = run_to_end(scenario, seed, true);
+        for (uint32_t i = 0; i < sim_simulation_result(simulation)->n_unmet;
+             i++) {
+            struct sim_question question;
+            struct sim_diagnosis diagnosis;
+            char text[SIM_OBSTACLE_SIZE];
+            sim_simulation_diagnose(simulation, i, &question, &diagnosis);
+            sim_simulation_tell_obstacle(simulation, i, text);
+            cr_assert(question.wait != NULL ||
+                          question.topic == SIM_TOPIC_NONE ||
+                          diagnosis.count > 0,
+                      "seed %u: %u", seed, i);
+            if (diagnosis.count > 0 &&
+                diagnosis.causes[0].kind == SIM_CAUSE_NO_MAJORITY) {
+                cr_assert_not(commits_new_entry(simulation->cluster->recorder,
+                                                diagnosis.causes[0].time),
+                              "seed %u: %s", seed, text);
+                claims++;
+            }
+        }
+        sim_simulation_free(simulation);
+        sim_scenario_free(scenario);
+    }
+    cr_assert_geq(claims, SEEDS);
+}
+
+/* An unknown name between braces would end the process. */
+Test(stall, each_kind_of_cause_has_words)
+{
+    struct sim_scenario *scenario =
+        harness_parse("{'description': 'd', 'duration': '1s'}", 1);
+    struct sim_simulation *simulation = run_to_end(scenario, 1, true);
+    const struct sim_recorder *rec = simulation->cluster->recorder;
+    struct sim_wait_counts waits = {.late_by = {1}};
+    struct sim_round round = {0};
+    cr_assert(sim_round_next(rec, (struct sim_interval){0, SIM_NEVER}, &round));
+    for (int kind = SIM_CAUSE_FAULTS_AT_END + 1; kind < SIM_CAUSE_KIND_COUNT;
+         kind++) {
+        char words[SIM_OBSTACLE_SIZE];
+        struct sim_text text = sim_text_in(words, sizeof words);
+        struct sim_diagnosis diagnosis = {
+            .count = 1,
+            .causes = {{.kind = (enum sim_cause_kind)kind,
+                        .record = round.record,
+                        .ballot = SIM_BALLOT_DOWN,
+                        .waits = &waits}}};
+        cr_assert_not_null(why__cause_words[kind], "%d", kind);
+        why__add_causes(&text, rec, &diagnosis, false);
+        cr_expect(text.size > 0 && strpbrk(words, "{|}") == NULL, "%d: %s",
+                  kind, words);
+    }
+    sim_simulation_free(simulation);
+    sim_scenario_free(scenario);
+}
+
+/* The reason is the same wherever a report speaks of the wait. */
+Test(stall, a_wait_that_outlasts_its_window_is_told_as_a_whole)
+{
+    static const struct {
+        const char *fault;
+        const char *words;
+    } cases[] = {
+        {"'disk': {'nodes': [2, 3], 'hangs': true}",
+         "working and connected: nodes 2, 3 had disks that hung"},
+        {"'pause': [2, 3]", "working and connected: nodes 2, 3 were paused"},
+        {"'clog': {'from': 'all', 'to': 'all'}",
+         "no majority of the voters was working and connected"},
+        {"'disk': {'nodes': [2, 3], 'fsync': '2s'}",
+         "a fault made the disks of nodes 2, 3 slow"},
+    };
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        char scenario[400];
+        char wait[SIM_WAIT_TEXT_SIZE];
+        snprintf(scenario, sizeof scenario,
+                 "{'description': 'd', 'workload': {'clients': 1, "
+                 "'operations': {'set': 1}},"
+                 " 'faults': [{'at': '0s', 'expire_timer': 1}, {'at': '2s', "
+                 "%s, 'for': '3s'}],"
+                 " 'expect': {'during': [{'from': '2s', 'until': '3900ms', "
+                 "'answered_within': '1s'}]}}",
+                 cases[i].fault);
+        struct sim_result result = harness_run(scenario, 1, NULL);
+        sim_wait_describe(&result.longest_wait, wait);
+        cr_expect_not_null(strstr(wait, cases[i].words), "%s", wait);
+        cr_expect_not_null(strstr(result.unmet[0].text, wait), "%s",
+                           result.unmet[0].text);
+    }
+}
