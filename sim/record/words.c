@@ -22,24 +22,7 @@ void rec__add_set(struct sim_text *text, const struct sim_set *set)
 
 void rec__add_place(struct sim_text *text, struct sim_position place)
 {
-    if (place.index == 0) {
-        sim_text_add(text, "no entry");
-    } else {
-        sim_text_add(text, "entry %" PRIu64 " of term %" PRIu64, place.index,
-                     place.term);
-    }
-}
-
-void rec__add_entry_at(struct sim_text *text, const struct sim_recorder *rec,
-                       sim_tip tip, uint64_t index)
-{
-    sim_tip entry = sim_log_tree_ancestor(rec->tree, tip, index);
-    if (entry == SIM_NO_TIP) {
-        sim_text_add(text, "no entry %" PRIu64 " (its log ends at %" PRIu64 ")",
-                     index, sim_log_tree_position(rec->tree, tip).index);
-    } else {
-        rec__add_place(text, sim_log_tree_position(rec->tree, entry));
-    }
+    sim_text_put(text, sim_words_entry(place).text);
 }
 
 const char *rec__input_name(const struct sim_recorder *rec, uint32_t record)

@@ -3,6 +3,7 @@
 #define SIM_RECORD_WORDS_H
 
 #include "sim/base/text.h"
+#include "sim/model/words.h"
 #include "sim/record/recorder.h"
 
 /* "1, 2, 4"; "no node" */
@@ -10,10 +11,6 @@ void rec__add_set(struct sim_text *text, const struct sim_set *set);
 
 /* "entry 8 of term 3"; "no entry" for {0, 0} */
 void rec__add_place(struct sim_text *text, struct sim_position place);
-
-/* "entry 8 of term 3", or "no entry 8 (its log ends at 7)" */
-void rec__add_entry_at(struct sim_text *text, const struct sim_recorder *rec,
-                       sim_tip tip, uint64_t index);
 
 /* "2 of the 5 voters"; of a joint configuration "2 of the 3 new voters, 1 of
  * the 3 old ones" */

@@ -82,9 +82,8 @@ bool rules__lacks_own_commit(const struct rule_step *s)
     if (committed.term == s->after->hard_state.term) {
         return false;
     }
-    sim_text_put(s->how, ", though its last committed entry is ");
-    rec__add_place(s->how, committed);
-    return true;
+    return rules__say(s->how, ", though its last committed entry is %s",
+                      sim_words_entry(committed).text);
 }
 
 /* --- followers ----------------------------------------------------------- */
@@ -166,12 +165,12 @@ static bool installs_by_index(const struct rule_step *s)
         rec__has_entry(s->rec, s->r->tip, place)) {
         return false;
     }
-    sim_text_add(s->how, ", though the snapshot from %" PRIu32 " ends with ",
-                 s->input->from);
-    rec__add_place(s->how, place);
-    sim_text_put(s->how, ", and its own log has ");
-    rec__add_entry_at(s->how, s->rec, s->r->tip, place.index);
-    return true;
+    return rules__say(
+        s->how,
+        ", though the snapshot from %" PRIu32
+        " ends with %s, and its own log has %s",
+        s->input->from, sim_words_entry(place).text,
+        sim_words_entry_at(s->rec->tree, s->r->tip, place.index).text);
 }
 
 static bool begins_with_other_state(const struct rule_step *s)

@@ -89,9 +89,10 @@ static bool takes_request(const struct rule_step *s)
 
 static void say_match(const struct rule_step *s, uint64_t index)
 {
-    sim_text_put(s->how, ", and reports a matching log, though it has ");
-    rec__add_entry_at(s->how, s->rec, s->r->tip, index);
-    sim_text_put(s->how, " where the leader has ");
+    sim_text_add(
+        s->how,
+        ", and reports a matching log, though it has %s where the leader has ",
+        sim_words_entry_at(s->rec->tree, s->r->tip, index).text);
 }
 
 static bool skips_consistency_check(const struct rule_step *s)
@@ -102,13 +103,13 @@ static bool skips_consistency_check(const struct rule_step *s)
         return false;
     }
     if (changes_log(s)) {
-        sim_text_put(s->how, ", though the request follows ");
-        rec__add_place(s->how, prev);
-        sim_text_put(s->how, ", where its own log had ");
-        rec__add_entry_at(s->how, s->rec, s->tip_before, prev.index);
+        sim_text_add(
+            s->how, ", though the request follows %s, where its own log had %s",
+            sim_words_entry(prev).text,
+            sim_words_entry_at(s->rec->tree, s->tip_before, prev.index).text);
     } else {
         say_match(s, prev.index);
-        rec__add_place(s->how, prev);
+        sim_text_add(s->how, "%s", sim_words_entry(prev).text);
     }
     return true;
 }
@@ -143,16 +144,15 @@ static bool keeps_conflict(const struct rule_step *s)
                                     sim_log_tree_position(rec->tree, other));
         sim_text_put(s->how, ", though ");
         if (index < s->request.end) {
-            sim_text_put(s->how, "it keeps ");
-            rec__add_entry_at(s->how, rec, s->r->tip, index);
-            sim_text_put(s->how, " where ");
+            sim_text_add(s->how, "it keeps %s where ",
+                         sim_words_entry_at(rec->tree, s->r->tip, index).text);
         }
         sim_text_add(s->how, "the leader has %s", alike ? "another " : "");
     } else {
         say_match(s, index);
     }
-    rec__add_entry_at(s->how, rec, expected, index);
-    return true;
+    return rules__say(s->how, "%s",
+                      sim_words_entry_at(rec->tree, expected, index).text);
 }
 
 static bool appends_more(const struct rule_step *s)
@@ -203,9 +203,9 @@ static bool deletes_committed(const struct rule_step *s)
     if (sim_log_tree_contains(s->rec->tree, s->r->tip, held)) {
         return false;
     }
-    sim_text_put(s->how, ", though ");
-    rec__add_place(s->how, sim_log_tree_position(s->rec->tree, held));
-    return rules__say(s->how, " was already committed");
+    return rules__say(
+        s->how, ", though %s was already committed",
+        sim_words_entry(sim_log_tree_position(s->rec->tree, held)).text);
 }
 
 /* --- members ------------------------------------------------------------- */
@@ -268,25 +268,16 @@ static bool overlaps_change(const struct rule_step *s)
             return false;
         }
     } while (!changes_voters(s->rec, change.former, &change));
-    sim_text_put(s->how, ", though the previous change, ");
-    rec__add_place(s->how, place);
-    return rules__say(s->how, ", is not committed (commit index %" PRIu64 ")",
-                      s->after->commit_index);
+    return rules__say(s->how,
+                      ", though the previous change, %s, is not committed "
+                      "(commit index %" PRIu64 ")",
+                      sim_words_entry(place).text, s->after->commit_index);
 }
 
 static bool changes_before_own_entry(const struct rule_step *s)
 {
     struct change change;
     return begins_change(s, &change) && rules__lacks_own_commit(s);
-}
-
-static void add_members_place(struct sim_text *text, struct sim_position place)
-{
-    if (place.index == 0) {
-        sim_text_add(text, "the start");
-    } else {
-        rec__add_place(text, place);
-    }
 }
 
 static bool uses_other_members(const struct rule_step *s)
@@ -297,11 +288,11 @@ static bool uses_other_members(const struct rule_step *s)
     if (sim_position_compare(shown, latest) == 0) {
         return false;
     }
-    sim_text_put(s->how, ", and uses the configuration of ");
-    add_members_place(s->how, shown);
-    sim_text_put(s->how, ", though the latest one in its log is that of ");
-    add_members_place(s->how, latest);
-    return true;
+    return rules__say(s->how,
+                      ", and uses the configuration of %s, though the latest "
+                      "one in its log is that of %s",
+                      sim_words_place(shown).text,
+                      sim_words_place(latest).text);
 }
 
 static const struct sim_rule rules[] = {

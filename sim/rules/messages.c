@@ -80,9 +80,10 @@ static bool leaves_too_early(const struct rule_message *m)
     if (!promises_entries(m) || has_match(m, m->disk->tip)) {
         return false;
     }
-    sim_text_put(m->how, ", though its disk has ");
-    rec__add_entry_at(m->how, m->rec, m->disk->tip, message->match_index);
-    return true;
+    return rules__say(
+        m->how, ", though its disk has %s",
+        sim_words_entry_at(m->rec->tree, m->disk->tip, message->match_index)
+            .text);
 }
 
 static bool acknowledges_other_entry(const struct rule_message *m)
@@ -98,11 +99,13 @@ static bool acknowledges_other_entry(const struct rule_message *m)
         has_match(m, leader->tip)) {
         return false;
     }
-    sim_text_put(m->how, ", though it has ");
-    rec__add_entry_at(m->how, m->rec, m->made->tip, sent->message.match_index);
-    sim_text_put(m->how, " where the leader has ");
-    rec__add_entry_at(m->how, m->rec, leader->tip, sent->message.match_index);
-    return true;
+    return rules__say(
+        m->how, ", though it has %s where the leader has %s",
+        sim_words_entry_at(m->rec->tree, m->made->tip,
+                           sent->message.match_index)
+            .text,
+        sim_words_entry_at(m->rec->tree, leader->tip, sent->message.match_index)
+            .text);
 }
 
 /* --- requests of a leader ------------------------------------------------ */
@@ -121,9 +124,9 @@ static bool transfers_too_early(const struct rule_message *m)
     if (last.index == 0 || sim_set_has(&has, m->sent->to)) {
         return false;
     }
-    sim_text_put(m->how, ", which has not acknowledged ");
-    rec__add_place(m->how, last);
-    return rules__say(m->how, ", the last entry in this log");
+    return rules__say(
+        m->how, ", which has not acknowledged %s, the last entry in this log",
+        sim_words_entry(last).text);
 }
 
 static bool names_other_entry(const struct rule_message *m)
@@ -166,10 +169,10 @@ static bool sends_witness_first(const struct rule_message *m)
         has_full_copy(rec, m->sent->made, members, last)) {
         return false;
     }
-    sim_text_put(m->how,
-                 ", a witness, though no voter with the whole log has ");
-    rec__add_place(m->how, sim_log_tree_position(rec->tree, last));
-    return rules__say(m->how, " on its disk");
+    return rules__say(
+        m->how,
+        ", a witness, though no voter with the whole log has %s on its disk",
+        sim_words_entry(sim_log_tree_position(rec->tree, last)).text);
 }
 
 /* --- a follower that lacks entries --------------------------------------- */
@@ -240,10 +243,11 @@ static bool repeats_in_vain(const struct rule_step *s, uint32_t number)
         if (granted + rejected < ENOUGH_ANSWERS) {
             break;
         }
-        sim_text_add(s->how, ", and has sent %" PRIu32 " only %s after ",
-                     last->to, granted > 0 ? "heartbeats" : "requests");
-        rec__add_place(s->how, last->message.place);
-        return rules__say(s->how, " for %s, though that %s",
+        return rules__say(s->how,
+                          ", and has sent %" PRIu32
+                          " only %s after %s for %s, though that %s",
+                          last->to, granted > 0 ? "heartbeats" : "requests",
+                          sim_words_entry(last->message.place).text,
                           sim_seconds(since_us).text,
                           granted > 0 ? "lacks what follows" : "rejects them");
     }

@@ -278,11 +278,10 @@ static bool confirms_before_own_entry(const struct rule_message *m)
         !is_behind_term(m->rec, answer, term)) {
         return false;
     }
-    sim_text_put(
+    return rules__say(
         m->how,
-        ", though the last entry that it had committed when it was asked is ");
-    rec__add_place(m->how, committed);
-    return true;
+        ", though the last entry that it had committed when it was asked is %s",
+        sim_words_entry(committed).text);
 }
 
 /* --- which nodes have to be heard ---------------------------------------- */

@@ -11,12 +11,10 @@ static bool shows_other_log(const struct rule_step *s)
         (s->rec->refused && s->r->step == s->rec->step)) {
         return false;
     }
-    sim_text_put(s->how, ", and shows ");
-    rec__add_place(s->how, s->after->last);
-    sim_text_put(s->how,
-                 " as its last entry, though the last one it wrote is ");
-    rec__add_place(s->how, end);
-    return true;
+    return rules__say(
+        s->how,
+        ", and shows %s as its last entry, though the last one it wrote is %s",
+        sim_words_entry(s->after->last).text, sim_words_entry(end).text);
 }
 
 /* Entries that the disk has twice are easily counted twice. */

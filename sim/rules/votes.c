@@ -128,18 +128,6 @@ static bool votes_for_older_log(const struct rule_step *s)
 
 /* --- elections ----------------------------------------------------------- */
 
-/* The message with which the record begins, if it is of this kind; NULL. */
-static const struct rec_message *begins_with(const struct sim_recorder *rec,
-                                             uint32_t record,
-                                             enum sim_message_kind kind)
-{
-    uint32_t first = rec__sent_from(rec, record);
-    return first < rec->n_messages && rec->messages[first].made == record &&
-                   rec->messages[first].message.kind == kind
-               ? &rec->messages[first]
-               : NULL;
-}
-
 /* Voters forget the leader that they hear if a candidate says so. */
 static bool claims_transfer(const struct rule_step *s)
 {
@@ -148,7 +136,7 @@ static bool claims_transfer(const struct rule_step *s)
         return false;
     }
     const struct rec_message *request =
-        begins_with(s->rec, s->record, SIM_MESSAGE_VOTE_REQUEST);
+        rules__makes(s->rec, s->record, SIM_MESSAGE_VOTE_REQUEST);
     return request != NULL && request->message.granted &&
            rules__say(s->how,
                       "; it tells the voters that its leader told it to "
@@ -220,7 +208,7 @@ static bool stays_pre_candidate(const struct rule_step *s)
     sim_set_add(&votes, s->r->node);
     for (uint32_t at = s->record;
          at != REC_NONE &&
-         begins_with(rec, at, SIM_MESSAGE_PRE_VOTE_REQUEST) == NULL;
+         rules__makes(rec, at, SIM_MESSAGE_PRE_VOTE_REQUEST) == NULL;
          at = rec__get(rec, at)->before) {
         const struct rec_message *sent = rec__input(rec, at);
         if (sent != NULL && sent->message.granted &&
