@@ -52,7 +52,7 @@ Test(etcd_node, is_held_to_the_rules_that_it_shows)
 {
     static const struct shell_expectation list[] = {
         {"run scenarios/swarm-hosts.json --rules --seeds 3..6 | "
-         "grep -c 'breaks a rule'",
+         "grep -c 'breaks the rule'",
          1, "0\n"},
         {"for name in leader-crash power-loss add-server snapshot-install "
          "transfer reads-from-followers swap-all-members; do "

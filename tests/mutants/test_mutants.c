@@ -180,7 +180,7 @@ Test(mutants, rules_can_be_expected_of_any_scenario)
                  "$m sweep $d/s.json --rules --seeds 1..40 --failures $d/f "
                  ">$d/told 2>/dev/null; echo $?; "
                  "$(sed -n 's/^To reproduce the first failure: //p' $d/told) "
-                 "| grep -c 'breaks a rule'; rm -r $d",
+                 "| grep -c 'breaks the rule'; rm -r $d",
                  getenv("RAFTSIM_MUTANTS"), endings[i]);
         FILE *pipe = popen(line, "r");
         int without = -1;
