@@ -1,6 +1,8 @@
 units += {'tools': files(
   'pool_harness.c',
+  'test_child.c',
   'test_json_write.c',
+  'test_plan.c',
   'test_pool.c',
   'test_pool_limits.c',
   'test_progress_bar.c',

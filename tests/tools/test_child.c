@@ -1,0 +1,126 @@
+/* One child process: how it is started, and how it ended. */
+#define _XOPEN_SOURCE 700
+
+#include <criterion/criterion.h>
+#include <errno.h>
+#include <signal.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "tools/failure/failure.h"
+#include "tools/process/child.h"
+
+#define LONG_US UINT64_C(30000000)
+
+enum way { RETURNS, EXITS, IS_KILLED, HANGS };
+
+struct ending_work {
+    struct child_work base;
+    enum way way;
+    int *shared;
+};
+
+static int end_that_way(struct child_work *self)
+{
+    struct ending_work *work = (struct ending_work *)self;
+    *work->shared = 42;
+    if (work->way == EXITS) {
+        _exit(3);
+    }
+    if (work->way == IS_KILLED) {
+        raise(SIGKILL);
+    }
+    while (work->way == HANGS) {
+        pause();
+    }
+    return 3;
+}
+
+/* A node may call exit() with the very code that the work would return. */
+Test(child, tells_work_that_returned_from_work_that_did_not)
+{
+    static const struct child_end ends[] = {
+        [RETURNS] = {CHILD_EXITED, 3, .returned = true},
+        [EXITS] = {CHILD_EXITED, 3, .returned = false},
+        [IS_KILLED] = {CHILD_KILLED, SIGKILL, .returned = false},
+    };
+    for (int way = RETURNS; way <= IS_KILLED; way++) {
+        struct ending_work work = {
+            {end_that_way}, (enum way)way, child_share(sizeof(int))};
+        struct child child;
+        cr_assert(
+            child_start(&child, &(struct child_options){.work = &work.base}));
+        cr_assert(child_wait(&child, LONG_US));
+        child_finish(&child, CHILD_STOPPED);
+        cr_expect_eq(child.end.kind, ends[way].kind, "way %d", way);
+        cr_expect_eq(child.end.code, ends[way].code, "way %d", way);
+        cr_expect_eq(child.end.returned, ends[way].returned, "way %d", way);
+        cr_expect_eq(*work.shared, 42);
+        child_unshare(work.shared, sizeof(int));
+    }
+}
+
+Test(child, ends_for_the_first_reason_to_kill_it)
+{
+    int own = 0;
+    struct ending_work work = {{end_that_way}, HANGS, &own};
+    struct child child;
+    cr_assert(child_start(&child, &(struct child_options){.work = &work.base}));
+    cr_expect_not(child_wait(&child, 20000));
+    child_kill(&child, CHILD_SILENT);
+    child_finish(&child, CHILD_STOPPED);
+    cr_expect_eq(child.end.kind, CHILD_SILENT);
+    cr_expect_geq(child.end.wall_us, 20000);
+    cr_expect_eq(waitpid(-1, NULL, WNOHANG), -1, "a child is left");
+}
+
+Test(child, looks_along_the_path_only_if_asked)
+{
+    const char *argv[] = {"cat", NULL};
+    struct child_options options = {
+        .argv = (char *const *)argv, .in = CHILD_PIPE, .out = CHILD_PIPE};
+    struct child child;
+    char text[8] = "";
+    cr_expect_not(child_start(&child, &options));
+    cr_expect_eq(child.end.kind, CHILD_NOT_STARTED);
+    cr_expect_eq(child.end.code, ENOENT);
+    options.on_path = true;
+    cr_assert(child_start(&child, &options));
+    cr_expect_eq(child_write(&child, "echo", 4, true), 4);
+    child_close(&child.in);
+    cr_assert(child_wait(&child, LONG_US));
+    child_read(&child.out, text, sizeof text - 1);
+    child_finish(&child, CHILD_STOPPED);
+    cr_expect_str_eq(text, "echo");
+    cr_expect_eq(child.end.kind, CHILD_EXITED);
+}
+
+/* The texts are those of released files. */
+Test(child, has_the_same_death_after_it_was_saved)
+{
+    static const struct {
+        struct child_end end;
+        enum failure_death death;
+        const char *kind;
+    } list[] = {
+        {{CHILD_KILLED, .code = SIGSEGV}, DEATH_SIGNAL, "killed by SIGSEGV"},
+        {{CHILD_KILLED, .code = 40}, DEATH_SIGNAL, "killed by signal 40"},
+        {{CHILD_EXITED, .code = 7},
+         DEATH_EXIT,
+         "ended with exit code 7 before its report"},
+        {{.kind = CHILD_SILENT}, DEATH_SILENCE, "no sign of life"},
+        {{.kind = CHILD_CPU_LIMIT}, DEATH_CPU_LIMIT, "out of processor time"},
+        {{.kind = CHILD_LONG_LINE},
+         DEATH_LONG_LINE,
+         "printed a line without end"},
+    };
+    for (size_t i = 0; i < sizeof list / sizeof *list; i++) {
+        struct failure made, saved;
+        failure_of_death(&made, &list[i].end);
+        failure_read(&saved, "died", "", list[i].kind);
+        cr_expect_str_eq(made.kind, list[i].kind);
+        cr_expect_eq(made.death, list[i].death, "%s", list[i].kind);
+        cr_expect_eq(saved.death, list[i].death, "%s", list[i].kind);
+        cr_expect_eq(saved.type, FAILURE_DIED);
+    }
+}
