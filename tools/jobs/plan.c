@@ -34,7 +34,12 @@ struct pending {
 
 static bool take_outcome(struct job *self, struct outcome *outcome)
 {
-    struct plan_batch *batch = &((struct pending *)self)->batch;
+    struct pending *pending = (struct pending *)self;
+    struct plan *plan = pending->planner->plan;
+    struct plan_batch *batch = &pending->batch;
+    if (outcome_type(outcome) == FAILURE_DIED && plan->note_death != NULL) {
+        plan->note_death(plan, batch->item, outcome);
+    }
     batch->outcomes[batch->n_outcomes++] = *outcome;
     return true;
 }

@@ -43,6 +43,10 @@ struct plan {
     const char *executable; /* what the workers run */
     uint32_t n_workers;
 
+    /* Hears of each death at once, in no order: a batch of runs that hang takes
+     * minutes. */
+    void (*note_death)(struct plan *self, size_t item,
+                       const struct outcome *outcome);
     bool is_foreign;        /* the executable is not this command itself */
     uint32_t shard, shards; /* only the batches of this part, from 1 */
     uint64_t time_us;       /* then no further batch is begun */

@@ -52,33 +52,58 @@ static bool was_there(const struct sweeper *sweeper, const char *path)
                    sizeof *sweeper->before.argv, compare_paths) != NULL;
 }
 
-/* A worker saves the first failures of each kind among its own seeds, and does
- * not know of the others. So the files beyond the limit are removed again here,
- * in order, unless they were there before the sweep. What a worker could not
- * save, such as its death, is saved here. */
-static void settle_file(struct sweeper *sweeper, size_t item,
-                        struct sweep_failure *failure, const char *draws,
-                        bool is_surplus)
+static void save(struct sweeper *sweeper, size_t item,
+                 const struct outcome *outcome)
 {
     const struct run_request *request = &sweeper->sweep->options.request;
-    const char *scenario = sweeper->plan.items[item].path;
+    const struct outcome_failure *failure = outcome->failure;
     const struct runner_options limits = {
         .simulation = run_request_simulation(request), .node = request->node};
     struct input_text text =
-        draws_make(&sweeper->sweep->texts[item], failure->seed, draws);
-    char *path = artifact_path(request->failures, scenario, &text,
-                               failure->seed, failure->id.what);
+        draws_make(&sweeper->sweep->texts[item], outcome->seed, failure->draws);
+    sweeper->cannot_save =
+        sweeper->cannot_save ||
+        !artifact_keep_told(
+            request->failures, sweeper->plan.items[item].path, &text,
+            outcome->seed, &limits, &failure->id, failure->problem,
+            failure->last_steps != NULL ? failure->last_steps : "");
+    free((char *)text.bytes);
+}
+
+/* A worker saves its failures as soon as it finds them, but not its death. */
+static void save_death(struct plan *self, size_t item,
+                       const struct outcome *outcome)
+{
+    if (!alike_is_enough(self->items[item].path, &outcome->failure->id)) {
+        save((struct sweeper *)self, item, outcome);
+    }
+}
+
+/* Whoever saved a failure did not know of all that come before it. So the files
+ * beyond the limit are removed again here, in order, unless they were there
+ * before the sweep. A death has its last steps by now. Returns the path of the
+ * file, to be freed; NULL if there is none. */
+static char *settle_file(struct sweeper *sweeper, size_t item,
+                         const struct outcome *outcome, bool is_surplus)
+{
+    const struct outcome_failure *failure = outcome->failure;
+    struct input_text text =
+        draws_make(&sweeper->sweep->texts[item], outcome->seed, failure->draws);
+    char *path = artifact_path(sweeper->sweep->options.request.failures,
+                               sweeper->plan.items[item].path, &text,
+                               outcome->seed, failure->id.what);
+    free((char *)text.bytes);
     if (is_surplus && !was_there(sweeper, path)) {
         unlink(path); /* there may be none */
-    } else if (!is_surplus && !sweeper->cannot_save &&
+    } else if (!is_surplus &&
                (failure->id.type == FAILURE_DIED || access(path, F_OK) != 0)) {
-        sweeper->cannot_save = !artifact_keep_told(
-            request->failures, scenario, &text, failure->seed, &limits,
-            &failure->id, failure->problem, failure->last_steps);
+        save(sweeper, item, outcome);
     }
-    failure->saved = access(path, R_OK) == 0 ? sim_strdup(path) : NULL;
-    free(path);
-    free((char *)text.bytes);
+    if (access(path, R_OK) != 0) {
+        free(path);
+        return NULL;
+    }
+    return path;
 }
 
 /* --- a batch -------------------------------------------------------------- */
@@ -113,7 +138,7 @@ static void take_failure(struct sweeper *sweeper, size_t item,
     if (!is_surplus) {
         progress_bar_clear(&driver->bar);
     }
-    settle_file(sweeper, item, &failure, outcome->failure->draws, is_surplus);
+    failure.saved = settle_file(sweeper, item, outcome, is_surplus);
     if (!is_surplus) {
         sweep_print_failure(scenario, &failure, options->out);
     }
@@ -189,6 +214,7 @@ void sweep_run(struct sweep *sweep)
     sweeper.plan.items = items;
     sweeper.plan.n_items = options->n_scenarios;
     sweeper.plan.take = take_batch;
+    sweeper.plan.note_death = save_death;
     sweeper.plan.wants_last_steps = true;
     sweeper.plan.progress = options->request.quiet ? PLAN_QUIET : PLAN_LINES;
     sweep->end = plan_run(&sweeper.plan);
