@@ -4,6 +4,7 @@
 #define SIM_SCENARIO_ACTION_TABLE_H
 
 #include "sim/scenario/actions.h"
+#include "sim/scenario/keys.h"
 
 /* Where the value of an action names its nodes. */
 enum sim_operands {
@@ -41,20 +42,16 @@ enum sim_eligible {
     SIM_ELIGIBLE_DOWN, /* "all" then means only these as well */
 };
 
-struct scenario_reader;
-struct scenario_key;
-struct sim_json_value;
-
 struct sim_action_type {
-    const char *name; /* its key in a step */
-    void (*read)(struct scenario_reader *reader,
-                 const struct sim_json_value *value,
-                 const struct scenario_key *key, void *action);
+    /* Its key in a step, read into struct sim_action. The keys `with` it are
+     * never required, and actions share the row of a name that they share. */
+    struct sim_key key;
     enum sim_operands operands;
     enum sim_effect effect;
     enum sim_eligible eligible;
     bool breaks; /* it makes life harder for the nodes */
     bool lasts;  /* until "for" or healing undoes it; see sim_action_lasts() */
+    const char *lasts_with; /* but only if its value has this key; or NULL */
     uint32_t needs;   /* SIM_FEATURE_...: it cannot happen without these, */
     uint32_t uses;    /* and it makes use of these */
     const char *idle; /* why it changed nothing, if it did not */

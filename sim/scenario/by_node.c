@@ -1,7 +1,6 @@
-/* Settings of single nodes: what stands in "by_node". */
-#include "sim/scenario/by_node.h"
-
-#include <string.h>
+/* What holds for one node, given the exceptions in "by_node". Of several for
+ * one node the last one counts, and that alone. */
+#include "sim/scenario/scenario.h"
 
 bool sim_targets_cover(const struct sim_targets *targets, uint32_t node)
 {
@@ -13,53 +12,6 @@ bool sim_targets_cover(const struct sim_targets *targets, uint32_t node)
     }
     return false;
 }
-
-static void read_item(struct scenario_reader *reader,
-                      const struct sim_json_value *value,
-                      const struct scenario_exceptions *like, void *item)
-{
-    static const struct scenario_key own[] = {
-        {.name = "nodes", .read = scenario__places, .required = true},
-        {.name = "comment", .read = scenario__comment, .fixed = true},
-    };
-    const char *names[SCENARIO_MAX_SETTINGS + SCENARIO_COUNT(own)];
-    if (!scenario__is_object(reader, value, like->hint)) {
-        return;
-    }
-    for (size_t i = 0; i < like->n_keys; i++) {
-        names[i] = like->keys[i].name;
-    }
-    for (size_t i = 0; i < SCENARIO_COUNT(own); i++) {
-        names[like->n_keys + i] = own[i].name;
-    }
-    scenario__check_keys(reader, value, names,
-                         like->n_keys + SCENARIO_COUNT(own));
-    scenario__read_keys(reader, value, own, SCENARIO_COUNT(own), item);
-    scenario__need_any(reader, value, names, like->n_keys);
-    scenario__read_keys(reader, value, like->keys, like->n_keys,
-                        (char *)item + like->offset);
-}
-
-void *scenario__exceptions(struct scenario_reader *reader,
-                           const struct sim_json_value *value,
-                           const struct scenario_exceptions *like,
-                           const void *usual, uint32_t *count)
-{
-    if (!scenario__is_list(reader, value, like->hint)) {
-        return NULL;
-    }
-    char *items = scenario__take(reader, value->n_values, like->size);
-    const struct sim_json_value *each = sim_json_first(&reader->json, value);
-    for (; each != NULL; each = sim_json_next(&reader->json, each)) {
-        char *item = items + each->place * like->size;
-        memcpy(item + like->offset, usual, like->size - like->offset);
-        read_item(reader, each, like, item);
-    }
-    *count = value->n_values;
-    return items;
-}
-
-/* --- what a node has ------------------------------------------------------ */
 
 const struct sim_node_options *
 sim_scenario_raft(const struct sim_scenario *scenario, uint32_t node)

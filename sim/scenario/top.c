@@ -1,12 +1,12 @@
-/* The top of the file: its keys, and in which order they are read. */
-#include <stddef.h>
+/* The top of the file. Its keys are read in the order of their rows, so those
+ * that the rest is read by come first. */
 #include <string.h>
 
 #include "sim/scenario/reader.h"
 
 static void read_description(struct scenario_reader *reader,
                              const struct sim_json_value *value,
-                             const struct scenario_key *key, void *out)
+                             const struct sim_key *key, void *out)
 {
     const char *text = sim_json_string(value);
     (void)key;
@@ -18,16 +18,18 @@ static void read_description(struct scenario_reader *reader,
     *(char **)out = scenario__copy(reader, text);
 }
 
-static void parse_seed(struct scenario_reader *reader,
-                       const struct sim_json_value *value, uint64_t *seed)
+static bool parse_seed(struct scenario_reader *reader,
+                       const struct sim_json_value *value,
+                       const struct sim_key *key, uint64_t *number)
 {
     static const char hint[] = "write a whole number, or a string such as "
                                "\"18446744073709551615\" or \"0xc0ffee\"";
     const char *text = sim_json_string(value);
     int64_t integer = 0;
+    (void)key;
     if (sim_json_integer(value, &integer) && integer >= 0) {
-        *seed = (uint64_t)integer;
-        return;
+        *number = (uint64_t)integer;
+        return true;
     }
     if (value->kind == SIM_JSON_NUMBER && integer == 0 &&
         reader->json.text[value->begin] != '-' &&
@@ -35,11 +37,11 @@ static void parse_seed(struct scenario_reader *reader,
                value->end - value->begin) == NULL) {
         sim_json_unfit(&reader->json, value, "exact in every reader of JSON",
                        "write seeds above 9007199254740991 as a string");
-        return;
+        return false;
     }
     if (text == NULL || *text == '\0') {
         sim_json_unfit(&reader->json, value, "a seed", hint);
-        return;
+        return false;
     }
     bool hex = text[0] == '0' && (text[1] == 'x' || text[1] == 'X');
     const char *digits = hex ? "0123456789abcdefABCDEF" : "0123456789";
@@ -47,52 +49,28 @@ static void parse_seed(struct scenario_reader *reader,
     size_t length = strspn(start, digits);
     uint64_t base = hex ? 16 : 10;
     bool fits = length > 0 && start[length] == '\0' && length <= 20;
-    *seed = 0;
+    *number = 0;
     for (size_t i = 0; fits && i < length; i++) {
         size_t digit = (size_t)(strchr(digits, start[i]) - digits);
         if (digit > 15) {
             digit -= 6; /* upper case */
         }
-        fits = *seed <= (UINT64_MAX - digit) / base;
-        *seed = *seed * base + digit;
+        fits = *number <= (UINT64_MAX - digit) / base;
+        *number = *number * base + digit;
     }
     if (!fits) {
         sim_json_unfit(&reader->json, value, "a seed of 64 bits", hint);
     }
+    return fits;
 }
 
-static void read_seed(struct scenario_reader *reader,
-                      const struct sim_json_value *value,
-                      const struct scenario_key *key, void *out)
+/* Finds the largest number of nodes that could have been drawn. */
+static void check_nodes(struct scenario_reader *reader,
+                        const struct sim_json_value *value, void *out)
 {
-    struct sim_scenario *scenario = out;
-    (void)key;
-    scenario->has_seed = true;
-    parse_seed(reader, value, &scenario->seed);
-}
-
-/* --- what the rest is read by --------------------------------------------- */
-
-static const struct scenario_key nodes_key = {
-    .name = "nodes", .read = scenario__count32, .min = 1, .max = SIM_MAX_NODES};
-
-/* The number of nodes, drawn, and the largest that could have been. */
-static void read_nodes(struct scenario_reader *reader,
-                       const struct sim_json_value *top)
-{
-    const struct sim_json_value *value =
-        sim_json_member(&reader->json, top, "nodes");
     const struct sim_json_value *each = NULL;
-    uint32_t *nodes = &reader->scenario->nodes;
-    size_t problems = reader->json.n_problems;
-    reader->max_nodes = *nodes;
-    if (value == NULL) {
-        return;
-    }
-    reader->choices = true;
-    scenario__read_value(reader, value, &nodes_key, nodes);
-    reader->choices = false;
-    if (reader->json.n_problems > problems) {
+    (void)out;
+    if (!scenario__is_sound(reader, value)) {
         reader->max_nodes = SIM_MAX_NODES; /* no second problem of the first */
         return;
     }
@@ -106,72 +84,90 @@ static void read_nodes(struct scenario_reader *reader,
     }
 }
 
-static void read_duration(struct scenario_reader *reader,
-                          const struct sim_json_value *top)
+static void check_duration(struct scenario_reader *reader,
+                           const struct sim_json_value *value, void *out)
 {
-    static const struct scenario_key key = {
-        .name = "duration", .read = scenario__duration, .min = 1};
-    const struct sim_json_value *value =
-        sim_json_member(&reader->json, top, "duration");
-    size_t problems = reader->json.n_problems;
-    if (value != NULL) {
-        scenario__read_value(reader, value, &key,
-                             &reader->scenario->duration_us);
-    }
-    if (reader->json.n_problems > problems) {
-        reader->scenario->duration_us = UINT64_MAX; /* nothing is beyond it */
+    if (!scenario__is_sound(reader, value)) {
+        *(uint64_t *)out = UINT64_MAX; /* nothing is beyond it */
     }
 }
 
-#define AT(field) offsetof(struct sim_scenario, field)
-
-void scenario__top(struct scenario_reader *reader, const uint64_t *seed)
+/* Completes what has to hold whichever keys the file has. */
+static void settle(struct scenario_reader *reader,
+                   const struct sim_json_value *value, void *out)
 {
-    static const struct scenario_key keys[] = {
-        {.name = "$schema", .read = scenario__comment},
-        {.name = "description",
-         .read = read_description,
-         .offset = AT(description),
-         .required = true},
-        {.name = "seed"}, /* these three come first, see below */
-        {.name = "nodes"},
-        {.name = "duration"},
-        {.name = "raft", .read = scenario__raft},
-        {.name = "members", .read = scenario__members},
-        {.name = "snapshots",
-         .read = scenario__snapshots,
-         .offset = AT(snapshots)},
-        {.name = "network", .read = scenario__network},
-        {.name = "disk", .read = scenario__disk},
-        {.name = "clocks", .read = scenario__clocks},
-        {.name = "workload"}, /* last: its defaults need the rest */
-        {.name = "initial", .read = scenario__initial},
-        {.name = "faults", .read = scenario__faults},
-        {.name = "nemeses", .read = scenario__nemeses},
-        {.name = "expect", .read = scenario__expect, .offset = AT(expect)},
-    };
-    static const struct scenario_key seed_key = {.name = "seed",
-                                                 .read = read_seed};
-    static const struct scenario_key workload_key = {
-        .name = "workload", .read = scenario__workload};
+    struct scenario_whole *whole = out;
     struct sim_scenario *scenario = reader->scenario;
-    const struct sim_json_value *top = sim_json_top(&reader->json);
-    const struct sim_json_value *value =
-        sim_json_member(&reader->json, top, "seed");
-    if (value != NULL) {
-        scenario__read_value(reader, value, &seed_key, scenario);
-    }
-    reader->seed = seed != NULL ? *seed : scenario->seed;
-    read_nodes(reader, top);
-    read_duration(reader, top);
-    scenario__expect(reader, NULL, NULL, &scenario->expect);
-    scenario__object(reader, top, keys, SCENARIO_COUNT(keys), scenario);
-    scenario->workload.stop_us = scenario->duration_us;
-    value = sim_json_member(&reader->json, top, "workload");
-    if (value != NULL) {
-        scenario__read_value(reader, value, &workload_key, &scenario->workload);
-    } else {
-        scenario__workload(reader, NULL, &workload_key, &scenario->workload);
-    }
+    (void)value;
     scenario->raft.n_nodes = scenario->nodes;
+    scenario->disk_write = whole->disk.write;
+    scenario->disk_fsync = whole->disk.fsync;
+    scenario->disk_fsync_error_ppm = whole->disk.fsync_error_ppm;
+    scenario->disk_fsync_lie_ppm = whole->disk.fsync_lie_ppm;
+    scenario->unfinished_writes = whole->disk.unfinished_writes;
+    scenario->expect.whole.until_us = SIM_UNLIMITED;
+    scenario__settle_workload(scenario);
 }
+
+static const struct sim_key_type description = {SIM_FORM_TEXT,
+                                                .read = read_description};
+static const struct sim_key_type seed = {SIM_FORM_SEED, .parse = parse_seed};
+static const struct sim_key_type nodes = {
+    SIM_FORM_COUNT, .parse = scenario__parse_count, .check = check_nodes};
+static const struct sim_key_type duration = {SIM_FORM_DURATION,
+                                             .parse = scenario__parse_duration,
+                                             .check = check_duration};
+
+#define AT(field) SIM_FIELD(struct sim_scenario, field)
+
+static const struct sim_key top_keys[] = {
+    {"$schema", &scenario__ignored,
+     .text = "For editors: the path from this file to the JSON Schema, or its "
+             "URL. raftsim ignores it."},
+    {"description", &description, AT(description), .min = 1, .required = true,
+     .text = "What the scenario claims, in a sentence."},
+    {"seed", &seed, AT(seed), AT(has_seed), .usual = 1,
+     .text = "The seed of everything random in the run: a number up to 2^53 - "
+             "1, or a string with up to 64 bits, such as "
+             "`\"18446744073709551615\"` or `\"0x1f\"`."},
+    {"nodes", &nodes, AT(nodes), .min = 1, .max = SIM_MAX_NODES, .usual = 3,
+     .drawn = true, .text = "The number of nodes."},
+    {"duration", &duration, AT(duration_us), .min = 1, .usual = 10 * SCENARIO_S,
+     .text = "How long clients and faults go on, in virtual time. At its end "
+             "`expect` is checked; then all faults heal, and the run waits for "
+             "[progress](../sim/PROPERTIES.md#progress)."},
+    {"raft", &scenario__raft, .drawn = true,
+     .text = "The [settings of the nodes](#raft)."},
+    {"members", &scenario__members, .drawn = true,
+     .otherwise = "all nodes are voters",
+     .text =
+         "The [members](#members) at the start, as node numbers or objects. At "
+         "least one must be a full voter; all other nodes wait to be added."},
+    {"snapshots", &scenario__snapshots, AT(snapshots), .drawn = true,
+     .otherwise = "never",
+     .text = "When nodes make [snapshots](#snapshots) and compact their logs."},
+    {"network", &scenario__network, .drawn = true,
+     .text = "Delay, loss and bandwidth of the [network](#network)."},
+    {"disk", &scenario__disk, .drawn = true,
+     .text = "Speed and errors of the [disks](#disk)."},
+    {"clocks", &scenario__clocks, .drawn = true,
+     .text = "The [clocks](#clocks) that are wrong; the others are exact."},
+    {"workload", &scenario__workload, AT(workload), .drawn = true,
+     .text = "The [clients](#workload) and their commands."},
+    {"initial", &scenario__initial,
+     .text = "What is [on the disks](#initial) before the start; disks that "
+             "are not listed are empty."},
+    {"faults", &scenario__faults,
+     .text = "A [script](#faults) of faults and other actions, step by step."},
+    {"nemeses", &scenario__nemeses, .drawn = true,
+     .text = "[Random, recurring faults](#nemeses)."},
+    {"expect", &scenario__expect, AT(expect),
+     .otherwise = "violate no property",
+     .text = "What the run [must do](#expect)."},
+    {0},
+};
+
+static const struct sim_key_type top = {SIM_FORM_OBJECT, .keys = top_keys,
+                                        .check = settle};
+
+const struct sim_key sim_key_top = {.type = &top};

@@ -1,4 +1,5 @@
 units += {'sim_scenario': files(
+  'test_keys.c',
   'test_scenario.c',
   'test_scenario_expand.c',
   'test_scenario_members.c',

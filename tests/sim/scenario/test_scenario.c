@@ -196,50 +196,6 @@ Test(scenario, folders_hold_what_they_say)
                  count_expected());
 }
 
-/* Whether `text` holds `word` as a word of its own. */
-static bool has_word(const char *text, const char *word)
-{
-    static const char letters[] = "abcdefghijklmnopqrstuvwxyz_";
-    const char *at = text;
-    while ((at = strstr(at, word)) != NULL) {
-        const char *end = at + strlen(word);
-        bool starts = at == text || strchr(letters, at[-1]) == NULL;
-        if (starts && (*end == '\0' || strchr(letters, *end) == NULL)) {
-            return true;
-        }
-        at = end;
-    }
-    return false;
-}
-
-/* What has a name in the code has it in the schema and on the format's page. */
-Test(scenario, schema_and_page_know_every_name)
-{
-    static const char *const files[] = {
-        "scenarios/schema/scenario.schema.json",
-        "tools/commands/help/help_scenario.c",
-    };
-    for (size_t i = 0; i < sizeof files / sizeof *files; i++) {
-        char path[MAX_LINE];
-        size_t size;
-        path_in_tree(path, sizeof path, files[i]);
-        char *text = read_file(path, &size);
-        for (size_t j = 0; j < SIM_ACTION_KIND_COUNT; j++) {
-            const char *name = sim_action_name((enum sim_action_kind)j);
-            cr_expect(has_word(text, name), "%s: %s", files[i], name);
-        }
-        for (size_t j = 0; j < SIM_PROPERTY_COUNT; j++) {
-            const char *name = sim_property_name((enum sim_property)j);
-            cr_expect(has_word(text, name), "%s: %s", files[i], name);
-        }
-        for (size_t j = 0; j < SIM_MESSAGE_KIND_COUNT; j++) {
-            const char *name = sim_message_kind_name((enum sim_message_kind)j);
-            cr_expect(has_word(text, name), "%s: %s", files[i], name);
-        }
-        free(text);
-    }
-}
-
 /* --- places --------------------------------------------------------------- */
 
 Test(scenario, problems_have_lines_and_columns_in_characters)

@@ -398,7 +398,7 @@ Test(hosts, an_exception_has_the_other_settings_of_all)
     cr_expect_eq(disk.unfinished_writes, SIM_UNFINISHED_LOST);
     disk = sim_scenario_disk(scenario, 3);
     cr_expect_eq(disk.fsync->low_us, 1 * MS);
-    cr_expect_eq(disk.unfinished_writes, SIM_UNFINISHED_USUAL);
+    cr_expect_eq(disk.unfinished_writes, SIM_UNFINISHED_RANDOM);
     sim_scenario_free(scenario);
 }
 

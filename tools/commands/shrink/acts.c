@@ -126,13 +126,13 @@ static void settle_bridge(cJSON *step, const cJSON *act)
 static void settle(cJSON *step, const cJSON *act)
 {
     const struct sim_action_type *type = script_action(step);
-    cJSON *value = get(step, type->name);
+    cJSON *value = get(step, type->key.name);
     switch (type->operands) {
     case SIM_OPERANDS_NODES:
         if (type == &sim_action_types[SIM_ACTION_BRIDGE]) {
             settle_bridge(step, act);
         } else if (cJSON_GetArraySize(get(act, "nodes")) > 0) {
-            replace(step, type->name, nodes_of(act, "nodes"));
+            replace(step, type->key.name, nodes_of(act, "nodes"));
         }
         break;
     case SIM_OPERANDS_SETTINGS:
@@ -150,7 +150,7 @@ static void settle(cJSON *step, const cJSON *act)
         replace(value, "by", nodes_of(act, "by"));
         break;
     case SIM_OPERANDS_GROUPS:
-        replace(step, type->name, groups_of(act));
+        replace(step, type->key.name, groups_of(act));
         break;
     case SIM_OPERANDS_PAIRS:
     case SIM_OPERANDS_NONE:

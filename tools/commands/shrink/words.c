@@ -112,7 +112,7 @@ static const char *disk_trouble(const cJSON *disk)
 static void add_step(struct sim_text *words, const cJSON *step)
 {
     const struct sim_action_type *type = script_action(step);
-    const cJSON *value = get(step, type->name);
+    const cJSON *value = get(step, type->key.name);
     const char *trouble = disk_trouble(get(step, "disk"));
     if (type->effect == SIM_EFFECT_CLIENT) {
         add_request(words, value, type->phrase.before);

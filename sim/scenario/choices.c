@@ -1,0 +1,151 @@
+/* What a scenario leaves to the seed: "one_of". */
+#include <stdlib.h>
+
+#include "sim/scenario/reader.h"
+
+struct sim_prng scenario__stream(const struct scenario_reader *reader,
+                                 const struct sim_json_value *value)
+{
+    /* FNV-1a, 64 bits: the pointer says where, so that one choice more
+     * elsewhere moves nothing here. */
+    uint64_t hash = UINT64_C(0xcbf29ce484222325);
+    char *pointer = sim_json_pointer(&reader->json, value);
+    for (const char *next = pointer; *next != '\0'; next++) {
+        hash = (hash ^ (unsigned char)*next) * UINT64_C(0x100000001b3);
+    }
+    free(pointer);
+    uint64_t seed = reader->draws == NULL
+                        ? *reader->seed
+                        : reader->draws->seeds[(hash >> 32) % SIM_DRAWS];
+    return sim_prng_stream(seed, SIM_STREAM_SCENARIO, hash, 0);
+}
+
+const struct sim_json_value *
+scenario__alternative(const struct scenario_reader *reader,
+                      const struct sim_json_value *value,
+                      const struct sim_json_value *last)
+{
+    const struct sim_json_value *list =
+        sim_json_member(&reader->json, value, "one_of");
+    if (list == NULL || list->kind != SIM_JSON_LIST) {
+        return last == NULL ? value : NULL;
+    }
+    return last == NULL ? sim_json_first(&reader->json, list)
+                        : sim_json_next(&reader->json, last);
+}
+
+bool scenario__duration_range(const struct scenario_reader *reader,
+                              const struct sim_json_value *value, uint64_t *low,
+                              uint64_t *high)
+{
+    const struct sim_json_value *each = NULL;
+    if (value == NULL) {
+        return true;
+    }
+    *low = UINT64_MAX;
+    *high = 0;
+    while ((each = scenario__alternative(reader, value, each)) != NULL) {
+        uint64_t us = 0;
+        const char *text = sim_json_string(each);
+        if (text == NULL ||
+            scenario__quantity(text, SCENARIO_DURATION, SIM_MAX_SCENARIO_US,
+                               &us) != SCENARIO_FITS) {
+            return false;
+        }
+        *low = us < *low ? us : *low;
+        *high = us > *high ? us : *high;
+    }
+    return *low <= *high;
+}
+
+/* Which of the alternatives it is: what "drawn" says, or else the pointer of
+ * the list draws (that of the value itself may have something else to draw). */
+static uint64_t drawn_place(struct scenario_reader *reader,
+                            const struct sim_json_value *value,
+                            const struct sim_json_value *list)
+{
+    const struct sim_json_value *drawn =
+        sim_json_member(&reader->json, value, "drawn");
+    int64_t place = 0;
+    if (drawn == NULL) {
+        struct sim_prng prng = scenario__stream(reader, list);
+        return sim_prng_below(&prng, list->n_values);
+    }
+    if (!sim_json_integer(drawn, &place) || place < 0 ||
+        place >= (int64_t)list->n_values) {
+        sim_json_refuse(
+            &reader->json, drawn,
+            "this is not a position in the list of \"one_of\", counted from 0");
+        return 0;
+    }
+    return (uint64_t)place;
+}
+
+bool scenario__draws(struct scenario_reader *reader,
+                     const struct sim_json_value *value, uint64_t *place)
+{
+    const struct sim_json_value *list =
+        sim_json_member(&reader->json, value, "one_of");
+    if (list == NULL || list->kind != SIM_JSON_LIST || list->n_values == 0) {
+        return false;
+    }
+    *place = drawn_place(reader, value, list);
+    return true;
+}
+
+/* All alternatives are read, for their problems; the drawn one last, for its
+ * value. */
+static void read_one_of(struct scenario_reader *reader,
+                        const struct sim_json_value *value,
+                        const struct sim_key *key, void *out)
+{
+    static const struct sim_keys keys = {2, .names = {"one_of", "drawn"}};
+    static const struct sim_key_type alternatives = {
+        SIM_FORM_LIST,
+        .hint = "write the values to choose from, such as {\"one_of\": [3, 5]}",
+        .if_empty = "this list is empty; write the values to choose from"};
+    const struct sim_json_value *list =
+        sim_json_member(&reader->json, value, "one_of");
+    const struct sim_json_value *drawn = NULL;
+    if (!reader->judged) {
+        scenario__check_names(reader, value, &keys);
+    }
+    if (!scenario__is_list(reader, list, &alternatives) ||
+        list->n_values == 0) {
+        return;
+    }
+    uint64_t place = drawn_place(reader, value, list);
+    const struct sim_json_value *each = sim_json_first(&reader->json, list);
+    for (; each != NULL; each = sim_json_next(&reader->json, each)) {
+        if (each->place == place) {
+            drawn = each;
+        } else if (!reader->judged) {
+            scenario__read(reader, each, key, out);
+        }
+    }
+    scenario__read(reader, drawn, key, out);
+}
+
+void scenario__read_value(struct scenario_reader *reader,
+                          const struct sim_json_value *value,
+                          const struct sim_key *key, void *out)
+{
+    const struct sim_key_type *type = key->type;
+    bool above = reader->choices;
+    reader->choices = sim_key_is_open(key, above);
+    if (!scenario__has(reader, value, "one_of")) {
+        scenario__read(reader, value, key, out);
+    } else if (sim_key_draws(key, above)) {
+        read_one_of(reader, value, key, out);
+    } else {
+        sim_json_refuse(
+            &reader->json, value,
+            "\"one_of\" cannot be used here, only under /nodes, /raft, "
+            "/members, /snapshots, /network, /disk, /clocks, /workload and "
+            "/nemeses, in place of a single value");
+    }
+    reader->choices = above;
+    if (type->check != NULL && type->form < SIM_FORM_LIST) {
+        type->check(reader, value, out);
+    }
+}

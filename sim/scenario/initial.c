@@ -1,0 +1,143 @@
+/* /initial: what is on the disks before the start. */
+#include <inttypes.h>
+
+#include "sim/scenario/reader.h"
+
+/* A term that was refused is 0. */
+void scenario__check_terms(struct scenario_reader *reader,
+                           const struct sim_json_value *value,
+                           const uint64_t *terms)
+{
+    uint64_t before = 0;
+    const struct sim_json_value *each = sim_json_first(&reader->json, value);
+    for (; each != NULL; each = sim_json_next(&reader->json, each)) {
+        uint64_t term = terms[each->place];
+        if (term > 0 && term < before) {
+            sim_json_refuse(
+                &reader->json, each,
+                "terms in a log never decrease, but this one follows %" PRIu64,
+                before);
+        }
+        before = term > 0 ? term : before;
+    }
+}
+
+static void check_log(struct scenario_reader *reader,
+                      const struct sim_json_value *value, void *out)
+{
+    scenario__check_terms(reader, value, ((struct sim_initial *)out)->terms);
+}
+
+static void check_term(struct scenario_reader *reader,
+                       const struct sim_json_value *value, void *out)
+{
+    struct sim_initial *initial = out;
+    if (!scenario__is_sound(reader, value)) {
+        return;
+    }
+    uint64_t last =
+        initial->n_terms > 0 ? initial->terms[initial->n_terms - 1] : 0;
+    const struct sim_json_value *term =
+        sim_json_member(&reader->json, value, "term");
+    if (term == NULL) {
+        initial->hard_state.term = last;
+    } else if (last > initial->hard_state.term) {
+        sim_json_refuse(&reader->json, term,
+                        "the log has an entry of term %" PRIu64
+                        ", so the node's term must be at least that",
+                        last);
+    }
+    if (initial->hard_state.vote != SIM_NONE && initial->hard_state.term == 0) {
+        sim_json_refuse(
+            &reader->json, sim_json_member(&reader->json, value, "vote"),
+            "there are no votes in term 0; add the \"term\" of the vote");
+    }
+}
+
+/* The last entry that two logs share by index and term; 0: none. */
+static uint32_t last_common(const struct sim_initial *a,
+                            const struct sim_initial *b)
+{
+    uint32_t i = a->n_terms < b->n_terms ? a->n_terms : b->n_terms;
+    while (i > 0 && a->terms[i - 1] != b->terms[i - 1]) {
+        i--;
+    }
+    return i;
+}
+
+/* Log Matching: logs that share an entry are the same up to it. */
+static void check_logs(struct scenario_reader *reader,
+                       const struct sim_json_value *log,
+                       const struct sim_initial *before,
+                       const struct sim_initial *initial)
+{
+    uint32_t common = last_common(before, initial);
+    uint32_t i = common;
+    while (i > 0 && before->terms[i - 1] == initial->terms[i - 1]) {
+        i--;
+    }
+    if (i > 0) {
+        sim_json_refuse(
+            &reader->json, log,
+            "this log contradicts that of node %" PRIu32
+            ": both have entry %" PRIu32 " of term %" PRIu64
+            ", so they must be the same up to it, but entry %" PRIu32
+            " is of term %" PRIu64 " there and %" PRIu64 " at node %" PRIu32,
+            before->node, common, before->terms[common - 1], i,
+            before->terms[i - 1], initial->terms[i - 1], initial->node);
+    }
+}
+
+/* Logs are compared only up to the first problem. */
+static void check_disks(struct scenario_reader *reader,
+                        const struct sim_json_value *value, void *out)
+{
+    const struct sim_initial *disks = ((struct sim_scenario *)out)->initial;
+    bool seen[SIM_MAX_NODES + 1] = {false};
+    size_t sound_until = scenario__first_problem(reader, value);
+    size_t problems = reader->json.n_problems;
+    const struct sim_json_value *each = sim_json_first(&reader->json, value);
+    for (; each != NULL && !reader->judged;
+         each = sim_json_next(&reader->json, each)) {
+        const struct sim_initial *disk = &disks[each->place];
+        scenario__check_twice(reader,
+                              sim_json_member(&reader->json, each, "node"),
+                              disk->node, seen);
+        bool is_sound =
+            each->end <= sound_until && reader->json.n_problems == problems;
+        for (uint32_t i = 0; i < each->place && is_sound; i++) {
+            check_logs(reader, sim_json_member(&reader->json, each, "log"),
+                       &disks[i], disk);
+        }
+    }
+}
+
+static const struct sim_key_type log_terms = {
+    SIM_FORM_LIST, .item = &scenario__count,
+    .array = SIM_ARRAY(struct sim_initial, terms), .hint = SCENARIO_TERMS_HINT,
+    .check = check_log};
+
+#define AT(field) SIM_FIELD(struct sim_initial, field)
+
+static const struct sim_key disk_keys[] = {
+    {"node", &scenario__node, AT(node), .required = true,
+     .text = "The node with this disk."},
+    {"term", &scenario__count, AT(hard_state.term),
+     .otherwise = "the term of its last entry", .text = "The node's term."},
+    {"vote", &scenario__node, AT(hard_state.vote), .otherwise = "none",
+     .text = "The node that it voted for in this term."},
+    {"log", &log_terms, .min = 1,
+     .text = "The terms of its entries, which never decrease: `[1, 1, 4]`."},
+    {.with = scenario__comment},
+    {0},
+};
+
+static const struct sim_key_type initial_disk = {
+    SIM_FORM_OBJECT, .keys = disk_keys, .check = check_term};
+
+const struct sim_key_type scenario__initial = {
+    SIM_FORM_LIST, .item = &initial_disk,
+    .array = SIM_ARRAY(struct sim_scenario, initial),
+    .hint = "write the contents of the disks, such as [{\"node\": 1, \"term\": "
+            "8, \"log\": [1, 1, 4]}]",
+    .check = check_disks};
