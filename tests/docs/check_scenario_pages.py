@@ -4,7 +4,7 @@
     check_scenario_pages.py RAFTSIM
 
 - Each key of the JSON Schema occurs in `raftsim help scenario` and in
-  scenarios/FORMAT.md.
+  scenarios/FORMAT.md: neither leaves out a table.
 - Each key of the schema has one description. Editors show the first they find, and look
   below "$ref" and "anyOf" before they look beside it.
 - Each JSON example in scenarios/*.md runs as it expects. It is a whole scenario, or some
@@ -74,34 +74,23 @@ def check_descriptions(schema: object, root: dict[str, Any], place: str = "") ->
     return bad
 
 
-def keys_in_page(text: str) -> set[str]:
-    """Those that stand alone in code, as in `at`, or as a key of JSON."""
-    code = re.findall(r"```.*?```|`[^`\n]+`", text, re.S)
-    found = {part.strip('`"') for part in code}
-    for part in code:
-        found |= set(re.findall(r'"([$\w]+)":', part))
-    return found
-
-
-def keys_in_help(text: str) -> set[str]:
-    """Those in quotes, and those that begin a line, alone or in a list."""
-    found = set(re.findall(r'"([$\w]+)"', text))
-    for names in re.findall(r"^ +(\w+(?:, \w+)*)(?:  | when |$)", text, re.M):
-        found |= set(names.split(", "))
-    return found | set(re.findall(r"\w+_\w+", text))
+def keys_in(text: str) -> set[str]:
+    """Those that begin a line of the help or a row of a table, and those of JSON."""
+    found = re.findall(r"^(?:\| `(?:\w+\.)?| {4}| {6})([$\w]+)(?:`|  |$)", text, re.M)
+    return set(found) | set(re.findall(r'"([$\w]+)":', text))
 
 
 def check_keys(raftsim: str) -> int:
     schema = json.loads(SCHEMA.read_text(encoding="utf-8"))
     keys = keys_of(schema)
-    page = keys_in_page(FORMAT.read_text(encoding="utf-8"))
+    page = keys_in(FORMAT.read_text(encoding="utf-8"))
     shown = subprocess.run(
         [raftsim, "help", "scenario"], capture_output=True, text=True, check=True
     ).stdout
     bad = 0
     for place, known in (
         (str(FORMAT), page),
-        ("raftsim help scenario", keys_in_help(shown)),
+        ("raftsim help scenario", keys_in(shown)),
     ):
         for key in sorted(keys - known):
             print(f"{place} lacks the key {key!r} of {SCHEMA}")

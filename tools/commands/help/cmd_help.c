@@ -134,7 +134,8 @@ static const struct option_row options[] = {
      .type = &option_flag,
      .offset = offsetof(struct command, markdown),
      .help = "Print the table that the manual has for PAGE, as Markdown. "
-             "Without PAGE, it is that of all options."},
+             "Without PAGE, it is that of all options. The page 'scenario' "
+             "has several: write the name of one after it."},
     {.name = "complete",
      .type = &option_flag,
      .offset = offsetof(struct command, complete),
@@ -172,19 +173,24 @@ static enum exit_code cmd_help(const struct command_line *line)
                       line->operands, stdout);
         return EXIT_AS_EXPECTED;
     }
-    if (line->n_operands > 1) {
-        options_complain(NULL, "help shows one page at a time");
-        return EXIT_BAD_INPUT;
-    }
     const struct help_topic *topic =
         line->n_operands > 0 ? help_find(help_topics, line->operands[0])
                              : &help_overview;
+    bool names_table =
+        command->markdown && topic != NULL && topic->table != NULL;
+    if (line->n_operands > (names_table ? 2 : 1)) {
+        options_complain(NULL, "help shows one page at a time");
+        return EXIT_BAD_INPUT;
+    }
     if (topic == NULL) {
         help_refuse(line->operands[0], false);
         return EXIT_BAD_INPUT;
     }
     if (!command->markdown) {
         help_print(topic, command->man ? &help_as_man : &help_as_text, stdout);
+    } else if (names_table) {
+        const char *name = line->n_operands > 1 ? line->operands[1] : "";
+        return topic->table(name, stdout) ? EXIT_AS_EXPECTED : EXIT_BAD_INPUT;
     } else if (topic->markdown != NULL) {
         topic->markdown(stdout);
     } else {

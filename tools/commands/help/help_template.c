@@ -4,8 +4,13 @@
 /* tools/nodes/template.py, from tools/cli/embed.py. */
 extern const char help_template_text[];
 
+static void print_template(FILE *out)
+{
+    fputs(help_template_text, out);
+}
+
 const struct help_topic help_template = {
     .name = "template",
     .purpose = "a small Raft in Python that --node runs, to copy and change",
-    .verbatim = help_template_text,
+    .verbatim = print_template,
 };

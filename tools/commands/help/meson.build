@@ -6,5 +6,8 @@ command_sources += files(
   'help_schema.c',
   'help_situations.c',
   'help_template.c',
+  'key_tables.c',
+  'key_words.c',
+  'schema_parts.c',
   'topics.c',
 )

@@ -1,0 +1,26 @@
+/* The reference tables of the scenario format, made from the rows of
+ * sim/scenario/keys.h: for `raftsim help scenario` and scenarios/FORMAT.md. */
+#ifndef TOOLS_KEY_TABLES_H
+#define TOOLS_KEY_TABLES_H
+
+#include "sim/scenario/keys.h"
+#include "tools/cli/help.h"
+
+enum key_listing {
+    KEYS_OUTLINE, /* the keys of an object, without those below them */
+    KEYS_ALL,     /* with them */
+    KEYS_WORDS,   /* the words that a key can have */
+    KEYS_EVENTS,
+    KEYS_MACHINE_ACTIONS,
+    KEYS_NETWORK_ACTIONS,
+    KEYS_MEMBER_ACTIONS,
+    KEYS_CLIENT_ACTIONS,
+};
+
+/* Prints what is at `path` (see sim_key_find()), after a paragraph unless that
+ * is NULL. If `format` is NULL, prints the table alone, as Markdown. */
+void key_table_print(const char *path, enum key_listing listing,
+                     const char *introduction, const struct help_format *format,
+                     FILE *out);
+
+#endif

@@ -1,0 +1,25 @@
+/* What the schema and the manual both say of a key of the scenario format,
+ * made from its row (sim/scenario/keys.h). */
+#ifndef TOOLS_KEY_WORDS_H
+#define TOOLS_KEY_WORDS_H
+
+#include <cjson/cJSON.h>
+
+#include "sim/base/text.h"
+#include "sim/scenario/keys.h"
+
+/* What the manual calls a value of this form. */
+const char *key_form_name(enum sim_form form);
+
+/* The default as a scenario would write it, to be deleted; NULL if there is no
+ * such value. `owner` is the type of the object that has the key. */
+cJSON *key_default(const struct sim_key *key, const struct sim_key_type *owner);
+
+/* "64KiB", or a number if there is no such unit; to be deleted. */
+cJSON *key_size(uint64_t bytes);
+
+/* Appends a row's text without its Markdown: a link becomes its words, and a
+ * name in backticks gets quotation marks. */
+void key_put_plain(struct sim_text *text, const char *markdown);
+
+#endif

@@ -1,0 +1,23 @@
+/* The parts of the JSON Schema that rows cannot give: how single values are
+ * written, and what the reader checks across keys in code. Trees are the
+ * caller's to delete. */
+#ifndef TOOLS_SCHEMA_PARTS_H
+#define TOOLS_SCHEMA_PARTS_H
+
+#include <cjson/cJSON.h>
+
+#include "sim/scenario/keys.h"
+
+/* Of a form that is neither made of others nor described by its row alone. */
+cJSON *schema_of_form(enum sim_form form);
+
+/* Of a "one_of"; the "items" of its list are missing. */
+cJSON *schema_of_choice(void);
+
+/* What else holds for an object or a list of this type; NULL: nothing. */
+cJSON *schema_across_keys(const struct sim_key_type *type);
+
+/* Whether the reader knows this key of the type only in order to refuse it. */
+bool schema_leaves_out(const struct sim_key_type *type, const char *name);
+
+#endif
