@@ -38,7 +38,7 @@ struct sim_epoch *sim_timeline_draft(struct sim_timeline *timeline,
                                      uint64_t now_us)
 {
     size_t size = epoch_size(timeline);
-    if (timeline->is_bounded && timeline->count > 2 * SIM_TIMELINE_RECENT) {
+    if (timeline->is_bounded && timeline->count / 2 > SIM_TIMELINE_RECENT) {
         memmove(timeline->epochs, slot(timeline, SIM_TIMELINE_RECENT),
                 (timeline->count - SIM_TIMELINE_RECENT) * size);
         timeline->count -= SIM_TIMELINE_RECENT;

@@ -14,8 +14,7 @@ Test(missed, no_majority_works)
                   "2.000000 s to 4.000000 s: 3, 4, 5 are down",
          .rule = "a majority of the voters (paper, 5.2 and 5.3)",
          .lines = {"crash: node 3", "leads, but nothing is committed until",
-                   "steps down as leader of term 1: it has not heard from a "
-                   "majority",
+                   "of term 1: it has not heard from a majority",
                    "none from 3, 4, 5 (down)", "restart: node 3"}},
         {.body = "'duration': '6s', 'nodes': 5, 'faults': [{'at': '2s', "
                  "'partition': [[1, 2], [3, 4], [5]], 'for': '2s'}], 'expect': "

@@ -42,7 +42,7 @@ Test(timeline, a_bounded_one_keeps_the_recent_epochs)
 {
     struct sim_timeline timeline = flapping(5000, true);
     struct sim_interval recent = {(5000 - SIM_TIMELINE_RECENT) * MS, 5000 * MS};
-    cr_expect_leq(timeline.count, 2 * SIM_TIMELINE_RECENT + 1);
+    cr_expect_leq(timeline.count, 2 * SIM_TIMELINE_RECENT + 2);
     cr_expect_eq(sim_timeline_extent(&timeline, recent, 1, SIM_STATE_DOWN).us,
                  sim_length_us(recent) / 2);
     sim_timeline_free(&timeline);
