@@ -12,9 +12,16 @@ squeeze() {
     sed 's/  */ /g; s/^ //; s/ $//'
 }
 
-# pick [OPTION...] PATTERN: the lines of the input that a case is about.
+# tests/regenerate does not write this into a transcript: the case has to be mended.
+unexpected() {
+    echo "UNEXPECTED: $*" >&2
+    return 1
+}
+
+# pick [OPTION...] PATTERN: the lines of the input that a case is about, as grep -E
+# finds them. There has to be one; to see that there is none, use grep -c.
 pick() {
-    squeeze | grep -aE "$@"
+    squeeze | grep -aE "$@" | squeeze || unexpected "nothing matches $*"
 }
 
 # The input as one line, for a sentence that is wrapped.
@@ -26,4 +33,53 @@ unwrap() {
 # Leaves a case of thousands of runs out of the quick tests under sanitizers.
 slow() {
     [ -z "${WITHOUT_SLOW-}" ] || exit 80
+}
+
+# refused COMMAND...: prints what it says, without the hint at the help. It has to
+# exit with 2, for wrong usage or input.
+refused() {
+    "$@" 2>&1 | sed "/^Try 'raftsim help/d"
+    local code=$?
+    [ "$code" = 2 ] || unexpected "exit code $code"
+}
+
+# The value of each member KEY in JSON on one line, if it is no list or object.
+members() { # KEY...
+    local keys=$*
+    pick -o "\"(${keys// /|})\":(\"[^\"]*\"|[-0-9a-z]+)"
+}
+
+# Why the build leaves a part out; nothing if it does not.
+left_out() { # PURPOSE
+    sed -n "s/^$1|[^|]*|//p" ../build/left-out.txt
+}
+
+# in_background COMMAND...: as at a terminal. A script would have it ignore Ctrl-C.
+in_background() {
+    env --default-signal=INT,HUP "$@" &
+}
+
+# await COMMAND...: waits until it succeeds.
+await() {
+    until "$@" 2>/dev/null; do
+        sleep 0.02
+    done
+}
+
+# Sends a signal to the last command in the background, and has its exit code.
+interrupt() { # [SIGNAL]
+    kill "-${1:-INT}" $!
+    wait $!
+}
+
+# Whether the process is gone whose number is in the file.
+has_ended() { # FILE
+    sleep 0.2
+    ! kill -0 "$(cat "$1")" 2>/dev/null
+}
+
+# Leaves a case out under sanitizers, which need more address space than a limit
+# would leave them.
+unless_sanitized() {
+    [ -z "${SANITIZES-}" ] || exit 80
 }

@@ -70,6 +70,15 @@ The runner of transcripts and the checker of generated blocks fail when they sho
   [1]
   $ cmp before x.t
 
+## An update does not write that a filter found nothing, or a refusal did not come
+
+  $ printf '## a\n  $ echo a | pick b\n## b\n  $ refused true\n' | tee before >x.t
+  $ run --update x.t | pick UNEXPECTED
+  + UNEXPECTED: nothing matches b
+  + UNEXPECTED: exit code 0
+  [1]
+  $ cmp before x.t
+
 ## A generated block that is out of date fails, until it is written anew
 
   $ printf '%s\n' a '<!-- generated: echo new -->' old '<!-- end -->' z >x.md

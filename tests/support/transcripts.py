@@ -9,6 +9,7 @@ that ends with `exit 80` is left out. tests/README.md tells what a case finds th
 import argparse
 import difflib
 import os
+import re
 import sys
 import tempfile
 from concurrent.futures import ProcessPoolExecutor
@@ -23,6 +24,7 @@ TITLE = b"## "
 INDENT = b"  "
 COMMAND = (b"  $ ", b"  > ")
 LAST = [b"  $ echo finished\n", b"  finished\n"]
+UNEXPECTED = b"  UNEXPECTED: "  # see helpers.sh
 PATIENCE_S = 900  # for one case, under sanitizers
 
 # cram writes the script to standard input, where a command could read it away.
@@ -107,7 +109,8 @@ class Outcome(NamedTuple):
 def run(case: Case, build: Path) -> Outcome | None:
     """None: the case is left out."""
     written = case.prelude + case.lines
-    with tempfile.TemporaryDirectory(prefix="transcript-") as folder:
+    # The workers of a sweep that was killed may still be writing there.
+    with tempfile.TemporaryDirectory(ignore_cleanup_errors=True) as folder:
         scratch = Path(folder)
         # Paths through these are the same on every machine, and need no quotes.
         for name in "scenarios", "tests", "tools":
@@ -128,6 +131,13 @@ def run(case: Case, build: Path) -> Outcome | None:
     return Outcome(lines[1:], True)
 
 
+def exit_codes(lines: list[bytes]) -> list[list[bytes]]:
+    return [
+        [line for line in output if re.fullmatch(rb" *\[\d+\]\n", line)]
+        for _, output in split(lines)
+    ]
+
+
 def report(case: Case, outcome: Outcome) -> None:
     print(f"[FAIL] {case.name()}" + ("" if outcome.finished else ": the shell ended"))
     written, came = (
@@ -138,9 +148,13 @@ def report(case: Case, outcome: Outcome) -> None:
 
 
 def rewrite(case: Case, outcome: Outcome) -> bool:
-    """Puts the new output into the file, unless the fault is in the prelude."""
+    """Puts the new output into the file, unless the case would test less with it."""
     size = len(case.prelude)
-    if not outcome.finished or outcome.lines[: size + 1] != case.prelude + case.lines[:1]:
+    if (
+        not outcome.finished
+        or outcome.lines[: size + 1] != case.prelude + case.lines[:1]
+        or any(line.startswith(UNEXPECTED) for line in outcome.lines)
+    ):
         return False
     old, new = b"".join(case.lines), b"".join(outcome.lines[size:])
     case.file.write_bytes(case.file.read_bytes().replace(old, new, 1))
@@ -172,7 +186,8 @@ def main() -> int:
             if outcome.finished and outcome.lines == case.prelude + case.lines:
                 passing += 1
             elif options.update and rewrite(case, outcome):
-                print(f"rewritten: {case.name()}")
+                same = exit_codes(outcome.lines) == exit_codes(case.prelude + case.lines)
+                print(f"rewritten{'' if same else ', OTHER EXIT CODES'}: {case.name()}")
                 passing += 1
             else:
                 report(case, outcome)

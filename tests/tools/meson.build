@@ -5,7 +5,9 @@ units += {'tools': files(
   'test_plan.c',
   'test_pool.c',
   'test_pool_limits.c',
+  'test_program_child.c',
   'test_progress_bar.c',
   'test_ranges.c',
   'test_request.c',
+  'test_start_from.c',
 )}

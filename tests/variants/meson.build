@@ -1,6 +1,6 @@
 # Variants of the toy Raft in tests/nodes: wrong ones, which the checks have to
 # find, and right ones that do things in another way than raft/, which they must
-# not accuse. Each is a patch; tests/variants/test_variants.c says what is expected.
+# not accuse. Each is a patch; variants.t says what is expected.
 variants = [
   'alone-without-a-vote',
   'batches',
@@ -33,16 +33,8 @@ endforeach
 
 variants_folder = meson.current_build_dir()
 
-test('variants',
-  executable('test_variants', 'test_variants.c', '../commands/shell_harness.c',
-    dependencies: [sim, criterion],
-  ),
+test('variants', cram, args: [transcripts, files('variants.t')],
   depends: [raftsim] + variant_nodes,
-  env: {
-    'RAFTSIM': raftsim.full_path(),
-    'RAFTSIM_SOURCE': meson.project_source_root(),
-    'VARIANTS': meson.current_build_dir(),
-  },
   suite: ['variants', 'criterion'],
   timeout: 600,
 )

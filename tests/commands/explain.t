@@ -1,0 +1,162 @@
+`raftsim explain` as a command: what it tells, what it refuses, how it ends.
+
+  $ lease() { raftsim explain ../scenarios/lease-beyond-drift.json "$@"; }
+  $ explain() { scenario "$1" | raftsim explain - "${@:2}"; }
+  $ unmet='"expect": {"commits_at_least": 1000000}'
+
+## It tells the way to a violation
+
+  $ lease >out
+  $ pick ', seed 1$|^time, s|^To see' <out
+  ../scenarios/lease-beyond-drift.json, seed 1
+  time, s step node
+  To see the whole run: raftsim run ../scenarios/lease-beyond-drift.json --seed 1 --trace -
+  $ unwrap <out | pick -o -e '1 becomes leader of term 1 with an empty log, elected' \
+  >   -e '-- isolate: 1 \(4 links\) \(/faults/1\): the network is' -e 'already leads term 2' | uniq
+  1 becomes leader of term 1 with an empty log, elected
+  -- isolate: 1 (4 links) (/faults/1): the network is
+  already leads term 2
+  $ pick -A 1 --no-group-separator '^(What was violated|The property says|The rule$|Broken in)' <out
+  What was violated, in step 3114
+  Linearizability (dissertation, 6.3 and 6.4) was violated (checked at
+  The property says
+  The results that clients got fit one order of all operations, in which each
+  The rule
+  A lease lasts no longer than other servers certainly refuse to elect another
+  Broken in
+  Step 1010, node 1: answers the lease read of client 12 as leader in term 1
+  $ tr -d '\n -~' <out | wc -c
+  0
+  $ lease --all | pick -o 'becomes leader of term 2|left out'
+  becomes leader of term 2
+  $ lease --seed 2 | pick ', seed 2$'
+  ../scenarios/lease-beyond-drift.json, seed 2
+
+## It prints JSON
+
+  $ lease --json >out; wc -l <out
+  1
+  $ pick -o '"property":"linearizability","check":"' <out
+  "property":"linearizability","check":"
+  $ pick -o '"steps":\[\{"step":[0-9]+,"time_us":[0-9]+,"node":[0-9]+,' <out
+  "steps":[{"step":13,"time_us":5095,"node":1,
+  $ pick -o '"node":null,"breach":false,"text":"isolate: 1 ' <out
+  "node":null,"breach":false,"text":"isolate: 1
+  $ pick -o '"first_breach":\{"step":[0-9]+,|"rule":"[a-z_]+","role":"[a-z]+","input":"[a-z]+"\}' <out
+  "rule":"lease_excludes_leaders","role":"leader","input":"read"}
+  "first_breach":{"step":1010,
+  "rule":"lease_excludes_leaders","role":"leader","input":"read"}
+  $ explain "$unmet" --json | pick -o '"violation":null,"property":null,"unmet":\[\{"pointer":"[^"]*",'
+  "violation":null,"property":null,"unmet":[{"pointer":"/expect/commits_at_least",
+  [1]
+
+## It tells when the failure was decided
+
+Which server is elected is up to chance until one is; a million commits are out of
+reach, whatever chance does.
+
+  $ when() {
+  >   echo '{"description": "x", "duration": "400ms", "expect": {'"$1"'}}' |
+  >   raftsim explain - --when "${@:2}"
+  > }
+  $ when '"leader": 2' | pick 'whatever chance does|(^| )0.000000 s 100%'
+  From 0.000001 s on, it fails whatever chance does.
+  [1]
+  $ when '"commits_at_least": 1000000' | pick 'whatever chance does'
+  So the faults alone lead to it, whatever chance does.
+  [1]
+  $ when '"commits_at_least": 1000000' --json | pick -o '"decided":[^}]*\},'
+  "decided":{"always_us":0,"tries":40,"moments":[{"time_us":0,"failed":40},
+  [1]
+
+## It draws a sequence diagram
+
+  $ lease --format mermaid >out; head -n 1 out
+  sequenceDiagram
+  $ pick 'participant n1' <out
+  participant n1 as node 1
+  $ unwrap <out | pick -o 'n2->>n3: vote_response Note over n3: ' | uniq
+  n2->>n3: vote_response Note over n3:
+  $ unwrap <out | pick -o 'rect rgba\(255, 0, 0, 0.15\) Note over n1: [0-9.]+ s: ' | sed -n 1p
+  rect rgba(255, 0, 0, 0.15) Note over n1: 1.220621 s:
+  $ pick -o ',n3: Linearizability' <out
+  ,n3: Linearizability
+  $ lease --format json | cut -c 1-8
+  {"file":
+  $ refused lease --format xml
+  raftsim: unknown format 'xml'
+
+What would end a statement, or begin markup, is written as a number.
+
+  $ sed 's/#[0-9]*;//g; s/<br.>//g' out | grep -c '[;<&`]'
+  0
+  [1]
+
+## It says so where there is nothing to explain
+
+  $ explain '' | pick Nothing
+  Nothing to explain: the run is as expected.
+  [1]
+  $ explain '"nemeses": [{"every": "9s", "for": "1s", "crash": "a node"}]' --without /nemeses/0 |
+  > pick Nothing
+  Nothing to explain: the run is as expected.
+  [1]
+  $ explain "$unmet" |
+  > pick -o '^What was expected|^/expect.* saw |^In the way: leaders were asked for only |^To see the whole run: '
+  What was expected
+  /expect/commits_at_least: expected at least 1000000 commits, saw
+  In the way: leaders were asked for only
+  To see the whole run:
+  [1]
+  $ explain '"expect": {"progress_within": "1us"}' | pick -o 'In the way: no election timeout had expired \(' | uniq
+  In the way: no election timeout had expired (
+
+## It shows the remarks of the run
+
+  $ idle='"faults": [{"at": "9ms", "resume": 1}]'
+  $ explain "$unmet, $idle" | pick -A 1 ^Remarks
+  Remarks:
+  /faults/0: the step "resume" had no effect: no node that it selected was paused
+  [1]
+  $ explain "$idle" | pick -A 1 ^Remarks
+  Remarks:
+  /faults/0: the step "resume" had no effect: no node that it selected was paused
+  [1]
+  $ explain "$idle" --json | pick -o '"remarks":\[\{"id":"[a-z_]*","pointer":"[^"]*",'
+  "remarks":[{"id":"no_effect","pointer":"/faults/0",
+  [1]
+
+## It refuses what is wrong
+
+  $ refused raftsim explain
+  raftsim: explain needs exactly one failure or scenario file
+  $ refused raftsim explain a b
+  raftsim: explain needs exactly one failure or scenario file
+  $ refused raftsim explain /nowhere
+  raftsim: /nowhere: No such file or directory
+  $ echo '{}' | refused raftsim explain -
+  standard input:1:1: the key "description" is missing
+  $ refused lease --seed x
+  raftsim: --seed 'x': expected a number from 0 to 18446744073709551615, decimal or 0x hexadecimal
+  $ refused lease --everything
+  raftsim: unknown option '--everything'
+  $ refused lease --without /nemeses/0
+  raftsim: --without /nemeses/0: ../scenarios/lease-beyond-drift.json has no nemeses to leave out
+  $ refused raftsim explian
+  raftsim: unknown command 'explian', did you mean 'explain'?
+
+## It has a page, and its options may be shortened
+
+  $ raftsim explain --help | pick -A 1 '^NAME'
+  NAME
+  raftsim explain - show the few steps that led to a failure
+  $ raftsim help explain | pick -A 1 '^EXIT STATUS'
+  EXIT STATUS
+  0 A violation or a broken contract was explained, or the last steps
+  $ raftsim help | pick '^explain '
+  explain show the few steps that led to a failure
+  $ lease --see 1 --all | pick ', seed 1$'
+  ../scenarios/lease-beyond-drift.json, seed 1
+  $ lease --al | grep -c 'left out'
+  0
+  [1]

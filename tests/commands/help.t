@@ -1,0 +1,128 @@
+The command tells what it is, what it takes, and what was wrong with a line.
+
+## It says what it is
+
+  $ raftsim --version 2>/dev/null
+  raftsim *.*.* (glob)
+  $ raftsim -V 2>/dev/null
+  raftsim *.*.* (glob)
+  $ raftsim --help | pick SYNOPSIS
+  SYNOPSIS
+  $ raftsim help | pick COMMANDS
+  COMMANDS
+  $ raftsim help run | pick -o -e '--(max-steps N|seeds A\.\.B)' | sort -u
+  --max-steps N
+  --seeds A..B
+  $ raftsim run --help | pick 'EXIT STATUS'
+  EXIT STATUS
+  $ raftsim help check | pick '^raftsim check FILE'
+  raftsim check FILE... [--json]
+  $ raftsim check -h | pick SYNOPSIS
+  SYNOPSIS
+  $ raftsim help scenario | pick -o election_timeout | uniq
+  election_timeout
+  $ raftsim help situations | grep -x -e Elections -e '    split_vote'
+  Elections
+      split_vote
+  $ raftsim help --help | pick -o 'raftsim help' | uniq
+  raftsim help
+
+## Each option on a page is known to its command
+
+A command refuses an option that is on its page and that it does not know, but says
+nothing: no other mistake is silent.
+
+  $ for command in $(raftsim help --complete -- '' | cut -f1); do
+  >   for option in $(raftsim help --complete -- $command -- | cut -f1); do
+  >     count=$((count + 1))
+  >     said=$(raftsim $command $option=x 2>&1)
+  >     case $said in *'takes no argument'*) said=$(raftsim $command $option 2>&1) ;; esac
+  >     [ -n "$said" ] || echo "$command $option: not known"
+  >   done
+  > done
+  $ [ $count -gt 60 ]
+
+## It completes words
+
+  $ complete() { raftsim help --complete -- "$@" 2>/dev/null | sed 's/\t/ | /; s/ $//'; }
+  $ complete sw
+  sweep | run many seeds in parallel, isolated from each other
+  $ complete run --se | pick -o '^--seeds \|'
+  --seeds |
+  $ complete run --node '' | pick '^(builtin|<)'
+  builtin | Raft implementation
+  <file>
+  $ complete run --trace-format=e
+  --trace-format=etcd-tla |
+  $ complete run --trace-format = e
+  etcd-tla |
+  $ complete run -s 7 '' | pick '^<'
+  <json>
+  $ complete sweep -f ''
+  <directory>
+  $ complete help sit
+  situations | coverage points: what a run can reach
+  $ complete nothing x
+  $ raftsim help --complete | grep -c $'^run\t'
+  1
+
+## It explains wrong usage
+
+  $ refused raftsim
+  raftsim: no command given
+  $ refused raftsim runn
+  raftsim: unknown command 'runn', did you mean 'run'?
+  $ refused raftsim --verison
+  raftsim: unknown option '--verison', did you mean '--version'?
+  $ refused raftsim schema
+  raftsim: unknown command 'schema'; to print the page of that name, use 'raftsim help schema'
+  $ refused raftsim ../scenarios/figure-8.json
+  raftsim: unknown command '../scenarios/figure-8.json'; to run that scenario, use 'raftsim run ../scenarios/figure-8.json'
+  $ refused raftsim help chekc
+  raftsim: unknown help page 'chekc', did you mean 'check'?
+  $ refused raftsim help run check
+  raftsim: help shows one page at a time
+  $ refused raftsim run
+  raftsim: run needs a scenario file, or a folder of them
+  $ refused raftsim check
+  raftsim: check needs a scenario file, or a folder of them
+  $ run() { scenario | raftsim run - "$@"; }
+  $ refused run --see 7
+  raftsim: option '--see' is ambiguous: --seed --seeds
+  $ refused run --sede 7
+  raftsim: unknown option '--sede', did you mean '--seed'?
+  $ refused run -x
+  raftsim: unknown option '-x'
+  $ refused run --json=yes
+  raftsim: option '--json' takes no argument
+  $ refused run --seed
+  raftsim: option '--seed' needs an argument: N
+  $ refused run --json --trace -
+  raftsim: --json and --trace - both write to standard output; give --trace a file
+
+A trace for etcd's specification holds one run; JSON Lines hold many.
+
+  $ refused run --trace-format etcd-tla --seeds 1..2
+  raftsim: --trace-format etcd-tla is for a single run; give one FILE, without --seeds and --until-failure
+  $ refused run --trace-format etcd-tla --until-failure --max-steps 1
+  raftsim: --trace-format etcd-tla is for a single run; give one FILE, without --seeds and --until-failure
+  $ refused run - --trace-format etcd-tla
+  raftsim: --trace-format etcd-tla is for a single run; give one FILE, without --seeds and --until-failure
+  $ run --trace - --trace-format etcd-tla | pick -o InitState | uniq
+  InitState
+  $ run --trace - --trace-format jsonl --seeds 1..2 | grep -c '"record":"run"'
+  2
+
+## Options stand anywhere, and may be shortened
+
+  $ scenario | raftsim run - --seed 7 | pick 'seed 7'
+  standard input, seed 7
+  $ scenario | raftsim run - -s7 | pick 'seed 7'
+  standard input, seed 7
+  $ scenario | raftsim run --seed=7 -- - | pick 'seed 7'
+  standard input, seed 7
+  $ scenario | raftsim run - --max-s=10 | pick UNDECIDED
+  UNDECIDED: stopped by --max-steps
+  [1]
+  $ refused raftsim run - --see=7
+  raftsim: option '--see' is ambiguous: --seed --seeds

@@ -1,0 +1,17 @@
+Saved failures are read back, however long the run was.
+
+## A failure of twice the size that a scenario may have is replayed and explained
+
+  $ slow
+  $ echo '{"description": "long", "duration": "300s", "expect": {"commits_at_least": 9000000}}' >long.json
+  $ raftsim sweep long.json --seeds 1..1 -j 1 --failures f &>/dev/null
+  [1]
+  $ [ $(wc -c <f/long-1.json) -gt 8388608 ]
+  $ raftsim replay f/long-1.json | pick -o 'at least 9000000 commits' | uniq
+  at least 9000000 commits
+  [1]
+  $ raftsim explain - <f/long-1.json | pick -o 'at least 9000000 commits' | uniq
+  at least 9000000 commits
+  [1]
+  $ refused raftsim check f/long-1.json
+  raftsim: f/long-1.json: larger than 8 MiB, the limit for a scenario

@@ -1,0 +1,74 @@
+etcd's Raft library as a node, where Go was there to build it.
+
+  $ missing=$(left_out etcd)
+  $ run() { raftsim run "../scenarios/$1.json" --node etcd "${@:2}" 2>&1; }
+  $ needs_etcd() { [ -z "$missing" ] || exit 80; }
+
+## It runs, or says why not
+
+  $ says=${missing:+built without this adapter: .*$missing}
+  $ { run first-election || true; } | grep -c "${says:-AS EXPECTED}"
+  1
+  $ library="for etcd's Raft library 3.4"
+  $ raftsim help nodes | unwrap | grep -cF "${missing:-$library}"
+  1
+
+## It does what scenarios ask for
+
+  $ needs_etcd
+  $ for name in leader-crash nodes-1 power-loss chained add-server snapshot-install \
+  >     transfer reads-from-followers lease-reads; do
+  >   run $name | tail -n 3
+  > done | grep -c 'AS EXPECTED'
+  9
+
+## It is held to the rules that it shows
+
+It shows what came of several messages late, and changes members at the commit: neither
+is held against it. What it does wrong is.
+
+  $ needs_etcd
+  $ run swarm-hosts --rules --seeds 3..6 | grep -c 'breaks the rule'
+  0
+  [1]
+  $ for name in leader-crash power-loss add-server snapshot-install transfer \
+  >     reads-from-followers swap-all-members; do
+  >   run $name --rules | tail -n 3
+  > done | grep -c 'AS EXPECTED'
+  7
+  $ run nodes-9-churn --rules | pick -o 'at once, though no majority has answered'
+  at once, though no majority has answered
+  [1]
+  $ raftsim explain ../scenarios/etcd/removed-leader-votes.json --node etcd |
+  > pick -o '1 of 2 voters; these are the members' | uniq
+  1 of 2 voters; these are the members
+
+## It does what was found in it
+
+See scenarios/etcd/README.md.
+
+  $ needs_etcd
+  $ raftsim run ../scenarios/etcd/*.json --node etcd 2>&1 | tail -n 1
+  12 of 12 scenarios as expected
+  $ run etcd/snapshot-ignored | unwrap | pick -o '2 answers, but its log has ended .{1,99} up to entry [0-9]+' | uniq
+  2 answers, but its log has ended with entry 61 of term 2 since 0.496687 s; it has been sent a snapshot up to entry 118
+  $ run etcd/dies/snapshot-unfinished | pick -o '^panic: unexpected error getting unapplied entries' | uniq
+  panic: unexpected error getting unapplied entries
+  [3]
+  $ run etcd/dies/elected-after-removal | pick -o '^panic: .*nil pointer dereference' | uniq
+  panic: runtime error: invalid memory address or nil pointer dereference
+  [3]
+
+## It repeats a run
+
+Its timeouts come from the seed, and no order from a map in Go: alone, after other runs,
+and in workers.
+
+  $ needs_etcd
+  $ run leader-crash --double-check 1 | pick twice
+  double check run twice, identical in every step
+  $ run add-server --seed 4 --json | members hash >alone
+  $ run add-server --seeds 3..4 --json | members hash | tail -n 1 | cmp - alone
+  $ raftsim sweep ../scenarios/transfer.json --node etcd --seeds 1..2 -j 2 --double-check 1 2>/dev/null |
+  > pick 'runs as expected'
+  2 of 2 runs as expected

@@ -1,0 +1,185 @@
+`raftsim shrink` as a command: what comes out fails in the same way, with any seed, and is
+what a person could have written.
+
+In lease.json, a clock drifts by more than leases allow; seed 3 shows a stale read.
+
+  $ cat >lease.json <<'END'
+  > {"description": "x", "nodes": 3, "duration": "2s",
+  >  "raft": {"lease_reads": true, "clock_drift": "1%", "pre_vote": false},
+  >  "network": {"delay": "1ms"}, "disk": {"fsync": "1ms"},
+  >  "clocks": [{"nodes": 1, "rate": "-80%"}], "workload": {"clients": 0},
+  >  "faults": [{"at": "0us", "expire_timer": 1},
+  >   {"at": "0us", "propose": {"to": 1, "key": "k0", "value": "a"}},
+  >   {"at": "100ms", "propose": {"to": 2, "key": "k0", "value": "b"}},
+  >   {"at": "300ms", "propose": {"to": 1, "key": "k0", "value": "c"}},
+  >   {"at": "400ms", "propose": {"to": 1, "key": "k0", "value": "d"}},
+  >   {"at": "500ms", "propose": {"to": 3, "key": "k0", "value": "e"}},
+  >   {"at": "900ms", "propose": {"to": 1, "key": "k0", "value": "g"}},
+  >   {"at": "1s", "isolate": 1},
+  >   {"at": "1s", "propose": {"to": 1, "key": "k0", "value": "h"}},
+  >   {"at": "1600ms", "read": {"to": 1, "key": "k0", "by": "lease"}}],
+  >  "expect": {}, "nemeses": [{"every": "300ms", "compact": "a node"}]}
+  > END
+  $ scenario '"nemeses": [{"every": "200ms", "crash": "a node", "for": "50ms"}],
+  >   "network": {"drop": "5%"}, "expect": {"elections_at_most": 0}' >few.json
+  $ lease() { raftsim shrink lease.json --seed 3 --time 10m -o min.json "$@"; }
+  $ few() { raftsim shrink few.json --seed 3 --time 10m -o min.json "$@"; }
+
+## What is left fails in the same way, without randomness
+
+  $ slow
+  $ lease 2>/dev/null && raftsim check min.json
+  min.json: ok
+  $ for seed in 1 2 3 44; do raftsim run --json min.json --seed $seed | members property; done
+  "property":"linearizability"
+  "property":"linearizability"
+  "property":"linearizability"
+  "property":"linearizability"
+  [1]
+  $ grep -c -e one_of -e nemeses -e ppm -e '"seed"' min.json
+  0
+  [1]
+
+## A small scenario is as small as it gets
+
+  $ few 2>/dev/null; raftsim shrink min.json -o less.json 2>&1 | pick -o 'from . steps to .*'
+  from 4 steps to 4 and 1 action; any seed reproduces it
+
+## Rules for messages stay, with a number of nodes that they allow
+
+  $ slow
+  $ scenario '"nodes": {"one_of": [3, 5]}, "expect": {"progress_within": "1s"}, "network":
+  >   {"messages": [{"lost": true}, {"from": 3, "number": [1, 9], "lost": true}]}' >lost.json
+  $ raftsim shrink lost.json --seed 2 --time 5s 2>/dev/null | pick -o '\{"messages": [^]]*\]'
+  {"messages": [{"lost": true}]
+
+## Only what failed by doing too much can be shrunk
+
+  $ raftsim run lease.json --max-steps 50 --seed 3 --failures f >out
+  [1]
+  $ refused raftsim shrink f/lease-3.json
+  raftsim: f/lease-3.json: there is nothing to shrink, because the run did not fail: it was stopped at a limit
+  $ raftsim explain f/lease-3.json | unwrap | pick -o 'the run was stopped at its limit'
+  the run was stopped at its limit
+  [1]
+  $ sed 's/elections_at_most": 0/commits_at_least": 999/' few.json >x; refused raftsim shrink x --seed 1
+  raftsim: x: cannot shrink this failure, because any run that does less also misses the expectation; name an implementation that meets it with --control
+
+## It keeps only the expectation that failed
+
+Neither clients nor faults are left that could fulfil a lower bound.
+
+  $ during='"during": [{"from": "1s", "until": "1500ms", "commits_at_least": 2}]'
+  $ sed -i 's/"expect": {}/"expect": {"reads_at_least": 1, '"$during"'}/' lease.json
+  $ lease --time 2s 2>&1 | pick -o 'not run without the defect'
+  not run without the defect
+  $ grep -c -e _at_least -e during min.json
+  0
+  [1]
+  $ first='{"from": "1ms", "until": "700ms", "elections_at_least": 1}'
+  $ second='{"from": "0us", "until": "1s", "leader_within": "900ms", "terms_at_most": 0}'
+  $ sed -i "s/\"elections_at_most\": 0/\"commits_at_least\": 5, \"during\": [$first, $second]/" few.json
+  $ few --time 2s 2>/dev/null; raftsim run min.json | pick -o '^/expect[^:]*:'
+  /expect/during/0/terms_at_most:
+  [1]
+  $ grep -c _at_least min.json
+  0
+  [1]
+
+## It gives a test that correct code passes
+
+tick.so makes no snapshots.
+
+  $ cat >snapshots.json <<'END'
+  > {"description": "x", "duration": "2s", "snapshots": {"every": 20},
+  >  "nemeses": [{"every": "1s", "crash": "a node", "for": "100ms"}],
+  >  "expect": {"commits_at_least": 9, "snapshots_at_least": 1}}
+  > END
+  $ tick=../build/tests/tick.so
+  $ raftsim shrink snapshots.json --node $tick --time 4s -o min.json 2>&1 | pick -o 'passes.*'
+  passes with builtin
+  $ grep -c -e commits -e nemeses min.json
+  0
+  [1]
+  $ raftsim run min.json --node $tick | pick -o '^/expect.*saw 0'
+  /expect/snapshots_at_least: expected at least 1 snapshot, saw 0
+  [1]
+  $ raftsim run min.json | pick 'AS EXPECTED'
+  AS EXPECTED
+  $ refused raftsim shrink snapshots.json --node $tick --control false
+  raftsim: snapshots.json: cannot shrink this failure, because false does not meet the expectation either; name an implementation that does with --control
+
+The control is a command; one that fails as well; one that does not exist.
+
+  $ few --time 1s --control true 2>&1 | pick -o 'passes with.*'
+  passes with true
+  $ few --time 1s --control builtin 2>&1 | pick -o 'not a regression test.*'
+  not a regression test: builtin fails in this scenario as well, so the scenario asks for too much, or both have the defect
+  $ refused few --control ./none
+  raftsim: cannot run ./none: No such file or directory
+  raftsim: --control ./none: it cannot run this scenario
+
+## It leaves numbers as they are
+
+2^53 - 11 has a digit more than cJSON prints.
+
+  $ scenario '"raft": {"random_seed": 9007199254740981, "pre_vote": false,
+  >     "election_timeout": ["150ms", "160ms"]},
+  >   "network": {"delay": "5ms"}, "disk": {"write": "0us", "fsync": "1ms"},
+  >   "workload": {"clients": 0},
+  >   "expect": {"terms_at_most": 1, "progress_within": "never"}' >split.json
+  $ raftsim shrink split.json --time 2s 2>&1 >/dev/null | unwrap | pick -o 'split.json, seed 1: expectation from '
+  split.json, seed 1: expectation from
+
+## The result is the same whatever the number of jobs
+
+  $ few -j 1 2>/dev/null; mv min.json one.json; few -j 3 2>/dev/null; cmp one.json min.json
+
+## It takes a saved failure
+
+  $ raftsim run few.json --seed 3 --failures f >/dev/null
+  [1]
+  $ raftsim shrink f/few-3.json --time 10m -o min.json 2>/dev/null
+  $ raftsim run min.json --seed 9 | pick -o 'expected at most .*saw [0-9]+' | uniq
+  expected at most 0 elections, saw 1
+  [1]
+  $ refused raftsim shrink f/few-3.json --seed 3
+  raftsim: f/few-3.json contains the seed that failed; leave --seed out
+  $ few 2>/dev/null; pick -o 'Shrunk from .* steps: ' <min.json
+  Shrunk from few.json, seed 3: the timer of node 1 expires. The failure, after 4 steps:
+
+## It ends when it is told to, and keeps what it found
+
+  $ lease --time 300ms 2>said && raftsim check min.json
+  min.json: ok
+
+Randomness that is left for want of time is told with that reason.
+
+  $ grep -c 'randomness is left;' said
+  0
+  [1]
+  $ rm min.json
+  $ timeout --preserve-status -s INT 2 raftsim shrink lease.json --seed 3 -o min.json &>/dev/null
+  [130]
+  $ [ ! -f min.json ] || raftsim check min.json >/dev/null
+
+## It refuses what is wrong
+
+  $ refused raftsim shrink
+  raftsim: shrink needs exactly one failure or scenario file
+  $ refused raftsim shrink a b
+  raftsim: shrink needs exactly one failure or scenario file
+  $ refused raftsim shrink none.json
+  raftsim: none.json: No such file or directory
+  $ scenario >good.json; refused raftsim shrink good.json
+  raftsim: good.json: there is nothing to shrink, because the run ended as expected
+  $ refused lease -j 0
+  raftsim: --jobs '0': expected a number from 1 to 1024
+  $ refused lease --time soon
+  raftsim: --time 'soon': expected a duration such as 500ms, 60s, 5m or 1h
+  $ refused lease -o no/where.json
+  raftsim: cannot write no/where.json: No such file or directory
+  $ refused lease -o lease.json
+  raftsim: -o lease.json would overwrite the input file
+  $ raftsim shrink --help | pick 'EXIT STATUS'
+  EXIT STATUS

@@ -1,0 +1,23 @@
+/* A program that is a node, and does not answer. */
+#include <criterion/criterion.h>
+#include <string.h>
+
+#include "tools/load/program_child.h"
+
+Test(program_child, is_not_waited_for_without_end)
+{
+    char *const argv[] = {"sh", "-c", "exec sleep 60", NULL};
+    char *const closes[] = {"sh", "-c", "exec >&-; read x; read x", NULL};
+    struct program_child child = {.patience_s = 1, .quiet = true};
+    char *line;
+    cr_assert(program_child_start(&child, argv));
+    cr_expect_not(program_child_ask(&child, "{}\n", 3, &line));
+    cr_expect_not_null(strstr(child.problem, "did not answer within 1 s"));
+    program_child_end(&child);
+    child = (struct program_child){.patience_s = 20, .quiet = true};
+    cr_assert(program_child_start(&child, closes));
+    cr_expect_not(program_child_ask(&child, "{}\n", 3, &line));
+    cr_expect_str_eq(child.problem,
+                     "the program closed its output without an answer");
+    program_child_end(&child);
+}
