@@ -29,9 +29,9 @@
   $ refused compare --node builtin --seeds 5 crash.json
   raftsim: --seeds '5': write 1..5 for so many seeds, or 5..5 for one
   $ refused compare --node builtin --seeds 1..100001 crash.json
-  raftsim: --seeds 1..100001: compare runs 100000 seeds at most
+  raftsim: --seeds: compare runs 100000 seeds at most
   $ refused compare --node builtin -j 0 crash.json
-  raftsim: --jobs '0': expected a number from 1 to 1024
+  raftsim: --jobs '0': expected a number from 1 to 1024, decimal or 0x hexadecimal
   $ refused compare --node builtin crash.json -o crash.json
   raftsim: --output crash.json would overwrite a file that is not a table of 'raftsim compare'; choose another name, or remove the file first
   $ cp $nodes/tick.so x.so; refused compare --node ./x.so crash.json -o x.so

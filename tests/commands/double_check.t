@@ -21,9 +21,9 @@ are not reproducible.
   "double_checked":true
   "double_checked":false
   $ refused run --double-check 0
-  raftsim: --double-check '0': expected a number from 1 to 18446744073709551615
+  raftsim: --double-check '0': expected a number from 1 to 18446744073709551615, decimal or 0x hexadecimal
   $ refused raftsim sweep good.json --seeds 1..2 --double-check x
-  raftsim: --double-check 'x': expected a number from 1 to 18446744073709551615
+  raftsim: --double-check 'x': expected a number from 1 to 18446744073709551615, decimal or 0x hexadecimal
   $ raftsim help run | pick -o -e '--double-check N$' | uniq
   --double-check N
 

@@ -84,7 +84,7 @@ reach, whatever chance does.
   $ lease --format json | cut -c 1-8
   {"file":
   $ refused lease --format xml
-  raftsim: unknown format 'xml'
+  raftsim: --format 'xml': expected text, json or mermaid
 
 What would end a statement, or begin markup, is written as a number.
 

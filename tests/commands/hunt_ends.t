@@ -22,17 +22,17 @@
   $ refused loud_hunt --mutants nowhere
   raftsim: nowhere: No such file or directory
   $ refused loud_hunt -j 0
-  raftsim: --jobs '0': expected a number from 1 to 1024
+  raftsim: --jobs '0': expected a number from 1 to 1024, decimal or 0x hexadecimal
   $ for starts in 0 many; do refused loud_hunt --starts $starts; done
-  raftsim: --starts '0': expected a number from 1 to 1000
-  raftsim: --starts 'many': expected a number from 1 to 1000
+  raftsim: --starts '0': expected a number from 1 to 1000, decimal or 0x hexadecimal
+  raftsim: --starts 'many': expected a number from 1 to 1000, decimal or 0x hexadecimal
   $ for budget in 5 0s soon; do refused loud_hunt --budget $budget; done
-  raftsim: --budget '5': expected a duration such as 500ms, 60s, 5m or 1h
-  raftsim: --budget '0s': expected a duration such as 500ms, 60s, 5m or 1h
-  raftsim: --budget 'soon': expected a duration such as 500ms, 60s, 5m or 1h
+  raftsim: --budget '5': expected a duration such as 500ms, 1.5s, 5m or 1h, above 0
+  raftsim: --budget '0s': expected a duration such as 500ms, 1.5s, 5m or 1h, above 0
+  raftsim: --budget 'soon': expected a duration such as 500ms, 1.5s, 5m or 1h, above 0
   $ for share in 101% 9; do refused loud_hunt --share $share; done
-  raftsim: --share '101%': expected a share such as 90%
-  raftsim: --share '9': expected a share such as 90%
+  raftsim: --share '101%': expected a share such as 90%, 100% at most
+  raftsim: --share '9': expected a share such as 90%, 100% at most
   $ found a
   $ refused loud_hunt --only b
   raftsim: unknown mutant 'b'

@@ -66,9 +66,11 @@ Inputs and answers take turns there.
   raftsim: --node 'sh x | tee y': not a single command; put anything more into a script
   $ run x.json --node ./x.json
   raftsim: cannot load ./x.json* (glob)
+  If it is a program, make it executable, or give it with its interpreter, as in --node 'python3 my_raft.py'.
   [3]
   $ run x.json --node ./
   raftsim: cannot load ./* (glob)
+  If it is a program, make it executable, or give it with its interpreter, as in --node 'python3 my_raft.py'.
   [3]
 
 ## A program that does not keep to the protocol is named

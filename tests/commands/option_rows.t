@@ -71,9 +71,9 @@ The followers of this Raft commit one entry too early, which does no harm withou
   $ raftsim explain good.json --node "$node" --rules --json | verdict
   "verdict":"unexpected"
   [1]
-  $ raftsim compare good.json --node "$node" --seeds 1..1 | pick -c '^good.json as expected'
+  $ raftsim compare good.json --node "$node" --seeds 1..1 | squeeze | grep -c '^good.json as expected'
   1
-  $ raftsim compare good.json --node "$node" --seeds 1..1 --rules -o table.md | pick -c '^good.json as expected'
+  $ raftsim compare good.json --node "$node" --seeds 1..1 --rules -o table.md | squeeze | grep -c '^good.json as expected'
   0
   [1]
   $ grep -o 'raftsim compare --rules' table.md

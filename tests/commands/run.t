@@ -74,7 +74,7 @@ Two nemeses, each of which acts in any seed.
   $ good --max-virtual-time 1h | pick 'AS EXPECTED'
   AS EXPECTED
   $ refused good --max-virtual-time 0s
-  raftsim: --max-virtual-time '0s': expected a duration such as 500ms, 60s, 5m or 1h
+  raftsim: --max-virtual-time '0s': expected a duration such as 500ms, 1.5s, 5m or 1h, above 0
 
 ## JSON is one line with exact numbers
 
@@ -180,7 +180,7 @@ is. On this kind of socket, each write is a message.
   $ for seeds in 5..4 5 '' ..5 5.. 1..2..3 1-3 0..18446744073709551616; do
   >   refused good --seeds "$seeds"
   > done
-  raftsim: --seeds '5..4': the first seed is above the last
+  raftsim: --seeds '5..4': the first seed is above the last; write 4..5
   raftsim: --seeds '5': write 1..5 for so many seeds, or 5..5 for one
   raftsim: --seeds '': expected A..B, such as 1..1000: two numbers from 0 to 18446744073709551615, decimal or 0x hexadecimal
   raftsim: --seeds '..5': expected A..B, such as 1..1000: two numbers from 0 to 18446744073709551615, decimal or 0x hexadecimal

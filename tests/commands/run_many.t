@@ -115,7 +115,7 @@ This run ends before any answer.
   unmet.json: 20 more seeds failed like seed 1; not saved (--max-alike 10)
   [1]
   $ refused run good.json --max-alike 0
-  raftsim: --max-alike '0': expected a number from 1 to 18446744073709551615
+  raftsim: --max-alike '0': expected a number from 1 to 18446744073709551615, decimal or 0x hexadecimal
 
 Another scenario is counted for itself.
 

@@ -144,7 +144,7 @@ The control is a command; one that fails as well; one that does not exist.
   expected at most 0 elections, saw 1
   [1]
   $ refused raftsim shrink f/few-3.json --seed 3
-  raftsim: f/few-3.json contains the seed that failed; leave --seed out
+  raftsim: f/few-3.json is a saved failure, which already holds the seed, what was left out and what was expected; leave --seed out
   $ few 2>/dev/null; pick -o 'Shrunk from .* steps: ' <min.json
   Shrunk from few.json, seed 3: the timer of node 1 expires. The failure, after 4 steps:
 
@@ -174,9 +174,9 @@ Randomness that is left for want of time is told with that reason.
   $ scenario >good.json; refused raftsim shrink good.json
   raftsim: good.json: there is nothing to shrink, because the run ended as expected
   $ refused lease -j 0
-  raftsim: --jobs '0': expected a number from 1 to 1024
+  raftsim: --jobs '0': expected a number from 1 to 1024, decimal or 0x hexadecimal
   $ refused lease --time soon
-  raftsim: --time 'soon': expected a duration such as 500ms, 60s, 5m or 1h
+  raftsim: --time 'soon': expected a duration such as 500ms, 1.5s, 5m or 1h, above 0
   $ refused lease -o no/where.json
   raftsim: cannot write no/where.json: No such file or directory
   $ refused lease -o lease.json

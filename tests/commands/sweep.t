@@ -15,11 +15,11 @@
   good.json
   some.json
   $ refused raftsim sweep good.json --seeds 2..1
-  raftsim: --seeds '2..1': the first seed is above the last
+  raftsim: --seeds '2..1': the first seed is above the last; write 1..2
   $ refused raftsim sweep good.json --seeds 7
   raftsim: --seeds '7': write 1..7 for so many seeds, or 7..7 for one
   $ refused raftsim sweep good.json --time 0s
-  raftsim: --time '0s': expected a duration such as 500ms, 60s, 5m or 1h
+  raftsim: --time '0s': expected a duration such as 500ms, 1.5s, 5m or 1h, above 0
   $ two() { refused raftsim sweep good.json --seeds 1..2 "$@"; }
   $ two no.json
   raftsim: no.json: No such file or directory
@@ -28,7 +28,7 @@
   $ mkdir d; cp good.json d; two d/good.json
   raftsim: good.json and d/good.json have the same name, and so would the files of their failures; rename one of them
   $ two -j 0
-  raftsim: --jobs '0': expected a number from 1 to 1024
+  raftsim: --jobs '0': expected a number from 1 to 1024, decimal or 0x hexadecimal
   $ (ulimit -n 40; two -j 99)
   *the limit on open files (ulimit -n) allows * (glob)
   $ for shard in 0/4 5/4 1 1/4x; do two --shard $shard; done
@@ -37,9 +37,9 @@
   raftsim: --shard '1': expected I/N, such as 2/4, with I from 1 to N, and N at most 10000
   raftsim: --shard '1/4x': expected I/N, such as 2/4, with I from 1 to N, and N at most 10000
   $ two --max-memory 7
-  raftsim: --max-memory '7': expected a size such as 512MiB or 2GiB
+  raftsim: --max-memory '7': expected a size such as 512MiB or 2GiB, 1MiB at least
   $ two --stop-after 0
-  raftsim: --stop-after '0': expected a number from 1 to 18446744073709551615
+  raftsim: --stop-after '0': expected a number from 1 to 18446744073709551615, decimal or 0x hexadecimal
   $ two --start-from x
   raftsim: --start-from 'x': expected git, or a number from 0 to 18446744073709551615
   $ two --seeds 0..2 --start-from 0
