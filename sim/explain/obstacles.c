@@ -93,12 +93,11 @@ static void add_field(struct sim_text *text, const struct sim_recorder *rec,
                    's');
     } else if (is(field, "nodes")) {
         rec__add_set(text, &cause->nodes);
-    } else if (is(field, "log") && cause->figures[0] == 0) {
-        sim_text_put(text, "is empty");
     } else if (is(field, "log") || is(field, "entry")) {
-        sim_text_put(text, is(field, "log") ? "ends with " : "");
-        rec__add_place(text, (struct sim_position){.index = cause->figures[0],
-                                                   .term = cause->figures[1]});
+        struct sim_position place = {.index = cause->figures[0],
+                                     .term = cause->figures[1]};
+        sim_text_put(text, is(field, "log") ? sim_words_end(place).text
+                                            : sim_words_entry(place).text);
     } else if (is(field, "way")) {
         add_way(text, cause);
     } else if (is(field, "message")) {

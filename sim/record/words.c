@@ -20,11 +20,6 @@ void rec__add_set(struct sim_text *text, const struct sim_set *set)
     sim_text_add(text, "%s", first ? "no node" : "");
 }
 
-void rec__add_place(struct sim_text *text, struct sim_position place)
-{
-    sim_text_put(text, sim_words_entry(place).text);
-}
-
 const char *rec__input_name(const struct sim_recorder *rec, uint32_t record)
 {
     const struct rec_record *r = rec__get(rec, record);

@@ -9,9 +9,6 @@
 /* "1, 2, 4"; "no node" */
 void rec__add_set(struct sim_text *text, const struct sim_set *set);
 
-/* "entry 8 of term 3"; "no entry" for {0, 0} */
-void rec__add_place(struct sim_text *text, struct sim_position place);
-
 /* "2 of the 5 voters"; of a joint configuration "2 of the 3 new voters, 1 of
  * the 3 old ones" */
 void rec__add_share(struct sim_text *text, const struct sim_set *set,

@@ -16,7 +16,7 @@ static struct alike_kind *find(struct alike *alike, const char *path,
     for (size_t i = 0; i < alike->count; i++) {
         struct alike_kind *one = &alike->kinds[i];
         if (strcmp(one->path, path) == 0 &&
-            strcmp(one->failure.what, failure->what) == 0 &&
+            strcmp(failure_name(&one->failure), failure_name(failure)) == 0 &&
             strcmp(failure_exactly(&one->failure), failure_exactly(failure)) ==
                 0) {
             return one;
@@ -62,7 +62,7 @@ void alike_print_hint(const struct alike *alike, const char *path,
         const struct alike_kind *one = &alike->kinds[i];
         if (one->count == runs && strcmp(one->path, path) == 0 &&
             one->failure.type == FAILURE_EXPECTATION &&
-            one->failure.kind[0] != '\0') {
+            one->failure.kind[0] != '\0' && one->failure.rule[0] == '\0') {
             fprintf(out,
                     "%s: none of %" PRIu64 " seeds met %s; the expectation "
                     "itself may be wrong\n",
@@ -89,7 +89,7 @@ void alike_clear(struct alike *alike)
 static char *enough_line(const char *path, const struct failure *failure)
 {
     struct sim_text line = {0};
-    sim_text_add(&line, "\n%s\t%s\t%s\n", path, failure->what,
+    sim_text_add(&line, "\n%s\t%s\t%s\n", path, failure_name(failure),
                  failure_exactly(failure));
     return line.bytes;
 }

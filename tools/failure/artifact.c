@@ -122,6 +122,16 @@ static void read_number(struct sim_json *json, const char *name,
     *number = (uint64_t)integer;
 }
 
+/* Of a member that older revisions did not write: "" without it. */
+static const char *newer_text_of(struct sim_json *json,
+                                 const struct sim_json_value *object,
+                                 const char *name)
+{
+    return object == NULL || sim_json_member(json, object, name) == NULL
+               ? ""
+               : text_of(json, object, name);
+}
+
 static void read_failure(struct sim_json *json, struct artifact *artifact)
 {
     const struct sim_json_value *failure =
@@ -129,13 +139,11 @@ static void read_failure(struct sim_json *json, struct artifact *artifact)
     const char *what = text_of(json, failure, "what");
     const char *kind = text_of(json, failure, "kind");
     const char *text = text_of(json, failure, "text");
-    /* Revision 7f2cc16 did not write it. */
-    const char *check =
-        failure == NULL || sim_json_member(json, failure, "check") == NULL
-            ? ""
-            : text_of(json, failure, "check");
-    if (what != NULL && kind != NULL && text != NULL && check != NULL) {
-        failure_read(&artifact->failure, what, check, kind);
+    const char *check = newer_text_of(json, failure, "check");
+    const char *rule = newer_text_of(json, failure, "rule");
+    if (what != NULL && kind != NULL && text != NULL && check != NULL &&
+        rule != NULL) {
+        failure_read(&artifact->failure, what, check, kind, rule);
         terminal_make_plain(artifact->failure.what, TERMINAL_ONE_LINE);
         artifact->text = plain_copy(text, TERMINAL_LINES);
     }

@@ -7,12 +7,11 @@
  *     "file": "scenarios/swarm.json", "seed": "7",    what was run
  *     "node": "./mine.so",                            of another Raft's nodes
  *     "max_steps": 100000, "max_time_us": 5000000,    if there were such limits
- *     "failure": {"what": …, "check": …, "kind": …,   tools/failure/failure.h; the
- *                 "text": …},                         text tells of this one
- *     "steps": 812, "time_us": 1203412, "hash": "…",  of the whole run
- *     "faults": ["[…] -- crash: node 2 (/nemeses/3)", …],  what fell when
- *     "last_steps": ["…", …],                         of the story
- *     "scenario": {…},                                expanded, see
+ *     "failure": {"what": …, "check": …, "kind": …,   tools/failure/failure.h;
+ * the "rule": …, "text": …},              text tells of this one "steps": 812,
+ * "time_us": 1203412, "hash": "…",  of the whole run "faults": ["[…] -- crash:
+ * node 2 (/nemeses/3)", …],  what fell when "last_steps": ["…", …], of the
+ * story "scenario": {…},                                expanded, see
  *                                                     sim/scenario/expand.h
  *     "decisions": {…}                                sim/run/recording_json.h
  *   }

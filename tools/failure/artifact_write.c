@@ -240,6 +240,9 @@ static void begin(struct sim_json_writer *writer, const char *file,
         sim_json_put_text(writer, "check", failure->check);
     }
     sim_json_put_text(writer, "kind", failure->kind);
+    if (failure->rule[0] != '\0') {
+        sim_json_put_text(writer, "rule", failure->rule);
+    }
     sim_json_put_text(writer, "text", text);
     sim_json_close_object(writer);
 }

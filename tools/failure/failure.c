@@ -80,7 +80,14 @@ void failure_of(struct failure *failure, const struct sim_result *result,
     }
     if (type == FAILURE_EXPECTATION) {
         put_places(failure->kind, result);
+        snprintf(failure->rule, sizeof failure->rule, "%s",
+                 result->rule != NULL ? result->rule : "");
     }
+}
+
+const struct sim_unmet *failure_unmet(const struct sim_result *result)
+{
+    return &result->unmet[result->rule != NULL ? result->n_unmet - 1 : 0];
 }
 
 const char *failure_words(const struct sim_result *result)
@@ -91,7 +98,7 @@ const char *failure_words(const struct sim_result *result)
     if (result->violated) {
         return result->violation.text;
     }
-    return result->n_unmet > 0 ? result->unmet[0].text : "";
+    return result->n_unmet > 0 ? failure_unmet(result)->text : "";
 }
 
 bool failure_is_hang(const struct failure *failure)
@@ -128,9 +135,10 @@ static enum failure_type type_named(const char *what)
 }
 
 void failure_read(struct failure *failure, const char *what, const char *check,
-                  const char *kind)
+                  const char *kind, const char *rule)
 {
     set(failure, type_named(what), what, check, kind);
+    snprintf(failure->rule, sizeof failure->rule, "%s", rule);
     for (size_t i = 0; i < sizeof deaths / sizeof *deaths; i++) {
         if (failure->type == FAILURE_DIED &&
             strncmp(kind, deaths[i], strlen(deaths[i])) == 0) {
@@ -156,7 +164,8 @@ static bool both_known(const char *a, const char *b)
 
 bool failure_equal(const struct failure *a, const struct failure *b)
 {
-    if (strcmp(a->what, b->what) != 0) {
+    if (strcmp(a->what, b->what) != 0 ||
+        (both_known(a->rule, b->rule) && strcmp(a->rule, b->rule) != 0)) {
         return false;
     }
     if (both_known(a->check, b->check)) {
@@ -165,18 +174,23 @@ bool failure_equal(const struct failure *a, const struct failure *b)
     return !both_known(a->kind, b->kind) || strcmp(a->kind, b->kind) == 0;
 }
 
+const char *failure_name(const struct failure *failure)
+{
+    return failure->rule[0] != '\0' ? failure->rule : failure->what;
+}
+
 const char *failure_exactly(const struct failure *failure)
 {
     return failure->check[0] != '\0' ? failure->check : failure->kind;
 }
 
 void failure_from(struct failure *failure, const char *what,
-                  const char *exactly)
+                  const char *exactly, const char *rule)
 {
     size_t size = strlen(what);
     bool is_check = strncmp(exactly, what, size) == 0 && exactly[size] == '.';
     failure_read(failure, what, is_check ? exactly : "",
-                 is_check ? "" : exactly);
+                 is_check ? "" : exactly, rule);
 }
 
 /* Whether a run that does less meets the expectation at this place as well. */
@@ -241,7 +255,7 @@ const char *failure_print(const struct failure *failure, char *text)
     if (failure->check[0] != '\0') {
         snprintf(text, FAILURE_TEXT_SIZE, "%s", failure->check);
     } else {
-        snprintf(text, FAILURE_TEXT_SIZE, "%s%s%s", failure->what,
+        snprintf(text, FAILURE_TEXT_SIZE, "%s%s%s", failure_name(failure),
                  failure->kind[0] != '\0' ? ": " : "", failure->kind);
     }
     terminal_make_plain(text, TERMINAL_ONE_LINE); /* it may be from a file */

@@ -15,6 +15,10 @@
  * it. A failure that 7f2cc16 saved does not have one: it is compared by its
  * kind, which is why new failures still come with that. No kind depends on the
  * words of a message.
+ *
+ * An expectation with "/expect/keeps_rules" among its places also has the name
+ * of the rule that was broken. One that was saved without it matches every
+ * rule.
  */
 #ifndef TOOLS_FAILURE_H
 #define TOOLS_FAILURE_H
@@ -52,7 +56,7 @@ enum failure_death {
     DEATH_GARBAGE,   /* or for a line that is not the report of its run */
 };
 
-/* Code decides by `type` and `death`. The three texts are what files and
+/* Code decides by `type` and `death`. The texts are what files and
  * reports hold: they identify a failure, and are only compared as a whole. */
 struct failure {
     enum failure_type type;
@@ -61,6 +65,7 @@ struct failure {
     char check[FAILURE_CHECK_SIZE]; /* "contract.two_writes_in_step"; empty:
                                        there is none, or it is not known */
     char kind[FAILURE_KIND_SIZE];
+    char rule[FAILURE_WHAT_SIZE]; /* "one_vote"; empty as `check` is */
 };
 
 /* Of a run that ended, or was interrupted, which is no failure. */
@@ -74,26 +79,33 @@ void failure_of_death(struct failure *failure, const struct child_end *end);
 /* Whether the process did not end by itself, but was ended for its time. */
 bool failure_is_hang(const struct failure *failure);
 
+/* The one of its unmet expectations that stands for it: a broken rule, or else
+ * the first. */
+const struct sim_unmet *failure_unmet(const struct sim_result *result);
+
 /* What a run that ended says of it, with its numbers; "" if nothing. Valid as
  * long as the result. */
 const char *failure_words(const struct sim_result *result);
 
-/* The same thing went wrong, as far as is known: a check or kind that is empty
- * is not. */
+/* The same thing went wrong, as far as is known: a check, kind or rule that is
+ * empty is not. */
 bool failure_equal(const struct failure *a, const struct failure *b);
 
-/* What exactly went wrong, in one text, by which failures with the same `what`
+/* In a word: the rule that was broken, or else `what`. */
+const char *failure_name(const struct failure *failure);
+
+/* What exactly went wrong, in one text, by which failures with the same name
  * can be counted: the identifier of the check, or else the kind. */
 const char *failure_exactly(const struct failure *failure);
 
-/* The failure that a file or a worker's line names by its three texts. */
+/* The failure that a file or a worker's line names by its texts. */
 void failure_read(struct failure *failure, const char *what, const char *check,
-                  const char *kind);
+                  const char *kind, const char *rule);
 
-/* The same for the report of a sweep, which has only `what`, and what
- * failure_exactly() says. */
+/* The same for the report of a sweep, which has, in the place of check
+ * and kind, what failure_exactly() says. */
 void failure_from(struct failure *failure, const char *what,
-                  const char *exactly);
+                  const char *exactly, const char *rule);
 
 /* How bad it is, as `raftsim run` would say. */
 enum exit_code failure_exit_code(enum failure_type type);

@@ -50,7 +50,8 @@ static bool read_failure(const cJSON *line, const char *verdict,
                    : "expectation";
     }
     failure_read(&failure->id, what, json_text_or_empty(id, "check"),
-                 json_text_or_empty(id, "kind"));
+                 json_text_or_empty(id, "kind"),
+                 json_text_or_empty(id, "rule"));
     copy_text(line, "problem", failure->problem, sizeof failure->problem);
     copy_text(difference != NULL ? difference : violation, "text",
               failure->detail, sizeof failure->detail);

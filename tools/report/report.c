@@ -287,6 +287,8 @@ static void print_verdict(FILE *out, const struct report *report)
         if (result->violated) {
             fprintf(out, ": %s was violated",
                     sim_property_name(result->violation.property));
+        } else if (result->rule != NULL) {
+            fprintf(out, ": the rule %s was broken", result->rule);
         } else {
             fputs(": an expectation was not met", out);
         }

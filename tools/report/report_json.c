@@ -212,6 +212,9 @@ static void put_failure(struct sim_json_writer *json,
     if (failure->check[0] != '\0') {
         sim_json_put_text(json, "check", failure->check);
     }
+    if (failure->rule[0] != '\0') {
+        sim_json_put_text(json, "rule", failure->rule);
+    }
     sim_json_close_object(json);
 }
 

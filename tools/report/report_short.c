@@ -3,6 +3,7 @@
 
 #include "sim/base/text.h"
 #include "tools/cli/input.h"
+#include "tools/failure/failure.h"
 #include "tools/report/report.h"
 
 void report_problem(const struct report *report, char text[REPORT_PROBLEM_SIZE])
@@ -39,8 +40,8 @@ void report_problem(const struct report *report, char text[REPORT_PROBLEM_SIZE])
                  sim_property_name(result->violation.property),
                  result->violation.step);
     } else {
-        snprintf(text, room, "%s: %s", result->unmet[0].pointer,
-                 result->unmet[0].text);
+        snprintf(text, room, "%s: %s", failure_unmet(result)->pointer,
+                 failure_unmet(result)->text);
     }
 }
 

@@ -88,9 +88,13 @@ static void add_worst(struct sim_text *text, const struct compare_cell *cell)
         sim_text_put(text, "lacks ");
         add_features(text, cell->first.lacks);
         break;
-    case COMPARE_UNMET: /* the first of the places */
-        sim_text_add(text, "misses %.*s", (int)strcspn(id->kind, ","),
-                     id->kind);
+    case COMPARE_UNMET: /* the rule, or the first of the places */
+        if (id->rule[0] != '\0') {
+            sim_text_add(text, "breaks %s", id->rule);
+        } else {
+            sim_text_add(text, "misses %.*s", (int)strcspn(id->kind, ","),
+                         id->kind);
+        }
         if (cell->first.is_without != 0) {
             sim_text_put(text, " (lacks ");
             add_features(text, cell->first.is_without);

@@ -130,7 +130,7 @@ static void add_failures(struct sim_text *text,
     const struct sweep_failure *first = &scenario->failures[0];
     sim_text_put(text, ">\n      <failure type=\"");
     if (scenario->n_failures > 0) {
-        add_escaped(text, first->id.what, true);
+        add_escaped(text, failure_name(&first->id), true);
         sim_text_add(text, "\" message=\"seed %" PRIu64 ": ", first->seed);
         add_escaped(text, first->problem, true);
     } else {
@@ -183,7 +183,7 @@ static void add_kept(struct sim_text *text, const struct sweep_kept *kept)
     sim_text_put(text, ">\n");
     if (sweep_kept_fails(kept)) {
         sim_text_put(text, "      <failure type=\"");
-        add_escaped(text, kept->run.id.what, true);
+        add_escaped(text, failure_name(&kept->run.id), true);
         sim_text_put(text, "\" message=\"");
         add_escaped(text, what, true);
         sim_text_put(text, "\">");

@@ -78,11 +78,13 @@ static bool is_word(const char *text, size_t room, const char *letters)
 static bool read_run(struct sweep_failure *run, const cJSON *item, bool fails)
 {
     const char *what = json_text(item, "what");
+    const char *rule = json_text(item, "rule");
     const char *hash = json_text(item, "hash");
     *run = (struct sweep_failure){0};
     if (!read_seed(json_member(item, "seed"), &run->seed) ||
         (what != NULL) != fails ||
         (what != NULL && !is_word(what, FAILURE_WHAT_SIZE, NAME_LETTERS)) ||
+        (rule != NULL && !is_word(rule, FAILURE_WHAT_SIZE, NAME_LETTERS)) ||
         json_text(item, "repeat") == NULL ||
         !quoting_is_repeat(json_text(item, "repeat")) ||
         (json_text(item, "problem") != NULL) != fails ||
@@ -91,7 +93,8 @@ static bool read_run(struct sweep_failure *run, const cJSON *item, bool fails)
           !json_number(json_member(item, "steps"), &run->steps)))) {
         return false;
     }
-    failure_from(&run->id, fails ? what : "", json_text_or_empty(item, "kind"));
+    failure_from(&run->id, fails ? what : "", json_text_or_empty(item, "kind"),
+                 rule != NULL ? rule : "");
     snprintf(run->hash, sizeof run->hash, "%s", hash != NULL ? hash : "");
     run->problem = copy_text(item, "problem");
     run->detail = copy_text(item, "detail");

@@ -61,6 +61,9 @@ static void put_run(struct sim_json_writer *writer,
     if (failure_exactly(&failure->id)[0] != '\0') {
         sim_json_put_text(writer, "kind", failure_exactly(&failure->id));
     }
+    if (failure->id.rule[0] != '\0') {
+        sim_json_put_text(writer, "rule", failure->id.rule);
+    }
     if (failure->detail[0] != '\0') {
         sim_json_put_text(writer, "detail", failure->detail);
     }

@@ -1,0 +1,93 @@
+A broken rule fails under its own name. The template gets two defects that do no
+harm here: a follower forgets its vote when it hears the leader, and a candidate
+waits for all votes. In both.py only node 1 waits, so the seed decides which rule
+is broken first.
+
+  $ raftsim help template >sound.py
+  $ forget='s/self.leader = "follower", sender/self.leader, self.vote = "follower", sender, 0/'
+  $ sed "$forget" sound.py >forgets.py
+  $ sed 's|\[self.id\]) // 2|& + 1|' sound.py >waits.py
+  $ sed 's|\[self.id\]) // 2|& + (self.id == 1)|' forgets.py >both.py
+  $ scenario '"workload": {"clients": 0}' >s.json
+
+## The summary and JSON name the rule
+
+  $ raftsim run s.json --node 'python3 forgets.py' | pick 'EXPECTED|FAILED'
+  AS EXPECTED
+  $ raftsim run s.json --node 'python3 sound.py' --rules | pick 'EXPECTED|FAILED'
+  AS EXPECTED
+  $ raftsim run s.json --node 'python3 forgets.py' --rules | pick -o 'breaks the rule \w+|FAILED.*'
+  breaks the rule one_vote
+  FAILED: the rule one_vote was broken
+  [1]
+  $ raftsim run s.json --node 'python3 waits.py' --rules --json | pick -o '"failure":[^}]*}'
+  "failure":{"what":"expectation","kind":"/expect/keeps_rules","rule":"majority_elects"}
+  [1]
+
+## It stands for the run beside other unmet expectations
+
+  $ scenario '"expect": {"commits_at_least": 100000}' >more.json
+  $ raftsim run more.json --node 'python3 forgets.py' --rules --json | pick -o '"failure":[^}]*}|"problem":"[^ ]*'
+  "problem":"/expect/keeps_rules:
+  "failure":{"what":"expectation","kind":"/expect/commits_at_least, /expect/keeps_rules","rule":"one_vote"}
+  [1]
+
+## A sweep counts each rule apart, and its reports name it
+
+  $ GITHUB_ACTIONS=true raftsim sweep s.json --node 'python3 both.py' --rules --seeds 1..8 --max-alike 1 --json report.json --junit junit.xml >told 2>&1
+  [1]
+  $ pick -o '^::error.*' <told | pick -o 'the rule \w+' | sort -u
+  the rule majority_elects
+  the rule one_vote
+  $ pick -c 'more seeds? failed like' <told
+  2
+  $ pick -o '"kind":"[^"]*","rule":"\w+"' <report.json | sort -u
+  "kind":"/expect/keeps_rules","rule":"majority_elects"
+  "kind":"/expect/keeps_rules","rule":"one_vote"
+  $ pick -o 'type="\w+"' <junit.xml
+  type="one_vote"
+  $ raftsim merge report.json --json merged.json >/dev/null
+  [1]
+  $ pick -o '"rule":"\w+"' <merged.json | sort -u
+  "rule":"majority_elects"
+  "rule":"one_vote"
+
+## A replay tells two rules apart, unless the file is older than their names
+
+  $ cp forgets.py node.py
+  $ raftsim run s.json --node 'python3 node.py' --rules --failures saved >/dev/null
+  [1]
+  $ raftsim replay saved/*.json --json | pick -o '"end":"\w+"'
+  "end":"same"
+  [1]
+  $ cp waits.py node.py
+  $ raftsim replay saved/*.json --json | pick -o '"end":"\w+"'
+  "end":"other"
+  [1]
+  $ sed '/"rule":/d' saved/*.json >old.json
+  $ raftsim replay old.json --json | pick -o '"end":"\w+"'
+  "end":"same"
+  [1]
+
+## Shrinking keeps the rule
+
+Without its fault the scenario is smaller, but breaks the other rule.
+
+  $ scenario '"workload": {"clients": 0}, "faults": [{"at": "0s", "expire_timer": 1}]' >two.json
+  $ raftsim run s.json --node 'python3 both.py' --rules | pick FAILED
+  FAILED: the rule one_vote was broken
+  [1]
+  $ raftsim run two.json --node 'python3 both.py' --rules | pick FAILED
+  FAILED: the rule majority_elects was broken
+  [1]
+  $ raftsim shrink two.json --node 'python3 both.py' --rules -o small.json --time 5s >/dev/null 2>&1
+  $ raftsim run small.json --node 'python3 both.py' --rules | pick FAILED
+  FAILED: the rule majority_elects was broken
+  [1]
+
+## The help lists rules and properties
+
+  $ raftsim help rules | unwrap | pick -o ' one_vote [^)]*\)'
+   one_vote Safety. A server votes for at most one candidate in a term, also across crashes (paper, 5.2)
+  $ raftsim help properties | unwrap | pick -o ' monotonic_term [^)]*\)'
+   monotonic_term Monotonic Term (paper, 5.1)
