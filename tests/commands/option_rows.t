@@ -108,5 +108,5 @@ A control that refuses its work ends `shrink` as soon as it has a failure to wor
   mermaid
   $ raftsim help --complete -- view -o ''
   <file>
-  $ raftsim help --complete -- shrink --r | cut -f 1
+  $ raftsim help --complete -- shrink --rul | cut -f 1
   --rules
