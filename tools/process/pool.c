@@ -139,17 +139,17 @@ uint32_t pool_submit_reader(struct pool *pool, const char *const *argv,
     return job;
 }
 
-void pool_say(struct pool *pool, uint32_t number, const char *text, size_t size)
+void pool_say(struct pool *pool, uint32_t job, const char *text, size_t size)
 {
-    assert(number < pool->n_jobs);
-    struct job *job = pool->jobs[number];
-    if (job != NULL && job->state == JOB_WAITS) {
-        assert(job->reads);
-        job->said = sim_realloc(job->said, job->said_size + size, 1);
-        memcpy(job->said + job->said_size, text, size);
-        job->said_size += size;
-    } else if (job != NULL && job->state == JOB_RUNS) {
-        child_write(&job->worker.child, text, size, true);
+    assert(job < pool->n_jobs);
+    struct job *reader = pool->jobs[job];
+    if (reader != NULL && reader->state == JOB_WAITS) {
+        assert(reader->reads);
+        reader->said = sim_realloc(reader->said, reader->said_size + size, 1);
+        memcpy(reader->said + reader->said_size, text, size);
+        reader->said_size += size;
+    } else if (reader != NULL && reader->state == JOB_RUNS) {
+        child_write(&reader->worker.child, text, size, true);
     }
 }
 

@@ -32,7 +32,8 @@ static const struct help_line exit_status[] = {
     {"0", "Nothing fails any more."},
     {"1", "A run fails, in the same way or differently."},
     {"2", "Wrong usage, or a FILE that cannot be read; or the file names a "
-          "node that you have not given (see 'raftsim help nodes')."},
+          "node that you have not given (see 'raftsim help nodes'), or a "
+          "program that does not start."},
     {"3", "The contract between node and simulator was broken, a node ended "
           "its process, or a run was not "
           "reproducible."},
