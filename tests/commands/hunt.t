@@ -29,6 +29,8 @@
   a 2 of 2 garbage progress 3 3 20 20 T
   $ row progress 'echo {}'
   a 2 of 2 garbage progress 3 3 20 20 T
+  $ row progress 'RUNS=0; good'
+  a 2 of 2 garbage progress 3 3 20 20 T
   $ row progress 'exit 3'
   a 2 of 2 exit 3 progress 3 3 20 20 T
 

@@ -9,13 +9,25 @@ scenario '"nemeses": [
     {"every": "300ms", "pause": "leader", "chance": "0%"}]' >s.json
 scenario >t.json
 
-# What the script of a mutant can use. The first four report a run.
+# What the script of a mutant can use. good, bad and other report the next run. One
+# script serves for a trial and for a single run of it: that one ends as the script does.
 cat >functions <<'END'
 ARGS=$(echo "$*" | sed 's/ -- /, -- /')
-good() { echo '{"seed":"1","verdict":"as_expected","steps":10}'; }
+FIRST=$(echo "$*" | sed -E 's/.* --seeds?=([0-9]+).*/\1/')
+FILES=$(echo "$*" | sed 's/.* -- //' | wc -w)
+RUNS=0
+report() {
+    printf '{"seed":"%s","verdict":"%s","steps":%s,"violation":%s}\n' \
+        $((FIRST + RUNS / FILES)) "$1" "$2" "${3:-null}"
+    RUNS=$((RUNS + 1))
+}
+case $ARGS in
+*--until-failure*) good() { report as_expected 10; } ;;
+*) good() { trap '[ $? != 0 ] || report as_expected 10' EXIT; } ;;
+esac
 always_good() { while :; do good; done; }
-bad() { printf '{"seed":"1","verdict":"unexpected","steps":5,"violation":{"property":"%s"}}\n' "$1"; }
-other() { printf '{"seed":"1","verdict":"%s","steps":5,"violation":null}\n' "$1"; }
+bad() { report unexpected 5 "{\"property\":\"$1\"}"; }
+other() { report "$1" 5; }
 without() { case $ARGS in *"/nemeses/$1,"*) true ;; *) false ;; esac; }
 first_start() { case $ARGS in *=1000000000000*) true ;; *) false ;; esac; }
 log() { echo "$ALL" >>log; }

@@ -191,3 +191,12 @@ An exit without a signal is saved, but not shrunk.
   raftsim: 2: it ran another Raft implementation (--node) than the other reports
   $ report 2 --shard 2/2 --node $dies; report all --node $dies
   $ raftsim merge 1 2 --json m >/dev/null; cmp m all
+
+## A death among many seeds keeps the annotations of earlier failures
+
+  $ scenario '"expect": {"commits_at_least": 10000}' >never.json
+  $ GITHUB_ACTIONS=true STRANGE=abort run never.json crash.json --seeds 1..2 --node $dies |
+  > pick -o '^::error file=[^,]*' | sed 's,.*[=/],,'
+  never.json
+  crash.json
+  [3]

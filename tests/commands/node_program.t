@@ -157,3 +157,11 @@ If it ends at some time of its own, that is what is wrong with it.
   $ twice '[ $k -lt 20 ] || exit 7' | pick -o 'the program ended with exit code 7' | uniq
   the program ended with exit code 7
   [3]
+
+## A replay whose program is gone is an error
+
+  $ cp $follower mine.sh; echo '{"description": "x", "duration": "500ms"}' >y.json
+  $ run y.json --node 'sh mine.sh' --failures f >out; rm mine.sh
+  $ raftsim replay f/y-1.json 2>&1 | pick -o 'FAIL.*|^raftsim: .* cannot replay it'
+  raftsim: f/y-1.json: cannot replay it
+  [2]
