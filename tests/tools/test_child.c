@@ -117,7 +117,7 @@ Test(child, has_the_same_death_after_it_was_saved)
     for (size_t i = 0; i < sizeof list / sizeof *list; i++) {
         struct failure made, saved;
         failure_of_death(&made, &list[i].end);
-        failure_read(&saved, "died", "", list[i].kind);
+        failure_read(&saved, "died", "", list[i].kind, "");
         cr_expect_str_eq(made.kind, list[i].kind);
         cr_expect_eq(made.death, list[i].death, "%s", list[i].kind);
         cr_expect_eq(saved.death, list[i].death, "%s", list[i].kind);
