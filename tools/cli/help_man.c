@@ -85,13 +85,6 @@ static void print_heading(const char *heading, FILE *out)
     fputs("\"\n", out);
 }
 
-static void print_part(const char *text, void *context)
-{
-    FILE *out = context;
-    fputc('\n', out);
-    print_line(text, "\\ ", out);
-}
-
 static void begin(const struct help_topic *topic, FILE *out)
 {
     bool is_part = topic->name[0] != '\0';
@@ -109,7 +102,12 @@ static void begin(const struct help_topic *topic, FILE *out)
     if (topic->usage != NULL) {
         fprintf(out, ".SH SYNOPSIS\n.B raftsim%s%s", is_part ? " " : "",
                 topic->name);
-        help_usage(topic, print_part, out);
+        struct arguments parts = help_usage(topic);
+        for (size_t i = 0; i < parts.count; i++) {
+            fputc('\n', out);
+            print_line(parts.argv[i], "\\ ", out);
+        }
+        arguments_free(&parts);
         fputc('\n', out);
     }
 }

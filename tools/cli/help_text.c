@@ -17,23 +17,6 @@ static void print_heading(const char *heading, FILE *out)
     fprintf(out, "\n%s\n", heading);
 }
 
-struct synopsis {
-    FILE *out;
-    unsigned indent, column;
-};
-
-static void print_part(const char *text, void *context)
-{
-    struct synopsis *at = context;
-    unsigned size = (unsigned)strlen(text);
-    if (at->column + 1 + size > WIDTH) {
-        fprintf(at->out, "\n%*s", (int)at->indent, "");
-        at->column = at->indent;
-    }
-    fprintf(at->out, " %s", text);
-    at->column += 1 + size;
-}
-
 static void begin(const struct help_topic *topic, FILE *out)
 {
     const char *gap = topic->name[0] != '\0' ? " " : "";
@@ -41,9 +24,16 @@ static void begin(const struct help_topic *topic, FILE *out)
             topic->purpose);
     if (topic->usage != NULL) {
         print_heading("SYNOPSIS", out);
-        int size = fprintf(out, "    raftsim%s%s", gap, topic->name);
-        struct synopsis at = {out, (unsigned)size, (unsigned)size};
-        help_usage(topic, print_part, &at);
+        struct arguments parts = help_usage(topic);
+        int indent = fprintf(out, "    raftsim%s%s", gap, topic->name);
+        int column = indent;
+        for (size_t i = 0; i < parts.count; i++) {
+            if (column + 1 + (int)strlen(parts.argv[i]) > (int)WIDTH) {
+                column = fprintf(out, "\n%*s", indent, "") - 1;
+            }
+            column += fprintf(out, " %s", parts.argv[i]);
+        }
+        arguments_free(&parts);
         fputc('\n', out);
     }
 }
