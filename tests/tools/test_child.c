@@ -115,7 +115,8 @@ Test(child, has_the_same_death_after_it_was_saved)
          "printed a line without end"},
     };
     for (size_t i = 0; i < sizeof list / sizeof *list; i++) {
-        struct failure made, saved;
+        struct failure made;
+        struct failure saved;
         failure_of_death(&made, &list[i].end);
         failure_read(&saved, "died", "", list[i].kind, "");
         cr_expect_str_eq(made.kind, list[i].kind);

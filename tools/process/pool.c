@@ -35,7 +35,7 @@ enum job_state {
 
 struct job {
     enum job_state state;
-    char **argv; /* one block each; NULL at the end */
+    char **argv;             /* one block each; NULL at the end */
     struct child_work *work; /* in place of that */
     struct pool_limits limits;
     struct pool_worker worker;
@@ -48,8 +48,8 @@ struct job {
 struct pool {
     struct pool_options options;
     struct pool_client *client;
-    struct job **jobs;   /* by number; they stay where they are; NULL once over:
-                            a day has millions */
+    struct job **jobs; /* by number; they stay where they are; NULL once over:
+                          a day has millions */
     size_t capacity;
     uint32_t n_jobs;
     uint32_t next;   /* the first that waits */
