@@ -160,3 +160,11 @@ What would end a statement, or begin markup, is written as a number.
   $ lease --al | grep -c 'left out'
   0
   [1]
+
+## A cut of more links than a line of the trace lists is counted in full
+
+  $ scenario '"nodes": 49, "faults": [{"at": "0.5s", "cut": {"from": "all", "to": "all"}}],
+  >   "expect": {"during": [{"from": "0.5s", "commits_at_least": 50}]}' >cut.json
+  $ raftsim explain cut.json | pick -o 'cut: .*/faults/0\)'
+  cut: (2352 links) (/faults/0)
+  [1]
