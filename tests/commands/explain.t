@@ -102,14 +102,14 @@ What would end a statement, or begin markup, is written as a number.
   Nothing to explain: the run is as expected.
   [1]
   $ explain "$unmet" |
-  > pick -o '^What was expected|^/expect.* saw |^In the way: leaders were asked for only |^To see the whole run: '
+  > pick -o '^What was expected|^/expect.* saw |^In the way: leaders were asked for |^To see the whole run: '
   What was expected
   /expect/commits_at_least: expected at least 1000000 commits, saw
-  In the way: leaders were asked for only
+  In the way: leaders were asked for
   To see the whole run:
   [1]
-  $ explain '"expect": {"progress_within": "1us"}' | pick -o 'In the way: no election timeout had expired \(' | uniq
-  In the way: no election timeout had expired (
+  $ explain '"expect": {"progress_within": "1us"}' | pick -o 'In the way: no election timeout expired from' | uniq
+  In the way: no election timeout expired from
 
 ## It shows the remarks of the run
 

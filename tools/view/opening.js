@@ -40,7 +40,7 @@ export function marksOf(past, explanation) {
     time_us: line.time_us,
     node: line.node ?? 0,
     breach: line.breach,
-    text: line.text.replace(/ \(\/[^)]*\)$/, ""),
+    text: line.text,
   }));
 }
 
