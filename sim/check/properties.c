@@ -75,9 +75,10 @@ static const struct {
     const char *title; /* with the source */
     const char *text;
     const char *(*hidden)(const struct sim_node_type *); /* NULL: never */
-    /* Called after each step that nothing else failed. It calls
-     * checker__count() and checker__fail() with `self`. NULL: the property is
-     * checked only where the checker follows what it is about (see internal.h).
+    /* Called after each step that nothing else failed, unless the property is
+     * hidden. It calls checker__count() and checker__fail() with `self`. NULL:
+     * the property is checked only where the checker follows what it is about
+     * (see internal.h).
      */
     void (*step)(struct sim_checker *, enum sim_property self,
                  const struct sim_observation *);
@@ -218,7 +219,8 @@ void checker__step_properties(struct sim_checker *checker,
     /* Unrolled, the rows without a function cost nothing. */
 #pragma GCC unroll 32
     for (unsigned i = 0; i < COUNT; i++) {
-        if (properties[i].step != NULL) {
+        if (properties[i].step != NULL &&
+            (properties[i].hidden == NULL || !checker->hidden[i])) {
             properties[i].step(checker, (enum sim_property)i, seen);
             if (checker->violated) {
                 return;

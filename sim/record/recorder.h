@@ -41,9 +41,9 @@ struct rec_record {
     uint64_t time_us;
     struct sim_view view;
     sim_tip tip;
-    struct sim_hard_state disk; /* DURABLE; START: what it begins with */
-    uint64_t first_index;       /* START: of the entries on its disk */
-    bool by_write;              /* CRASH */
+    struct sim_hard_state disk;    /* DURABLE; START: what it begins with */
+    uint64_t first_index;          /* START: of the entries on its disk */
+    bool by_write;                 /* CRASH */
     struct sim_world_event *event; /* EVENT: its own; else NULL */
     /* STEP: */
     enum sim_input_kind input;
@@ -126,8 +126,8 @@ struct sim_recorder {
     char *texts;
     size_t n_texts, texts_capacity;
     enum sim_check check; /* that ended the run; SIM_CHECK_COUNT: none */
-    uint32_t failed;                   /* the step that failed it; REC_NONE */
-    struct sim_timeline timeline;      /* whole; sim/stall/watch.h writes it */
+    uint32_t failed;      /* the step that failed it; REC_NONE */
+    struct sim_timeline timeline; /* whole; sim/stall/watch.h writes it */
     bool refused; /* the run ended as the simulator refused what the last step
                      put out: its log may be another than it wrote */
 };

@@ -87,7 +87,7 @@ Without its fault the scenario is smaller, but breaks the other rule.
 
 ## The help lists rules and properties
 
-  $ raftsim help rules | unwrap | pick -o ' one_vote [^)]*\)'
-   one_vote Safety. A server votes for at most one candidate in a term, also across crashes (paper, 5.2)
-  $ raftsim help properties | unwrap | pick -o ' monotonic_term [^)]*\)'
-   monotonic_term Monotonic Term (paper, 5.1)
+  $ raftsim help rules | unwrap | pick -o '\bone_vote [^)]*\)'
+  one_vote Safety. A server votes for at most one candidate in a term, also across crashes (paper, 5.2)
+  $ raftsim help properties | unwrap | pick -o '\bmonotonic_term [^)]*\)'
+  monotonic_term Monotonic Term (paper, 5.1)
