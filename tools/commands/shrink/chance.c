@@ -81,9 +81,7 @@ void shrink_resolve(cJSON *scenario)
     resolve_below(scenario);
     settle_leases(scenario);
     cJSON_DeleteItemFromObjectCaseSensitive(scenario, "$schema");
-    const cJSON *nodes = cJSON_GetObjectItemCaseSensitive(scenario, "nodes");
-    shrink_keep_nodes(scenario,
-                      cJSON_IsNumber(nodes) ? (unsigned)nodes->valueint : 3);
+    shrink_keep_nodes(scenario, shrink_nodes_of(scenario));
 }
 
 /* --- silence and luck ----------------------------------------------------- */

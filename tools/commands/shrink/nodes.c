@@ -75,6 +75,13 @@ static void keep_nemeses(cJSON *scenario, unsigned n)
     }
 }
 
+unsigned shrink_nodes_of(const cJSON *scenario)
+{
+    const cJSON *nodes = cJSON_GetObjectItemCaseSensitive(scenario, "nodes");
+    return cJSON_IsNumber(nodes) ? (unsigned)nodes->valueint
+                                 : (unsigned)sim_key_find("nodes")->usual;
+}
+
 void shrink_keep_nodes(cJSON *scenario, unsigned n)
 {
     keep_items(scenario, "members", n);

@@ -4,6 +4,9 @@
 
 struct cJSON;
 
+/* The number of nodes of a scenario that does not draw it. */
+unsigned shrink_nodes_of(const struct cJSON *scenario);
+
 /* Leaves out whatever names a node above `n`: steps, nemeses, members, links,
  * clocks. */
 void shrink_keep_nodes(struct cJSON *scenario, unsigned n);

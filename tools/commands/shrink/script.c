@@ -10,10 +10,8 @@
 #include "sim/base/text.h"
 #include "sim/node.h"
 #include "sim/random/recording.h"
+#include "sim/scenario/keys.h"
 #include "sim/scenario/units.h"
-
-/* Of a scenario that says none. */
-#define DEFAULT_DURATION_US UINT64_C(10000000)
 
 static cJSON *get(const cJSON *object, const char *key)
 {
@@ -145,7 +143,7 @@ static void set_clients(cJSON *script, const cJSON *from)
  * healed. */
 static void heal_at_end(cJSON *script, const cJSON *from, uint64_t until_us)
 {
-    uint64_t end_us = DEFAULT_DURATION_US;
+    uint64_t end_us = sim_key_find("duration")->usual;
     sim_read_duration(cJSON_GetStringValue(get(from, "duration")), UINT64_MAX,
                       &end_us);
     if (until_us > end_us) {

@@ -6,6 +6,7 @@
 #include "sim/base/text.h"
 #include "sim/scenario/units.h"
 #include "tools/cli/json_tree.h"
+#include "tools/commands/shrink/nodes.h"
 #include "tools/commands/shrink/script.h"
 #include "tools/commands/shrink/shrink.h"
 
@@ -166,8 +167,7 @@ static bool move_steps(struct shrink *shrink)
 static bool stop_nodes(struct shrink *shrink)
 {
     bool any = false;
-    const cJSON *nodes = get(shrink->best, "nodes");
-    int n = cJSON_IsNumber(nodes) ? nodes->valueint : 3;
+    int n = (int)shrink_nodes_of(shrink->best);
     for (int node = 1; node <= n && !shrink_is_over(shrink); node++) {
         cJSON *changed = shrink_copy(shrink);
         cJSON *step = cJSON_CreateObject();

@@ -4,12 +4,14 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/scenario/keys.h"
 #include "sim/scenario/units.h"
 #include "tools/commands/shrink/nodes.h"
 #include "tools/commands/shrink/shrink.h"
 
 /* A key of a section (or of the top, for NULL), and what it may be instead, as
- * JSON; NULL: it is left out. */
+ * JSON; NULL: it is left out. Without a key: each key that the section has in
+ * the format, and that is not named below. */
 struct wish {
     const char *section;
     const char *key;
@@ -29,12 +31,7 @@ static const struct wish wishes[] = {
     {"raft", "pre_vote", "false"},
     {"raft", "lease_reads", NULL},
     {"raft", "check_quorum", "false"},
-    {"raft", "max_entries_per_message", NULL},
-    {"raft", "max_inflight_messages", NULL},
-    {"raft", "max_bytes_per_message", NULL},
-    {"raft", "max_inflight_bytes", NULL},
-    {"raft", "max_uncommitted_bytes", NULL},
-    {"raft", "max_pending_reads", NULL},
+    {"raft", NULL, NULL},
     {"raft", "max_sessions", NULL},
     {"raft", "max_sessions", "1"},
     {"raft", "max_sessions", "2"},
@@ -42,17 +39,12 @@ static const struct wish wishes[] = {
     {"snapshots", "every", "5"},
     {"snapshots", "keep", NULL},
     {"raft", "catch_up", "false"},
-    {"raft", "priority_takeover", NULL},
     {"raft", "election_timeout", NULL},
     {"raft", "heartbeat_interval", NULL},
     {"network", "delay", "\"1ms\""},
-    {"network", "drop", NULL},
-    {"network", "duplicate", NULL},
-    {"network", "bandwidth", NULL},
-    {"network", "links", NULL},
+    {"network", NULL, NULL},
     {"disk", "fsync", "\"1ms\""},
-    {"disk", "write", NULL},
-    {"disk", "fsync_errors", NULL},
+    {"disk", NULL, NULL},
     {"disk", "unfinished_writes", NULL},
     {"disk", "unfinished_writes", "\"lost\""},
     {"disk", "unfinished_writes", "\"kept\""},
@@ -68,28 +60,26 @@ static const struct wish wishes[] = {
     {"workload", "operations", "{\"set\":1,\"read_lease\":1}"},
     {"workload", "sessions", "false"},
     {"workload", "rate", "\"20/s\""},
-    {"workload", "give_up", NULL},
-    {"workload", "timeout", NULL},
-    {"workload", "delay", NULL},
-    {"workload", "silent", NULL},
-    {"workload", "busy", NULL},
-    {"workload", "stop", NULL},
-    {"workload", "start", NULL},
-    {"workload", "value_bytes", NULL},
+    {"workload", NULL, NULL},
 };
 
-/* No timeout of the default range is over by then. */
-#define BEFORE_ELECTIONS_US 150000u
+#define N_WISHES (sizeof wishes / sizeof *wishes)
 
+/* Their defaults are not simpler: they leave more to chance, or promise more of
+ * the clocks. */
+static const char *const kept[] = {"raft.random_seed", "raft.clock_drift",
+                                   "network.fifo", "network.messages"};
+
+/* No timeout of the default range is over by then. */
 bool shrink_may_elect_by_chance(const struct shrink *shrink)
 {
-    return shrink->found.time_us < BEFORE_ELECTIONS_US;
+    return shrink->found.time_us < sim_key_find("raft.election_timeout")->usual;
 }
 
-/* The time in which there has to be progress, in seconds; 10 by default. */
+/* The time in which there has to be progress, in seconds. */
 static uint64_t limit_s(const char *text)
 {
-    uint64_t us = UINT64_C(10000000);
+    uint64_t us = sim_key_find("expect.progress_within")->usual;
     sim_read_duration(text, UINT64_MAX, &us);
     return us / 1000000;
 }
@@ -187,20 +177,47 @@ static bool try_wish(struct shrink *shrink, const struct wish *wish)
     return shrink_try(shrink, changed);
 }
 
+static bool is_named(const char *section, const struct sim_key *key)
+{
+    bool named = false;
+    for (size_t i = 0; i < sizeof kept / sizeof *kept; i++) {
+        named = named || sim_key_find(kept[i]) == key;
+    }
+    for (const struct wish *wish = wishes; wish < wishes + N_WISHES; wish++) {
+        named = named || (wish->section != NULL && wish->key != NULL &&
+                          strcmp(wish->section, section) == 0 &&
+                          strcmp(wish->key, key->name) == 0);
+    }
+    return named;
+}
+
+static bool try_defaults(struct shrink *shrink, const char *section)
+{
+    struct sim_keys keys;
+    bool any = false;
+    sim_keys_below(sim_key_find(section), &keys);
+    for (size_t i = keys.count; i-- > 0 && !shrink_is_over(shrink);) {
+        const struct wish wish = {section, keys.names[i], NULL};
+        any = (!is_named(section, keys.rows[i]) && try_wish(shrink, &wish)) ||
+              any;
+    }
+    return any;
+}
+
 /* The operations of clients that are no use. */
 static bool shrink_operations(struct shrink *shrink)
 {
-    static const char *const names[] = {"read_log", "read_lease", "read",
-                                        "compare_and_set", "set"};
+    struct sim_keys keys;
     bool any = false;
-    for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
+    sim_keys_below(sim_key_find("workload.operations"), &keys);
+    for (size_t i = keys.count; i-- > 0;) {
         cJSON *changed = shrink_copy(shrink);
         cJSON *operations = cJSON_GetObjectItemCaseSensitive(
             cJSON_GetObjectItemCaseSensitive(changed, "workload"),
             "operations");
-        if (cJSON_HasObjectItem(operations, names[i]) &&
+        if (cJSON_HasObjectItem(operations, keys.names[i]) &&
             cJSON_GetArraySize(operations) > 1) {
-            cJSON_DeleteItemFromObjectCaseSensitive(operations, names[i]);
+            cJSON_DeleteItemFromObjectCaseSensitive(operations, keys.names[i]);
             any = shrink_try(shrink, changed) || any;
         } else {
             cJSON_Delete(changed);
@@ -212,9 +229,11 @@ static bool shrink_operations(struct shrink *shrink)
 bool shrink_wishes(struct shrink *shrink)
 {
     bool any = false;
-    size_t n = sizeof wishes / sizeof *wishes;
-    for (size_t i = 0; i < n && !shrink_is_over(shrink); i++) {
-        any = try_wish(shrink, &wishes[i]) || any;
+    for (size_t i = 0; i < N_WISHES && !shrink_is_over(shrink); i++) {
+        const struct wish *wish = &wishes[i];
+        any = (wish->key != NULL ? try_wish(shrink, wish)
+                                 : try_defaults(shrink, wish->section)) ||
+              any;
     }
     return shrink_operations(shrink) || any;
 }
@@ -291,14 +310,12 @@ bool shrink_nemesis_wishes(struct shrink *shrink)
 
 bool shrink_node_count(struct shrink *shrink)
 {
-    const cJSON *nodes =
-        cJSON_GetObjectItemCaseSensitive(shrink->best, "nodes");
-    int now = cJSON_IsNumber(nodes) ? nodes->valueint : 3;
-    for (int n = 1; n < now && !shrink_is_over(shrink); n++) {
+    unsigned now = shrink_nodes_of(shrink->best);
+    for (unsigned n = 1; n < now && !shrink_is_over(shrink); n++) {
         cJSON *changed = shrink_copy(shrink);
         cJSON_DeleteItemFromObjectCaseSensitive(changed, "nodes");
         cJSON_AddNumberToObject(changed, "nodes", n);
-        shrink_keep_nodes(changed, (unsigned)n);
+        shrink_keep_nodes(changed, n);
         if (shrink_try(shrink, changed)) {
             return true;
         }

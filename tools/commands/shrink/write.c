@@ -5,6 +5,7 @@
 
 #include "sim/random/recording.h"
 #include "tools/cli/json_tree.h"
+#include "tools/commands/shrink/nodes.h"
 #include "tools/commands/shrink/script.h"
 #include "tools/commands/shrink/shrink.h"
 
@@ -79,9 +80,8 @@ static bool try_disks(struct shrink *shrink,
                       const struct sim_recording *recording,
                       struct script_manner manner)
 {
-    const cJSON *nodes = get(shrink->best, "nodes");
     const cJSON *fsync = get(get(shrink->best, "disk"), "fsync");
-    unsigned n = cJSON_IsNumber(nodes) ? (unsigned)nodes->valueint : 3;
+    unsigned n = shrink_nodes_of(shrink->best);
     bool done = try_manner(shrink, recording, &manner);
     if (done || cJSON_IsString(fsync)) {
         return done;
