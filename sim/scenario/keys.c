@@ -43,10 +43,14 @@ static void add_type(struct sim_keys *keys, const struct sim_key_type *type)
         add_table(keys, type->keys);
         return;
     }
+    const struct sim_key *last = NULL; /* neighbours often share a table */
     beside.count = 0;
     for (size_t i = 0; (variant = type->variant(i)) != NULL; i++) {
         append(keys, variant);
-        add_table(&beside, variant->with);
+        if (variant->with != NULL && variant->with != last) {
+            last = variant->with;
+            add_table(&beside, last);
+        }
     }
     for (size_t i = 0; i < beside.count; i++) {
         size_t first = 0;
