@@ -32,6 +32,7 @@ static void append(struct sim_keys *keys, const struct sim_key *key)
     keys->names[keys->count++] = key->name;
 }
 
+/* NOLINTBEGIN(misc-no-recursion): tables include tables. */
 static void add_table(struct sim_keys *keys, const struct sim_key *table);
 
 /* The variants come first, then the keys beside them. */
@@ -80,6 +81,7 @@ static void add_table(struct sim_keys *keys, const struct sim_key *table)
         add_row(keys, table);
     }
 }
+/* NOLINTEND(misc-no-recursion) */
 
 void sim_keys_list(const struct sim_key *table, struct sim_keys *keys)
 {

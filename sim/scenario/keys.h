@@ -69,10 +69,10 @@ struct sim_key {
     const struct sim_key_type *type;
     struct sim_field at;    /* none: the type's reader gets the whole struct */
     struct sim_field given; /* a bool: whether the key is in the file */
-    uint64_t min, max;      /* of its numbers; max 0: as the form allows */
-    uint64_t usual;         /* the default; */
-    uint64_t usual_high;    /* of a range or a uniform distribution, its end */
-    const char *otherwise;  /* in words, if it is not a value; "": none */
+    uint64_t min, max;     /* of its numbers; max 0: none, but sizes need one */
+    uint64_t usual;        /* the default; */
+    uint64_t usual_high;   /* of a range or a uniform distribution, its end */
+    const char *otherwise; /* in words, if it is not a value; "": none */
     bool required;
     bool changes; /* its object needs at least one key that is so marked */
     bool drawn;   /* "one_of" may stand here and below, */

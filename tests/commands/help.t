@@ -126,3 +126,18 @@ A trace for etcd's specification holds one run; JSON Lines hold many.
   [1]
   $ refused raftsim run - --see=7
   raftsim: option '--see' is ambiguous: --seed --seeds
+
+## The page about scenarios has several tables
+
+  $ raftsim help --table scenario snapshots | sed 's/| [A-Z].*\. |/| ... |/'
+  | key | value | meaning | default |
+  |---|---|---|---|
+  | `every` | number | ... | required |
+  | `keep` | number | ... | `0` |
+  $ raftsim help --table scenario snapshot 2>&1 | cut -d ' ' -f 1-11
+  raftsim: name one of the tables of 'scenario': distributions nodes top
+  [2]
+  $ raftsim help --table scenario raft disk
+  raftsim: help shows one page at a time
+  Try 'raftsim help'.
+  [2]

@@ -9,6 +9,7 @@
 typedef void visitor(const struct sim_key *key, const char *path);
 
 /* Visits all keys below `key`; returns their number. */
+/* NOLINTNEXTLINE(misc-no-recursion): keys are nested. */
 static size_t walk(const struct sim_key *key, const char *path, visitor *visit)
 {
     struct sim_keys keys;
@@ -71,6 +72,7 @@ static void expect_sound(const struct sim_key *key, const char *path)
     if (key->type->parse == NULL) {
         return;
     }
+    cr_expect(form != SIM_FORM_SIZE || key->max > 0, "%s has no maximum", path);
     cr_expect_neq(key->at.size, 0, "%s is stored nowhere", path);
     if (form == SIM_FORM_DURATION || form == SIM_FORM_COUNT ||
         form == SIM_FORM_SIZE) {

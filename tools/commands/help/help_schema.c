@@ -124,6 +124,8 @@ static cJSON *define(cJSON *definitions, const char *name, const char *suffix,
 
 /* --- values --------------------------------------------------------------- */
 
+/* NOLINTBEGIN(misc-no-recursion): keys are nested. */
+
 /* `open`: "one_of" may stand within the value. */
 static cJSON *of_type(cJSON *definitions, const struct sim_key *key, bool open);
 
@@ -265,7 +267,8 @@ static cJSON *of_lasting(void)
 /* Exactly one action, and beside it only the keys that it takes. */
 static cJSON *of_one_action(void)
 {
-    struct sim_keys keys, taking;
+    struct sim_keys keys;
+    struct sim_keys taking;
     cJSON *beside = object_with("for", of_lasting());
     sim_keys_below(&sim_key_actions, &keys);
     for (size_t i = SIM_ACTION_KIND_COUNT; i < keys.count; i++) {
@@ -357,8 +360,10 @@ static cJSON *of_form(cJSON *definitions, const struct sim_key *key, bool open)
     case SIM_FORM_COUNT:
         schema = of_kind("integer");
         cJSON_AddNumberToObject(schema, "minimum", (double)key->min);
-        return bounded(schema, "", 0, "maximum",
-                       key->max > 0 ? key->max : SIM_JSON_MAX_INTEGER);
+        cJSON_AddNumberToObject(
+            schema, "maximum",
+            (double)(key->max > 0 ? key->max : SIM_JSON_MAX_INTEGER));
+        return schema;
     case SIM_FORM_TEXT:
         return bounded(of_kind("string"), "minLength", key->min, "maxLength",
                        key->max);
@@ -415,6 +420,8 @@ static cJSON *of_type(cJSON *definitions, const struct sim_key *key, bool open)
                         open && type->draws_items ? "_with_choices" : "",
                         schema);
 }
+
+/* NOLINTEND(misc-no-recursion) */
 
 static void print_schema(FILE *out)
 {

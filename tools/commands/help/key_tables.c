@@ -95,8 +95,8 @@ static void put_value(struct sim_text *text, const struct sim_key *key)
     size_t count = type->name != NULL ? 0 : sim_key_words(type, words);
     size_t first = name != NULL ? 1 : 0;
     if (type->spread > 0) {
-        const struct sim_key item = sim_key_item(key);
-        put_value(text, &item);
+        sim_text_put(text, key_form_name(type->item->form));
+        put_range(text, key);
         sim_text_add(text, ", or %s", name);
     } else if (name != NULL) {
         sim_text_put(text, name);
@@ -206,7 +206,8 @@ static void add_words(struct table *table, const struct sim_key_type *type)
 static void add_beside(struct table *table, const struct sim_key_type *type,
                        const struct sim_key *variant)
 {
-    struct sim_keys keys, taking;
+    struct sim_keys keys;
+    struct sim_keys taking;
     sim_keys_list(variant->with, &keys);
     for (size_t i = 0; i < keys.count; i++) {
         sim_keys_taking(type, keys.rows[i], &taking);

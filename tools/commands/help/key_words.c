@@ -56,22 +56,6 @@ static cJSON *share(uint64_t ppm)
                                       : with_unit(ppm, "ppm");
 }
 
-static cJSON *duration(uint64_t us)
-{
-    return cJSON_CreateString(us == 0 ? "0s" : sim_duration(us).text);
-}
-
-static cJSON *written(const struct sim_key_type *type, uint64_t number);
-
-static cJSON *range(const struct sim_key *key)
-{
-    const struct sim_key_type *item = key->type->item;
-    cJSON *ends = cJSON_CreateArray();
-    cJSON_AddItemToArray(ends, written(item, key->usual));
-    cJSON_AddItemToArray(ends, written(item, key->usual_high));
-    return ends;
-}
-
 /* NULL if a number does not stand for a value of the type. */
 static cJSON *written(const struct sim_key_type *type, uint64_t number)
 {
@@ -89,7 +73,8 @@ static cJSON *written(const struct sim_key_type *type, uint64_t number)
         return cJSON_CreateNumber((double)number);
     case SIM_FORM_DURATION:
     case SIM_FORM_DISTRIBUTION:
-        return duration(number);
+        return cJSON_CreateString(number == 0 ? "0s"
+                                              : sim_duration(number).text);
     case SIM_FORM_CHANCE:
     case SIM_FORM_DRIFT:
     case SIM_FORM_RATE:
@@ -114,6 +99,14 @@ static cJSON *written(const struct sim_key_type *type, uint64_t number)
     return NULL;
 }
 
+static cJSON *range(const struct sim_key *key, const struct sim_key_type *item)
+{
+    cJSON *ends = cJSON_CreateArray();
+    cJSON_AddItemToArray(ends, written(item, key->usual));
+    cJSON_AddItemToArray(ends, written(item, key->usual_high));
+    return ends;
+}
+
 cJSON *key_default(const struct sim_key *key, const struct sim_key_type *owner)
 {
     const struct sim_key_type *type = key->type;
@@ -122,13 +115,11 @@ cJSON *key_default(const struct sim_key *key, const struct sim_key_type *owner)
         return NULL;
     }
     if (type->form == SIM_FORM_RANGE) {
-        return range(key);
+        return range(key, type->item);
     }
     if (type->form == SIM_FORM_DISTRIBUTION && key->usual_high > 0) {
         cJSON *shape = cJSON_CreateObject();
-        cJSON *ends = cJSON_AddArrayToObject(shape, "uniform");
-        cJSON_AddItemToArray(ends, duration(key->usual));
-        cJSON_AddItemToArray(ends, duration(key->usual_high));
+        cJSON_AddItemToObject(shape, "uniform", range(key, type));
         return shape;
     }
     if (type->is_whole) {
