@@ -6,6 +6,6 @@ test('transcripts', cram, args: [transcripts, meson.current_source_dir()],
   depends: command_needs,
   env: transcript_environment,
   priority: 10,
-  suite: ['commands', 'criterion'],
+  suite: ['commands', 'counts'],
   timeout: 3600,
 )

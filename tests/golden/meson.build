@@ -1,7 +1,7 @@
 # A program of its own, because tools/test builds it with several compilers.
 test('golden', executable('test_golden', 'test_golden.c', dependencies: support),
   env: {'RAFTSIM_SOURCE': source},
-  suite: ['golden', 'criterion'],
+  suite: ['golden', 'counts'],
   timeout: 1200,
   workdir: source,
 )

@@ -6,7 +6,7 @@ foreach name, quick : {'second_opinion': true, 'second_opinion_whole': false}
     args: [files('test_second_opinion.py'), quick ? '--quick' : [], judged],
     depends: mutant_commands + variant_nodes,
     priority: 10,
-    suite: ['second_opinion', quick ? [] : 'long'],
+    suite: quick ? 'second_opinion' : ['second_opinion_long', 'long'],
     timeout: 600,
   )
 endforeach

@@ -6,7 +6,7 @@ if criterion.found()
       link_whole: runner,
       dependencies: [raft, criterion],
     ),
-    suite: ['server', 'criterion'],
+    suite: ['server', 'counts'],
   )
 endif
 
@@ -38,7 +38,7 @@ if not sanitizes
   )
   test('server_faults_hour', python, args: faults + '3600',
     priority: 10,
-    suite: ['server', 'long'],
+    suite: ['server_long', 'long'],
     timeout: 4500,
   )
 endif

@@ -57,7 +57,7 @@ if upgrade_missing == ''
       args: [raftsim, meson.current_build_dir(), seeds],
       depends: upgrade_nodes,
       priority: 5,
-      suite: ['upgrade', name == 'upgrade' ? [] : 'long'],
+      suite: name == 'upgrade' ? 'upgrade' : ['upgrade_long', 'long'],
       timeout: 900,
       workdir: meson.project_source_root(),
     )
@@ -75,7 +75,7 @@ if get_option('b_sanitize') == 'none'
       args: options + [raftsim] + pace_nodes,
       depends: paces,
       priority: 5,
-      suite: ['upgrade', name == 'pace' ? [] : 'long'],
+      suite: name == 'pace' ? 'upgrade' : ['upgrade_long', 'long'],
       timeout: 1800,
     )
   endforeach

@@ -35,6 +35,6 @@ variants_folder = meson.current_build_dir()
 
 test('variants', cram, args: [transcripts, files('variants.t')],
   depends: [raftsim] + variant_nodes,
-  suite: ['variants', 'criterion'],
+  suite: ['variants', 'counts'],
   timeout: 600,
 )

@@ -1,0 +1,52 @@
+# Thousands of runs: under sanitizers, the other suites have to do.
+if sanitizes
+  subdir_done()
+endif
+
+test('valid', raftsim,
+  args: ['check', 'scenarios', 'scenarios/libraft', 'scenarios/libraft/dies',
+    'scenarios/etcd', 'scenarios/etcd/dies'],
+  suite: 'scenarios',
+  workdir: source,
+)
+
+# Each of these uses all processors.
+foreach name, suite : {'claims': 'scenarios', 'swarms': 'swarms'}
+  test(name, find_program(name + '.py'), args: raftsim,
+    is_parallel: false,
+    suite: [suite, 'counts'],
+    timeout: 0,
+    workdir: source,
+  )
+endforeach
+
+valgrind = find_program('valgrind', required: false)
+foreach name : valgrind.found() ? ['leader-crash', 'snapshot-torn', 'swap-all-members'] : []
+  test('valgrind-' + name, valgrind,
+    args: ['-q', '--error-exitcode=9', '--leak-check=full', '--show-leak-kinds=all',
+      '--errors-for-leak-kinds=all', raftsim, 'run', 'scenarios' / name + '.json',
+      '--seed', '7'],
+    suite: 'scenarios',
+    timeout: 300,
+    workdir: source,
+  )
+endforeach
+
+if libraft.found()
+  test('libraft', find_program('libraft.sh'), args: [raftsim, libraft.version()],
+    depends: libraft_node,
+    suite: 'scenarios',
+    timeout: 600,
+    workdir: source,
+  )
+endif
+
+if libraft.found() and libraft.version().version_compare('<0.16')
+  test('libraft_compared', find_program('compared.sh'), args: raftsim,
+    depends: libraft_node,
+    is_parallel: false,
+    suite: ['scenarios_long', 'long'],
+    timeout: 0,
+    workdir: source,
+  )
+endif
