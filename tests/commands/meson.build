@@ -9,3 +9,17 @@ test('transcripts', cram, args: [transcripts, meson.current_source_dir()],
   suite: ['commands', 'counts'],
   timeout: 3600,
 )
+
+# Cases that build or take apart documents, or need a terminal.
+foreach name, folder : {
+  'check_history': source,
+  'data': nodes_folder,
+  'figures': nodes_folder,
+  'history_files': source,
+}
+  test(name, python, args: [files('test_' + name + '.py'), raftsim, folder],
+    depends: command_needs,
+    suite: 'commands',
+    timeout: 600,
+  )
+endforeach

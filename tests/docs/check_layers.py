@@ -3,7 +3,7 @@
 
 Each folder of sim/ and tools/ is a module, and so is raft/. A file includes
 headers of its own module and of modules below it. The order is that of the table
-"Modules" in sim/README.md.
+"Modules" in sim/README.md. Each file of tests has to be in its meson.build.
 """
 
 import os
@@ -79,12 +79,15 @@ def calls_of_observers(top: Path) -> list[str]:
 
 def unlisted_tests(top: Path) -> list[str]:
     """Test files that the meson.build beside them forgets: they would never run."""
-    return [
-        f"{path.relative_to(top)}: add it to the meson.build of its folder"
-        for path in sorted((top / "tests").rglob("test_*.c"))
-        if not (build := path.with_name("meson.build")).is_file()
-        or f"'{path.name}'" not in build.read_text(encoding="utf-8")
-    ]
+    faults = []
+    for pattern in "test_*.c", "test_*.py", "check_*.py":
+        for path in sorted((top / "tests").rglob(pattern)):
+            build = path.with_name("meson.build")
+            text = build.read_text(encoding="utf-8") if build.is_file() else ""
+            names = path.name, path.stem.removeprefix("test_")
+            if not any(f"'{name}'" in text for name in names):
+                faults.append(f"{path.relative_to(top)}: add it to its meson.build")
+    return faults
 
 
 def main() -> int:
