@@ -87,21 +87,25 @@ void stall__service(struct stall *stall, const struct sim_question *question)
         sim_timeline_extent(stall->timeline, question->time, SIM_NONE,
                             SIM_STATE_LEADER)
             .us;
+    struct sim_cause leaderless = {.figures = {leaderless_us}};
     bool by_gap = explains(question, &activity, sim_length_us(gap));
-    if (!by_gap && leaderless_us > sim_length_us(question->time) / 8) {
-        stall__add(stall, SIM_CAUSE_LEADERLESS_IN_ALL,
-                   (struct sim_cause){.figures = {leaderless_us}});
-        by_gap = explains(question, &activity, leaderless_us);
+    if (!by_gap && explains(question, &activity, leaderless_us)) {
+        stall__add(stall, SIM_CAUSE_LEADERLESS_IN_ALL, leaderless);
+        by_gap = true;
     }
     if ((activity.reads.asked == 0 || !by_gap) &&
         activity.commands.served > 0 && reads_were_logged(stall, question)) {
         return;
     }
-    if (!by_gap || !explain_gap(stall, question->topic, gap)) {
-        stall__slow_service(stall, question, &activity);
-        stall__add_faults(stall, SIM_CAUSE_FAULTS_MEANWHILE, sim_middle_us(gap),
-                          NULL);
+    if (by_gap && explain_gap(stall, question->topic, gap)) {
+        return;
     }
+    stall__slow_service(stall, question, &activity);
+    if (!by_gap && leaderless_us > sim_length_us(question->time) / 8) {
+        stall__add(stall, SIM_CAUSE_LEADERLESS_IN_ALL, leaderless);
+    }
+    stall__add_faults(stall, SIM_CAUSE_FAULTS_MEANWHILE, sim_middle_us(gap),
+                      NULL);
 }
 
 void sim_stall_diagnose_leader(const struct sim_watch *watch,

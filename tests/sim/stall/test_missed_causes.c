@@ -209,8 +209,8 @@ Test(missed_causes, leaders_are_missing_again_and_again)
         {.body =
              "'duration': '8s', 'nemeses': [{'every': '600ms', 'crash': "
              "'leader', 'for': '300ms'}], 'expect': {'commits_at_least': 500}",
-         .causes = {SIM_CAUSE_LEADERLESS_IN_ALL, SIM_CAUSE_CLIENTS_WAIT,
-                    SIM_CAUSE_CLIENTS_TIMED_OUT},
+         .causes = {SIM_CAUSE_CLIENTS_WAIT, SIM_CAUSE_CLIENTS_TIMED_OUT,
+                    SIM_CAUSE_LEADERLESS_IN_ALL},
          .words = "there was no leader for # s in all"},
     };
     EXPECT_TALES(tales);
