@@ -60,10 +60,7 @@ static void check_applied(struct sim_checker *checker, enum sim_property self,
                           const struct sim_observation *seen)
 {
     (void)self;
-    if (sim_observation_has(seen, SIM_OUTPUT_APPLY) ||
-        sim_observation_has(seen, SIM_OUTPUT_RESTORE)) {
-        checker__outputs(checker, seen->node, seen->outputs);
-    }
+    checker__outputs(checker, seen->node, seen->outputs);
 }
 
 /* --- the table ------------------------------------------------------------ */
@@ -82,6 +79,8 @@ static const struct {
      */
     void (*step)(struct sim_checker *, enum sim_property self,
                  const struct sim_observation *);
+    uint32_t
+        outputs; /* only steps with one of these (sim_output_bit()); 0: all */
 } properties[] = {
     [SIM_ELECTION_SAFETY] =
         {"election_safety", "Election Safety (paper, Figure 3)",
@@ -105,7 +104,8 @@ static const struct {
     [SIM_STATE_MACHINE_SAFETY] =
         {"state_machine_safety", "State Machine Safety (paper, Figure 3)",
          "All servers apply the same entry at an index, in the same order.",
-         .hidden = NULL, .step = check_applied},
+         .hidden = NULL, .step = check_applied,
+         .outputs = 1u << SIM_OUTPUT_APPLY | 1u << SIM_OUTPUT_RESTORE},
     [SIM_ONE_VOTE_PER_TERM] =
         {"one_vote_per_term", "One Vote per Term (paper, 5.2)",
          "A server votes at most once in a term, even across crashes.",
@@ -220,6 +220,8 @@ void checker__step_properties(struct sim_checker *checker,
 #pragma GCC unroll 32
     for (unsigned i = 0; i < COUNT; i++) {
         if (properties[i].step != NULL &&
+            (properties[i].outputs == 0 ||
+             (seen->kinds & properties[i].outputs) != 0) &&
             (properties[i].hidden == NULL || !checker->hidden[i])) {
             properties[i].step(checker, (enum sim_property)i, seen);
             if (checker->violated) {
