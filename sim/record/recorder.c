@@ -65,7 +65,10 @@ static void note_end(struct sim_recorder *rec,
     const struct sim_history_operation *known =
         sim_history_get(sim_clients_history(clients), number);
     char text[SIM_OPERATION_TEXT_SIZE];
-    sim_clients_describe(clients, number, text);
+    text[0] = '\0';
+    if (rec->is_shown) {
+        sim_clients_describe(clients, number, text);
+    }
     operation->node = known->result.node;
     operation->answered_us = known->returned_us;
     operation->text = keep_text(rec, text, strlen(text));

@@ -110,7 +110,9 @@ struct sim_recorder {
     const struct sim_log_tree *tree;
     struct sim_memberships *memberships;
     uint32_t n;
-    bool leases; /* nodes may answer reads by lease */
+    bool leases;   /* nodes may answer reads by lease */
+    bool is_shown; /* to people. Else operations get no words, which take longer
+                      than all rules */
     uint64_t step, time_us;
     uint32_t *latest; /* by node: its last START, CRASH or STEP; REC_NONE */
     uint32_t *stored; /* by node: its last START or DURABLE; REC_NONE */
