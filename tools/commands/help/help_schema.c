@@ -131,11 +131,9 @@ static cJSON *of_type(cJSON *definitions, const struct sim_key *key, bool open);
 
 static cJSON *or_choice(cJSON *definitions, cJSON *schema)
 {
-    cJSON *choice = schema_of_choice();
-    cJSON *properties = cJSON_GetObjectItemCaseSensitive(choice, "properties");
-    cJSON_AddItemToObject(
-        cJSON_GetObjectItemCaseSensitive(properties, "one_of"), "items",
-        cJSON_Duplicate(schema, true));
+    cJSON *choice = define(definitions, "choice", "", schema_of_choice());
+    cJSON *items = object_with("items", cJSON_Duplicate(schema, true));
+    cJSON_AddItemToObject(choice, "properties", object_with("one_of", items));
     const char *path =
         cJSON_GetStringValue(cJSON_GetObjectItemCaseSensitive(schema, "$ref"));
     cJSON *both = combine("anyOf", schema, choice);
