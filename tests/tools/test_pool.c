@@ -219,6 +219,30 @@ Test(pool, stops_jobs_that_run_and_that_wait)
     expect_nobody_left();
 }
 
+static void stop_and_await(struct pool_client *self, uint32_t job,
+                           const char *line, size_t size)
+{
+    siginfo_t info = {0};
+    (void)line;
+    (void)size;
+    pool_stop(((struct pool_recorder *)self)->pool, job);
+    cr_assert_eq(waitid(P_ALL, 0, &info, WEXITED | WNOWAIT), 0);
+    cr_expect_eq(info.si_code, CLD_KILLED);
+}
+
+/* Not in the pool's next turn: a quiet worker would compute until then. */
+Test(pool, kills_a_job_as_soon_as_it_is_stopped)
+{
+    struct pool_recorder recorder;
+    recorder_begin(&recorder, 1, false, NULL);
+    recorder.client.line = stop_and_await;
+    recorder_submit(&recorder, "echo x; exec sleep 10", NULL);
+    cr_assert(pool_run(recorder.pool));
+    cr_expect_eq(recorder.ends[0].kind, CHILD_STOPPED);
+    pool_free(recorder.pool);
+    expect_nobody_left();
+}
+
 Test(pool, takes_work_while_it_runs)
 {
     struct pool_recorder recorder;

@@ -166,6 +166,7 @@ void pool_stop(struct pool *pool, uint32_t job)
     assert(job < pool->n_jobs);
     if (pool->jobs[job] != NULL) {
         pool->jobs[job]->stopped = true;
+        child_kill(&pool->jobs[job]->worker.child, CHILD_STOPPED);
     }
 }
 
@@ -306,9 +307,7 @@ static void enforce(struct job *job)
 {
     const struct pool_limits *limits = &job->limits;
     struct pool_worker *worker = &job->worker;
-    if (job->stopped) {
-        child_kill(&worker->child, CHILD_STOPPED);
-    } else if (worker->text.tail > POOL_MAX_LINE) {
+    if (worker->text.tail > POOL_MAX_LINE) {
         child_kill(&worker->child, CHILD_LONG_LINE);
     } else if (limits->cpu_us > 0 &&
                child_cpu_us(&worker->child) >= limits->cpu_us) {
