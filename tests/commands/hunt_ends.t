@@ -66,6 +66,8 @@
   $ mutant a progress 'echo I refuse >&2; exit 2'; refused loud_hunt | pick 'refuse'
   raftsim: b/raftsim-a: refused its work (exit code 2):
   I refuse
+  $ mutant a progress 'exit 2'; refused loud_hunt | pick 'refuse'
+  raftsim: b/raftsim-a: refused its work (exit code 2)
   $ mv m/a.patch m/b.patch; refused loud_hunt
   raftsim: m/b.patch: expected a header with 'name:' and the name of the file
 

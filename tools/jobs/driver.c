@@ -333,14 +333,13 @@ static void take_line(struct pool_client *self, uint32_t number,
     sim_remarks_clear(&remarks);
 }
 
-/* It was used wrongly, or not found by a shell. `raftsim` and shells say why; a
- * node that ends its process with such a code may not. */
+/* It was used wrongly, or not found by a shell. */
 static bool has_refused(const struct job *job, const struct child_end *end)
 {
-    return end->kind == CHILD_EXITED && !job->cannot_refuse &&
+    return end->kind == CHILD_EXITED && job->refusal != REFUSAL_NEVER &&
            (end->code == EXIT_BAD_INPUT || end->code == 126 ||
             end->code == 127) &&
-           end->complaint[0] != '\0';
+           (job->refusal == REFUSAL_ALWAYS || end->complaint[0] != '\0');
 }
 
 static void take_refusal(struct driver *driver, const struct job *job,
@@ -351,8 +350,11 @@ static void take_refusal(struct driver *driver, const struct job *job,
     if (end->kind == CHILD_NOT_STARTED) {
         sim_text_add(&problem, "could not be started: %s", strerror(end->code));
     } else {
-        sim_text_add(&problem, "refused its work (exit code %d):\n%.*s",
-                     end->code, (int)size - (end->complaint[size - 1] == '\n'),
+        sim_text_add(&problem, "refused its work (exit code %d)", end->code);
+    }
+    if (size > 0) {
+        sim_text_add(&problem, ":\n%.*s",
+                     (int)size - (end->complaint[size - 1] == '\n'),
                      end->complaint);
     }
     driver_give_up(driver, job->executable, problem.bytes);

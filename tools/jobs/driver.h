@@ -18,6 +18,13 @@
 #include "tools/report/remark_counts.h"
 #include "tools/run/request.h"
 
+/* When the exit code 2, 126 or 127 of a worker is a refusal of its work. */
+enum job_refusal {
+    REFUSAL_WITH_REASON, /* on stderr; a node that exits may give none */
+    REFUSAL_ALWAYS,      /* its node never calls exit() */
+    REFUSAL_NEVER,       /* it has nothing to refuse */
+};
+
 /* Runs that belong together. Derive from it to add context. It and all that it
  * points to must live until its end. */
 struct job {
@@ -33,8 +40,7 @@ struct job {
     /* Its worker may have done other jobs, and go on to more. Only for a node
      * that keeps nothing from one run to the next. */
     bool shares_worker;
-    /* Its workers have nothing to refuse: any exit code is the node's. */
-    bool cannot_refuse;
+    enum job_refusal refusal;
     /* The seed of a death is run again, alone, to add the last steps to the
      * failure, which the job then has to keep until its end. */
     bool wants_last_steps;

@@ -111,7 +111,7 @@ static struct job *begin_batch(struct planner *planner,
                                        : WORKERS_MEMORY_BYTES},
         .shares_worker = !plan->is_foreign && !item->replays &&
                          node_is_builtin(run_request_node(&item->request)),
-        .cannot_refuse = plan->cannot_refuse,
+        .refusal = plan->refusal,
         .wants_last_steps = plan->wants_last_steps && !item->replays,
         .remarks = &pending->batch.remarks,
         .take = take_outcome,

@@ -52,7 +52,8 @@ struct plan {
     uint64_t time_us;       /* then no further batch is begun */
     uint64_t silence_us;    /* wall time of a run; node_patience_us() */
     uint64_t memory_bytes;  /* of a worker; WORKERS_MEMORY_BYTES */
-    bool cannot_refuse, wants_last_steps; /* as of a job */
+    enum job_refusal refusal; /* as of a job */
+    bool wants_last_steps;    /* likewise */
     enum {
         PLAN_BAR,   /* on a terminal */
         PLAN_LINES, /* also now and then a line elsewhere, and one at the end */

@@ -129,7 +129,7 @@ void compare_run(struct compare *compare, const struct compare_options *options)
                                          .take = take_batch,
                                          .executable = options->executable,
                                          .n_workers = options->workers,
-                                         .cannot_refuse = true},
+                                         .refusal = REFUSAL_NEVER},
                                 .compare = compare};
     compare->end = plan_run(&comparer.plan);
     if (compare->n_violations > 0) {

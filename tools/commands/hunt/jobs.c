@@ -40,6 +40,7 @@ static struct job *new_job(const struct task *task, const char *program,
                              .limits = {.cpu_us = cpu_us,
                                         .silence_us = WORKERS_SILENCE_US,
                                         .memory_bytes = WORKERS_MEMORY_BYTES},
+                             .refusal = REFUSAL_ALWAYS,
                              .take = take_outcome,
                              .end = end_task};
     task->hunter->n_tasks++;
