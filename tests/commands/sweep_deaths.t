@@ -113,6 +113,19 @@ does it again.
   $ worker 30 'echo " " >>good.json; pass'; with ./worker
   raftsim: good.json changed during the sweep, so the report mixes two versions of it
 
+## Without a reason, the exit code of a refusal may be the node's
+
+  $ program w 'exit 2'; sweep good.json --seeds 1..1 --command ./w | pick -o 'seed 1: .*'
+  seed 1: ended with exit code 2 before its report
+  [3]
+
+## A death is seen although the caller ignores SIGCHLD
+
+  $ program w 'kill -KILL $$'
+  $ (trap '' CHLD; exec raftsim sweep good.json --seeds 1..1 --command ./w -q) | pick -o 'seed 1: .*'
+  seed 1: killed by SIGKILL
+  [3]
+
 ## A worker of the built-in node takes no batch with it
 
 These run batch after batch. Whatever kills one, the node did not.
