@@ -1,6 +1,7 @@
 /* What a scenario leaves to the seed: "one_of". */
 #include <stdlib.h>
 
+#include "sim/base/text.h"
 #include "sim/scenario/reader.h"
 
 struct sim_prng scenario__stream(const struct scenario_reader *reader,
@@ -126,6 +127,24 @@ static void read_one_of(struct scenario_reader *reader,
     scenario__read(reader, drawn, key, out);
 }
 
+static void refuse_one_of(struct scenario_reader *reader,
+                          const struct sim_json_value *value)
+{
+    struct sim_keys top;
+    struct sim_text places = {0};
+    sim_keys_below(&sim_key_top, &top);
+    for (size_t i = 0; i < top.count; i++) {
+        if (top.rows[i]->drawn) {
+            sim_text_add(&places, "/%s, ", top.names[i]);
+        }
+    }
+    sim_json_refuse(&reader->json, value,
+                    "\"one_of\" cannot be used here, only under %sin place of "
+                    "a single value",
+                    places.bytes);
+    free(places.bytes);
+}
+
 void scenario__read_value(struct scenario_reader *reader,
                           const struct sim_json_value *value,
                           const struct sim_key *key, void *out)
@@ -138,11 +157,7 @@ void scenario__read_value(struct scenario_reader *reader,
     } else if (sim_key_draws(key, above)) {
         read_one_of(reader, value, key, out);
     } else {
-        sim_json_refuse(
-            &reader->json, value,
-            "\"one_of\" cannot be used here, only under /nodes, /raft, "
-            "/members, /snapshots, /network, /disk, /clocks, /workload and "
-            "/nemeses, in place of a single value");
+        refuse_one_of(reader, value);
     }
     reader->choices = above;
     if (type->check != NULL && type->form < SIM_FORM_LIST) {

@@ -46,11 +46,11 @@ static const struct help_line values[] = {
     {"chance", "\"2.5%\" or \"300ppm\"; or the numbers 0 and 1"},
     {"size", "bytes: 4096, \"64KiB\", \"1MB\""},
     {"one_of",
-     "{\"one_of\": [v, v, ...]} replaces a single value or a distribution in "
-     "nodes, raft, members, snapshots, network, disk, clocks, workload and "
-     "nemeses: each seed draws one of the values. With \"drawn\": 1 beside it, "
-     "every seed uses the second. one_of cannot choose which nodes members "
-     "lists, and cannot be used in message rules."},
+     "{\"one_of\": [v, v, ...]} replaces a single value or a distribution "
+     "anywhere under a top-level key that takes it: each seed draws one of the "
+     "values. With \"drawn\": 1 beside it, every seed uses the second. one_of "
+     "cannot choose which nodes members lists, and cannot be used in message "
+     "rules."},
     {NULL, NULL},
 };
 

@@ -119,6 +119,9 @@ static void put_meaning(struct sim_text *text, const struct sim_key *key)
         put_names(text, &changes);
         sim_text_put(text, ".");
     }
+    if (key->drawn) {
+        sim_text_put(text, " Takes `one_of`.");
+    }
 }
 
 /* --- entries -------------------------------------------------------------- */
