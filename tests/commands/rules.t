@@ -24,6 +24,20 @@ is broken first.
   "failure":{"what":"expectation","kind":"/expect/keeps_rules","rule":"majority_elects"}
   [1]
 
+## A page shows the broken rule
+
+  $ raftsim view s.json -o any.html 2>err || ! grep -q zlib err || exit 80
+  $ shown() {
+  >   raftsim view s.json --node 'python3 forgets.py' -o page.html "$@" 2>/dev/null
+  >   grep -oE '[A-Za-z0-9+/=]{1000,}' page.html | base64 -d |
+  >     python3 -c 'import sys, zlib; print(zlib.decompress(sys.stdin.buffer.read()).decode())'
+  > }
+  $ shown | pick -o '"verdict":"\w+"|"rule":"\w+"' | sort -u
+  "verdict":"as_expected"
+  $ shown --rules | pick -o '"verdict":"\w+"|"rule":"\w+"' | sort -u
+  "rule":"one_vote"
+  "verdict":"unexpected"
+
 ## It stands for the run beside other unmet expectations
 
   $ scenario '"expect": {"commits_at_least": 100000}' >more.json
