@@ -36,7 +36,7 @@ static void write_flag(const void *field, struct arguments *values)
 
 const struct option_type option_flag = {.read = read_flag, .write = write_flag};
 
-static bool read_text(const struct option_row *row, const char *text,
+bool option_read_text(const struct option_row *row, const char *text,
                       void *field)
 {
     (void)row;
@@ -52,7 +52,7 @@ void option_write_text(const void *field, struct arguments *values)
     }
 }
 
-const struct option_type option_text = {.read = read_text,
+const struct option_type option_text = {.read = option_read_text,
                                         .write = option_write_text};
 
 static bool read_list(const struct option_row *row, const char *text,

@@ -47,7 +47,9 @@ extern const struct option_type option_seeds;
  * above 0; bytes, 1 MiB at least; parts per million, up to 100%. */
 extern const struct option_type option_duration, option_size, option_share;
 
-/* The `write` of option_text, for types that only check the text. */
+/* The parts of option_text, for types that differ from it in the other. */
+bool option_read_text(const struct option_row *row, const char *text,
+                      void *field);
 void option_write_text(const void *field, struct arguments *values);
 
 #endif

@@ -13,12 +13,6 @@
 
 /* --- the types of its options --------------------------------------------- */
 
-static bool read_node(const struct option_row *row, const char *text,
-                      void *field)
-{
-    return option_text.read(row, text, field);
-}
-
 static void write_node(const void *field, struct arguments *values)
 {
     const char *node = *(const char *const *)field;
@@ -27,7 +21,7 @@ static void write_node(const void *field, struct arguments *values)
     }
 }
 
-const struct option_type request_node = {.read = read_node,
+const struct option_type request_node = {.read = option_read_text,
                                          .write = write_node};
 
 static bool read_without(const struct option_row *row, const char *text,
