@@ -93,7 +93,7 @@ struct sim_wait {
     bool split;              /* NO_MAJORITY: the others would have been one */
     bool down, paused, hung; /* NO_MAJORITY: what was wrong with any of `nodes`;
                                 `hung` is about its disk */
-    uint32_t max_sessions; /* SESSION_CLOSED: that the cluster keeps */
+    uint32_t max_sessions;   /* SESSION_CLOSED: that the cluster keeps */
     uint64_t timeout_us; /* it turned away from that server only after so long,
                             as the scenario's clients do; 0: sooner */
     uint32_t max_reads;  /* NO_ANSWER, to a read: that a server keeps waiting,

@@ -163,7 +163,8 @@ static void add_handover(struct sim_text *text, const struct sim_recorder *rec,
 }
 
 /* Whether the node told the other one to campaign since it leads. */
-static bool has_told(const struct sim_recorder *rec, uint32_t record, uint32_t other)
+static bool has_told(const struct sim_recorder *rec, uint32_t record,
+                     uint32_t other)
 {
     for (uint32_t at = rec__get(rec, record)->before;
          at != REC_NONE && rec__get(rec, at)->view.role == SIM_LEADER;
@@ -184,11 +185,11 @@ static void add_step_down(struct why_account *account, uint32_t record)
     struct sim_text text =
         text_of(why__add_line(account, record, WHY_ESSENTIAL));
     sim_text_add(&text, "steps down as leader of term %" PRIu64,
-             rec__view_before(rec, record).hard_state.term);
+                 rec__view_before(rec, record).hard_state.term);
     if (letter != NULL &&
         letter->message.term > rec__view_before(rec, record).hard_state.term) {
         sim_text_add(&text, ": %" PRIu32 " is in term %" PRIu64, letter->from,
-                 letter->message.term);
+                     letter->message.term);
         if (has_told(rec, record, letter->from)) {
             sim_text_add(&text, "; it had told that one to campaign");
         }
@@ -333,8 +334,8 @@ static void add_elections(struct why_account *account)
         text.size = strlen(line->line.text);
         if (kinds[i].more > 0) {
             sim_text_add(&text, "; %s %" PRIu32 " more time%s until ",
-                     kinds[i].mixed ? "it loses" : "the same", kinds[i].more,
-                     kinds[i].more == 1 ? "" : "s");
+                         kinds[i].mixed ? "it loses" : "the same",
+                         kinds[i].more, kinds[i].more == 1 ? "" : "s");
             sim_text_put(&text, sim_seconds(kinds[i].last_us).text);
         }
     }

@@ -21,16 +21,13 @@ static void put_words(struct sim_json_writer *json, const char *name,
 static void put_names(struct sim_json_writer *json)
 {
     static const char *const records[] = {
-        [REC_START] = "life",       [REC_CRASH] = "crash", [REC_STEP] = "step",
+        [REC_START] = "life",      [REC_CRASH] = "crash", [REC_STEP] = "step",
         [REC_DURABLE] = "durable", [REC_EVENT] = "event",
     };
     static const char *const fates[] = {
-        [REC_ARRIVED] = "arrived",
-        [REC_UNDER_WAY] = "under_way",
-        [REC_NEVER_LEFT] = "never_left",
-        [REC_LOST_BY_CHANCE] = "lost",
-        [REC_LOST_BY_CUT] = "cut",
-        [REC_FOUND_DOWN] = "found_down",
+        [REC_ARRIVED] = "arrived",       [REC_UNDER_WAY] = "under_way",
+        [REC_NEVER_LEFT] = "never_left", [REC_LOST_BY_CHANCE] = "lost",
+        [REC_LOST_BY_CUT] = "cut",       [REC_FOUND_DOWN] = "found_down",
     };
     static const char *const entries[] = {
         [SIM_ENTRY_INTERNAL] = "internal",
@@ -122,8 +119,8 @@ static bool is_told(const struct part *part, uint32_t record)
 
 /* The node after the record: what a DURABLE does not say of its memory was so
  * before, and the same with the disk and the others. */
-static void fill_record(const struct sim_recorder *rec, const struct rec_record *r,
-                        int64_t *row)
+static void fill_record(const struct sim_recorder *rec,
+                        const struct rec_record *r, int64_t *row)
 {
     const struct rec_record *memory = r;
     const struct rec_record *disk = r;
@@ -292,7 +289,8 @@ static void put_members_of(const struct sim_recorder *rec, sim_tip tip,
     }
 }
 
-static void put_entries(const struct sim_recorder *rec, struct sim_json_writer *json)
+static void put_entries(const struct sim_recorder *rec,
+                        struct sim_json_writer *json)
 {
     static const char *const names[] = {"parent", "index", "term", "kind",
                                         NULL};

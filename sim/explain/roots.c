@@ -181,9 +181,9 @@ static void of_state_machines(struct why_walk *walk, uint32_t record)
                 rec__view_before(rec, at).commit_index) {
             continue;
         }
-        sim_tip tip = rec__commit_tip(rec, at);
-        if (!sim_log_tree_contains(rec->tree, held, tip) &&
-            !sim_log_tree_contains(rec->tree, tip, held)) {
+        sim_tip committed = rec__commit_tip(rec, at);
+        if (!sim_log_tree_contains(rec->tree, held, committed) &&
+            !sim_log_tree_contains(rec->tree, committed, held)) {
             why__rest_on(walk, 0, REC_OF_COMMIT, at);
             why__rest_on(walk, 0, REC_OF_COMMIT,
                          own_commit(rec, record, r->view.commit_index));

@@ -36,8 +36,8 @@ struct sim_served {
     struct sim_served_state state;
     uint64_t since_us; /* it is as it is */
     uint64_t next_look_us;
-    bool counts_elections; /* patience_us is over: */
-    uint64_t elections;    /* so many there were then */
+    bool counts_elections;      /* patience_us is over: */
+    uint64_t elections;         /* so many there were then */
     struct sim_question missed; /* about what it found; all zero: none */
 };
 

@@ -45,7 +45,9 @@ def found(job: Job) -> Section:
     plain = read(os.path.join(folder, "FOUND.md"))
     strict = read(os.path.join(folder, "FOUND-BY-RULES.md"))
     rows = []
-    for kind, properties in KINDS.items():
+    known = {name for names in KINDS.values() for name in names}
+    others = [first for first, _ in plain.values() if first not in known]
+    for kind, properties in {**KINDS, "others": others}.items():
         names = [name for name in plain if plain[name][0] in properties]
         if names:
             ruled = [strict[name][1] for name in names if name in strict]

@@ -2,6 +2,7 @@ command_sources += files(
   'adapters.c',
   'arguments.c',
   'atomic_file.c',
+  'command.c',
   'file_kind.c',
   'github.c',
   'grid.c',

@@ -1,7 +1,7 @@
 /* Failures that are alike: runs of one scenario in which the same thing went
- * wrong (tools/failure/failure.h). A mistake in a scenario makes every seed fail,
- * which would fill a screen and a disk, so only the first of a kind are printed
- * and saved. All are counted. */
+ * wrong (tools/failure/failure.h). A mistake in a scenario makes every seed
+ * fail, which would fill a screen and a disk, so only the first of a kind are
+ * printed and saved. All are counted. */
 #ifndef TOOLS_ALIKE_H
 #define TOOLS_ALIKE_H
 

@@ -12,8 +12,9 @@
  * 25 seeds, and at its end all is forgotten: a run depends only on the
  * scenario, the node and the seeds of its round.
  *
- * This module alone acts on `guided` in a request; the report of a sweep records
- * it. The functions serve every request, so that their callers have one path.
+ * This module alone acts on `guided` in a request; the report of a sweep
+ * records it. The functions serve every request, so that their callers have one
+ * path.
  */
 #ifndef TOOLS_GUIDE_H
 #define TOOLS_GUIDE_H

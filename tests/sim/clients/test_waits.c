@@ -181,7 +181,8 @@ Test(waits, a_lack_of_a_majority_is_the_reason)
     } cases[] = {
         {"{'at': '2s', 'crash': 1, 'for': '4s'}, {'at': '2500ms', 'crash': 2, "
          "'for': '3s'}, {'at': '3s', 'crash': 5, 'for': '2s'}",
-         ": no majority of the voters was working and connected: nodes 1, 2, 5 were "
+         ": no majority of the voters was working and connected: nodes 1, 2, 5 "
+         "were "
          "down"},
         {"{'at': '2s', 'partition': [[1, 2, 'clients'], [3, 4, 5]], 'for': "
          "'3s'}",

@@ -100,7 +100,8 @@ static void take_batch(struct plan *self, const struct plan_batch *batch,
 
 static int by_name(const void *a, const void *b)
 {
-    const struct compare_violation *one = a, *other = b;
+    const struct compare_violation *one = a;
+    const struct compare_violation *other = b;
     return strcmp(one->what, other->what);
 }
 

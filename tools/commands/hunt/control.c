@@ -7,7 +7,8 @@
 static bool did_enough(const struct hunt *hunt,
                        const struct hunt_control *control)
 {
-    uint64_t runs = 0, cpu_us = 0;
+    uint64_t runs = 0;
+    uint64_t cpu_us = 0;
     for (size_t m = 0; m < hunt->corpus->count; m++) {
         const struct hunt_start *at = hunt__start_at(hunt, m, control->start);
         if (hunt->ground_of[m] == control->ground) {

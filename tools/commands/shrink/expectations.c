@@ -9,8 +9,8 @@
 
 #define DURING "/expect/during/"
 
-/* Whether one of the places, as tools/failure/failure.h lists them, is `place` or
- * within it. */
+/* Whether one of the places, as tools/failure/failure.h lists them, is `place`
+ * or within it. */
 static bool is_named(const char *places, const char *place)
 {
     size_t length = strlen(place);

@@ -23,6 +23,7 @@ static void add_number(struct sim_text *words, const cJSON *number)
 }
 
 /* "node 2", "nodes 1 and 3", or as it is written: "all". */
+/* NOLINTNEXTLINE(misc-no-recursion): groups are lists of lists. */
 static void add_nodes(struct sim_text *words, const cJSON *nodes)
 {
     if (cJSON_IsString(nodes)) {

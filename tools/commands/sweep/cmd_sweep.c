@@ -33,7 +33,8 @@ static bool read_shard(const struct option_row *row, const char *text,
                        void *field)
 {
     struct plan *plan = field;
-    unsigned shard = 0, shards = 0;
+    unsigned shard = 0;
+    unsigned shards = 0;
     int end = 0;
     if (strspn(text, "0123456789/") == strlen(text) && strlen(text) < 16 &&
         sscanf(text, "%u/%u%n", &shard, &shards, &end) == 2 &&
@@ -174,7 +175,8 @@ static bool place_seeds(struct command *command)
 
 static bool same_name(const char *a, const char *b)
 {
-    size_t a_size, b_size;
+    size_t a_size;
+    size_t b_size;
     const char *a_name = artifact_name(a, &a_size);
     const char *b_name = artifact_name(b, &b_size);
     return a_size == b_size && memcmp(a_name, b_name, a_size) == 0;

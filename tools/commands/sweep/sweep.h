@@ -23,10 +23,10 @@ struct sweep_options {
     const char *const *scenarios; /* paths */
     uint32_t n_scenarios;
     struct seeds seeds;
-    bool by_time;          /* seeds has no end of its own */
-    uint64_t stop_after;   /* so many failures; 0: never */
-    bool corpus;           /* those that are there are replayed first */
-    FILE *out;             /* where failures are told */
+    bool by_time;        /* seeds has no end of its own */
+    uint64_t stop_after; /* so many failures; 0: never */
+    bool corpus;         /* those that are there are replayed first */
+    FILE *out;           /* where failures are told */
 };
 
 struct sweep_old_failure;
