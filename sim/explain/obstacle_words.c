@@ -45,6 +45,8 @@ const char *const why__cause_words[SIM_CAUSE_KIND_COUNT] = {
     [SIM_CAUSE_LOST_ROUND] = "; {deed}{round}",
     [SIM_CAUSE_SHORT_TIMEOUTS] = "; a message took {2s} on average, and "
                                  "\"election_timeout\" is {0d} to {1d}",
+    [SIM_CAUSE_FAILED_CAMPAIGNS] =
+        "; {0} campaigns began from {from} to {until}, while no node led",
     [SIM_CAUSE_LEADER_HEARD] = "; after {from}, no node campaigned, because "
                                "{nodes} heard from node {node}, which led",
     [SIM_CAUSE_NO_CHECK_QUORUM] =
@@ -82,6 +84,8 @@ const char *const why__cause_words[SIM_CAUSE_KIND_COUNT] = {
         "; the higher priority of node {node} does not make it lead, because "
         "\"priority_takeover\" is off on leader {other}",
     [SIM_CAUSE_NEVER_CAMPAIGNED] = "; node {node} never campaigned",
+    [SIM_CAUSE_NO_CAMPAIGN_SINCE] =
+        "; node {node} has not campaigned since {from}",
     [SIM_CAUSE_LEARNER] = "; node {node} is a learner, and only voters lead",
     [SIM_CAUSE_NOT_MEMBER] =
         "; node {node} is not a member, so it gets no entries and cannot lead",

@@ -63,9 +63,13 @@ static struct sim_question question_of(const struct sim_simulation *simulation,
 {
     struct sim_question question = simulation->questions[number];
     struct sim_interval *time = &question.time;
+    /* What was seen at the end includes the step that stopped the run. */
+    bool at_end = question.topic == SIM_TOPIC_OTHER_LEADER ||
+                  question.topic == SIM_TOPIC_MEMBERS ||
+                  question.topic == SIM_TOPIC_LOG;
     uint64_t end_us =
         simulation->cluster->now_us < simulation->scenario->duration_us
-            ? simulation->cluster->now_us
+            ? simulation->cluster->now_us + at_end
             : simulation->scenario->duration_us;
     time->until_us = time->until_us < end_us ? time->until_us : end_us;
     time->from_us =

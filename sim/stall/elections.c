@@ -92,9 +92,9 @@ bool stall__lost_rounds(struct stall *stall, uint32_t node,
 static bool leader_was_heard(struct stall *stall, struct sim_interval time)
 {
     struct sim_interval rest = time; /* after the last campaign */
-    struct sim_round round = {0};
-    while (sim_round_next(stall->rec, time, &round)) {
-        rest.from_us = rec__get(stall->rec, round.record)->time_us;
+    for (uint32_t at = sim_campaign_next(stall->rec, time, 0); at != REC_NONE;
+         at = sim_campaign_next(stall->rec, time, at + 1)) {
+        rest.from_us = rec__get(stall->rec, at)->time_us;
     }
     struct sim_extent led;
     uint32_t leader = stall__main_leader(stall, rest, &led);
@@ -152,13 +152,12 @@ static struct sim_interval find_quiet(const struct stall *stall,
 {
     struct sim_extent leaderless =
         sim_timeline_extent(stall->timeline, time, SIM_NONE, SIM_STATE_LEADER);
-    struct sim_interval longest = {0};
-    struct sim_round round = {0};
     time = leaderless.us > 0 ? leaderless.longest : time;
+    struct sim_interval longest = {time.from_us, time.from_us};
     uint64_t last_us = time.from_us;
-    while (sim_round_next(stall->rec, time, &round)) {
-        stall__close_gap(&longest, &last_us,
-                         rec__get(stall->rec, round.record)->time_us);
+    for (uint32_t at = sim_campaign_next(stall->rec, time, 0); at != REC_NONE;
+         at = sim_campaign_next(stall->rec, time, at + 1)) {
+        stall__close_gap(&longest, &last_us, rec__get(stall->rec, at)->time_us);
     }
     stall__close_gap(&longest, &last_us, time.until_us);
     return longest;
@@ -167,10 +166,10 @@ static struct sim_interval find_quiet(const struct stall *stall,
 static void no_campaign(struct stall *stall, struct sim_interval time)
 {
     struct sim_interval quiet = find_quiet(stall, time);
-    struct sim_round next = {0};
-    sim_round_next(stall->rec, (struct sim_interval){quiet.until_us, SIM_NEVER},
-                   &next);
-    const struct sim_node_options *options = stall__options(stall, next.node);
+    uint32_t at = sim_campaign_next(
+        stall->rec, (struct sim_interval){quiet.until_us, SIM_NEVER}, 0);
+    uint32_t next = at != REC_NONE ? rec__get(stall->rec, at)->node : SIM_NONE;
+    const struct sim_node_options *options = stall__options(stall, next);
     bool is_overdue = sim_length_us(quiet) > options->election_timeout_max_us &&
                       has_timeouts(stall->rec, quiet);
     stall__add(
@@ -180,19 +179,41 @@ static void no_campaign(struct stall *stall, struct sim_interval time)
                                        options->election_timeout_max_us}});
     stall__add_faults(stall, SIM_CAUSE_FAULTS_MEANWHILE, sim_middle_us(quiet),
                       NULL);
-    if (next.node != SIM_NONE) {
-        uint64_t next_us = rec__get(stall->rec, next.record)->time_us;
+    if (next != SIM_NONE) {
+        uint64_t next_us = rec__get(stall->rec, at)->time_us;
         stall__add(
             stall, SIM_CAUSE_NEXT_CAMPAIGN,
-            (struct sim_cause){.time = {next_us, next_us}, .node = next.node});
+            (struct sim_cause){.time = {next_us, next_us}, .node = next});
     }
+}
+
+/* Campaigns followed each other, and no round tells why they failed. */
+static bool campaigns_failed(struct stall *stall, struct sim_interval time)
+{
+    struct sim_cause cause = {.time = sim_timeline_extent(stall->timeline, time,
+                                                          SIM_NONE,
+                                                          SIM_STATE_LEADER)
+                                          .longest};
+    for (uint32_t at = sim_campaign_next(stall->rec, cause.time, 0);
+         at != REC_NONE;
+         at = sim_campaign_next(stall->rec, cause.time, at + 1)) {
+        cause.figures[0] += sim_campaign_begins(stall->rec, at);
+    }
+    if (cause.figures[0] < 2 || 2 * sim_length_us(find_quiet(stall, time)) >
+                                    sim_length_us(cause.time)) {
+        return false;
+    }
+    stall__add(stall, SIM_CAUSE_FAILED_CAMPAIGNS, cause);
+    stall__add_faults(stall, SIM_CAUSE_FAULTS_MEANWHILE,
+                      sim_middle_us(cause.time), NULL);
+    return true;
 }
 
 void stall__few_elections(struct stall *stall, struct sim_interval time)
 {
     if (!stall__no_majority(stall, time) &&
         !stall__lost_rounds(stall, SIM_NONE, time) &&
-        !leader_was_heard(stall, time)) {
+        !leader_was_heard(stall, time) && !campaigns_failed(stall, time)) {
         no_campaign(stall, time);
     }
 }

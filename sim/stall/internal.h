@@ -105,6 +105,10 @@ struct stall_activity stall__activity(const struct stall *stall,
 
 /* --- messages.c ----------------------------------------------------------- */
 
+/* False if the implementation does not classify its messages: then nothing
+ * follows from there being none of a kind. */
+bool stall__knows_kinds(const struct stall *stall);
+
 /* The fault, rule or link of the scenario that lost the message, which may be
  * NULL. */
 void stall__add_origin(struct stall *stall, const struct rec_message *lost);

@@ -191,7 +191,9 @@ void stall__stuck_leader(struct stall *stall, enum sim_topic topic,
         stall__add(stall, kinds[topic].stuck, cause);
         stall__add_faults(stall, SIM_CAUSE_FAULTS, sim_middle_us(cause.time),
                           &members);
-        add_voters(stall, leader, &epoch->members, cause.time);
+        if (stall__knows_kinds(stall)) {
+            add_voters(stall, leader, &epoch->members, cause.time);
+        }
         return;
     }
     if (waiting_since(&work, topic) != SIM_NEVER) {

@@ -80,10 +80,10 @@ static uint32_t find_campaign(const struct stall *stall,
 {
     uint32_t last = REC_NONE;
     uint32_t needless = REC_NONE;
-    struct sim_round round = {0};
-    while (sim_round_next(stall->rec, time, &round)) {
-        if (!round.pre) {
-            last = round.record;
+    for (uint32_t at = sim_campaign_next(stall->rec, time, 0); at != REC_NONE;
+         at = sim_campaign_next(stall->rec, time, at + 1)) {
+        if (sim_campaign_begins(stall->rec, at)) {
+            last = at;
             needless = is_needless(stall, rec__get(stall->rec, last))
                            ? last
                            : needless;
@@ -136,9 +136,7 @@ void stall__many_elections(struct stall *stall, struct sim_interval time)
     }
     const struct rec_record *r = rec__get(rec, record);
     uint64_t term = r->view.hard_state.term;
-    uint32_t began = rec__campaigned(rec, r->node, term, record);
-    const struct rec_message *order =
-        began != REC_NONE ? rec__input(rec, began) : NULL;
+    const struct rec_message *order = rec__input(rec, record);
     const struct rec_message *heard = last_from_leader(rec, record);
     uint32_t led = find_step_down(rec, record);
     stall__add(stall, SIM_CAUSE_CAMPAIGN,
@@ -153,11 +151,11 @@ void stall__many_elections(struct stall *stall, struct sim_interval time)
         stall__add_faults(stall, SIM_CAUSE_FAULTS_MEANWHILE, r->time_us, &both);
     } else if (led != REC_NONE && (heard == NULL || heard->arrived < led)) {
         add_step_down(stall, led);
-    } else if (heard == NULL) {
+    } else if (heard != NULL) {
+        add_silence(stall, r, heard, time);
+    } else if (stall__knows_kinds(stall)) {
         stall__add(stall, SIM_CAUSE_NEVER_HEARD_LEADER,
                    (struct sim_cause){.node = r->node});
-    } else {
-        add_silence(stall, r, heard, time);
     }
 }
 
@@ -208,6 +206,23 @@ static bool lost_leadership(struct stall *stall, uint32_t node,
     return true;
 }
 
+static void add_last_campaign(struct stall *stall, uint32_t node,
+                              uint64_t until_us)
+{
+    const struct sim_recorder *rec = stall->rec;
+    struct sim_interval ever = {0, until_us};
+    struct sim_cause cause = {.node = node};
+    enum sim_cause_kind kind = SIM_CAUSE_NEVER_CAMPAIGNED;
+    for (uint32_t at = sim_campaign_next(rec, ever, 0); at != REC_NONE;
+         at = sim_campaign_next(rec, ever, at + 1)) {
+        if (rec__get(rec, at)->node == node) {
+            kind = SIM_CAUSE_NO_CAMPAIGN_SINCE;
+            cause.time = moment(rec__get(rec, at)->time_us);
+        }
+    }
+    stall__add(stall, kind, cause);
+}
+
 /* A leader was asked in vain to transfer its leadership to the node. */
 static void add_transfer(struct stall *stall, uint32_t node,
                          struct sim_interval time)
@@ -235,7 +250,7 @@ void stall__other_leader(struct stall *stall, uint32_t node,
     const struct sim_configuration *members = &end->members;
     if (end->leader != SIM_NONE) {
         const struct rec_record *r =
-            rec__last_before(stall->rec, end->leader, time.until_us + 1);
+            rec__last_before(stall->rec, end->leader, stall__last_us(time) + 1);
         uint32_t led =
             rec__led(stall->rec, end->leader, r->view.hard_state.term,
                      (uint32_t)(r - stall->rec->records));
@@ -257,8 +272,7 @@ void stall__other_leader(struct stall *stall, uint32_t node,
                            : SIM_CAUSE_NOT_MEMBER,
                        (struct sim_cause){.node = node});
         } else if (!stall__lost_rounds(stall, node, time)) {
-            stall__add(stall, SIM_CAUSE_NEVER_CAMPAIGNED,
-                       (struct sim_cause){.node = node});
+            add_last_campaign(stall, node, time.until_us);
         }
         add_transfer(stall, node, time);
     }

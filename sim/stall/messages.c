@@ -1,6 +1,16 @@
 /* Messages that were lost, slow, or never sent. */
 #include "sim/stall/internal.h"
 
+bool stall__knows_kinds(const struct stall *stall)
+{
+    for (size_t i = 0; i < stall->rec->n_messages; i++) {
+        if (stall->rec->messages[i].message.kind != SIM_MESSAGE_OTHER) {
+            return true;
+        }
+    }
+    return stall->rec->n_messages == 0;
+}
+
 static bool matches(const struct sim_message_rule *rule,
                     const struct rec_message *sent)
 {
@@ -114,7 +124,7 @@ void stall__no_message(struct stall *stall, const struct sim_question *question)
     struct stall_traffic traffic =
         stall__traffic(stall, trigger->from, trigger->to, question->time);
     const struct stall_counts *counts = &traffic.by_kind[trigger->message];
-    if (counts->arrived == 0) {
+    if (counts->arrived == 0 && stall__knows_kinds(stall)) {
         stall__add(stall,
                    counts->sent > 0 ? SIM_CAUSE_KIND_NOT_ARRIVED
                                     : SIM_CAUSE_KIND_NOT_SENT,

@@ -18,6 +18,28 @@ static bool begins_round(const struct sim_recorder *rec, uint32_t record)
     return false;
 }
 
+bool sim_campaign_begins(const struct sim_recorder *rec, uint32_t record)
+{
+    const struct rec_record *r = rec__get(rec, record);
+    return r->kind == REC_STEP &&
+           (r->view.role == SIM_CANDIDATE || r->view.role == SIM_LEADER) &&
+           r->view.hard_state.term >
+               rec__view_before(rec, record).hard_state.term;
+}
+
+uint32_t sim_campaign_next(const struct sim_recorder *rec,
+                           struct sim_interval time, uint32_t from)
+{
+    uint32_t first = rec__count_before(rec, time.from_us);
+    uint32_t end = rec__count_before(rec, time.until_us);
+    for (uint32_t at = from > first ? from : first; at < end; at++) {
+        if (sim_campaign_begins(rec, at) || begins_round(rec, at)) {
+            return at;
+        }
+    }
+    return REC_NONE;
+}
+
 /* --- its end -------------------------------------------------------------- */
 
 static void find_end(const struct sim_recorder *rec, struct sim_round *round)

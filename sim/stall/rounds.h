@@ -44,6 +44,15 @@ struct sim_round {
     enum sim_ballot ballots[SIM_MAX_NODES + 1]; /* by voter */
 };
 
+/* Whether the node becomes a candidate in the step, or wins at once. */
+bool sim_campaign_begins(const struct sim_recorder *rec, uint32_t record);
+
+/* The first step of that time, from record `from` on, in which a node begins a
+ * campaign or a round; REC_NONE. A campaign has no round if its node is the
+ * only voter, or if its messages are not classified. */
+uint32_t sim_campaign_next(const struct sim_recorder *rec,
+                           struct sim_interval time, uint32_t from);
+
 /* The round that this step begins. */
 struct sim_round sim_round_of(const struct sim_recorder *rec, uint32_t record);
 

@@ -60,7 +60,9 @@ static void take_no_majority(const struct stall *stall, struct sim_wait *wait)
 static uint64_t take_longest(const struct stall *stall,
                              struct sim_interval time, struct sim_wait *wait)
 {
-    uint64_t longest_us = wait->leaderless_us;
+    uint64_t longest_us =
+        sim_timeline_extent(stall->timeline, time, SIM_NONE, SIM_STATE_LEADER)
+            .us;
     wait->reason = longest_us > 0 ? SIM_WAIT_NO_LEADER : SIM_WAIT_NO_ANSWER;
     for (size_t i = 0; i < sizeof troubles / sizeof *troubles; i++) {
         uint64_t us = sim_timeline_extent(stall->timeline, time, wait->node,
@@ -116,14 +118,15 @@ static void take_settings(const struct sim_scenario *scenario,
 void stall__judge_wait(struct sim_wait_judge *judge, struct sim_wait *wait)
 {
     struct sim_diagnosis diagnosis;
-    struct stall stall =
-        stall__begin((const struct sim_watch *)judge, &diagnosis);
+    const struct sim_watch *watch = (const struct sim_watch *)judge;
+    struct stall stall = stall__begin(watch, &diagnosis);
     const struct sim_timeline *timeline = stall.timeline;
     struct sim_interval time = time_of(timeline, wait);
     uint64_t all_us = sim_length_us(time);
     uint64_t backlog = sim_turn_backlog(stall.cluster);
+    struct sim_interval whole = {wait->from_us, wait->until_us};
     wait->leaderless_us =
-        sim_timeline_extent(timeline, time, SIM_NONE, SIM_STATE_LEADER).us;
+        sim_timeline_extent(&watch->led, whole, SIM_NONE, SIM_STATE_LEADER).us;
     wait->led_until_us =
         sim_timeline_extent(timeline, time, wait->node,
                             SIM_STATE_LEADING | SIM_STATE_CUT_OFF)

@@ -77,7 +77,7 @@ static void note_links(const struct sim_cluster *cluster,
     }
 }
 
-SIM_RARE static void note(const struct sim_watch *watch)
+SIM_RARE static void note(struct sim_watch *watch)
 {
     const struct sim_cluster *cluster = watch->cluster;
     struct sim_epoch *epoch =
@@ -89,6 +89,9 @@ SIM_RARE static void note(const struct sim_watch *watch)
     }
     stall__note_majority(cluster, epoch);
     sim_timeline_commit(watch->timeline);
+    sim_timeline_draft(&watch->led, cluster->now_us)->of[SIM_NONE].states =
+        when(cluster->leader == SIM_NONE, SIM_STATE_LEADER);
+    sim_timeline_commit(&watch->led);
 }
 
 void sim_watch_look(struct sim_watch *watch, bool undone)
@@ -113,6 +116,7 @@ void sim_watch_init(struct sim_watch *watch, const struct sim_cluster *cluster,
         .injector = injector,
         .faults = faults,
         .own = sim_timeline_new(cluster->n, true),
+        .led = sim_timeline_new(0, true),
     };
     watch->timeline =
         cluster->recorder != NULL ? &cluster->recorder->timeline : &watch->own;
@@ -122,4 +126,5 @@ void sim_watch_init(struct sim_watch *watch, const struct sim_cluster *cluster,
 void sim_watch_free(struct sim_watch *watch)
 {
     sim_timeline_free(&watch->own);
+    sim_timeline_free(&watch->led);
 }

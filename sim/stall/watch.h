@@ -14,6 +14,8 @@ struct sim_watch {
     const struct sim_faults *faults;
     struct sim_timeline *timeline; /* the recorder's, or else `own` */
     struct sim_timeline own;
+    struct sim_timeline led; /* only whether any node leads, which reaches back
+                                further than `own` when faults are many */
     uint64_t
         seen; /* faults, and changes of roles and members, at the last look */
 };

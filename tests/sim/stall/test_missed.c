@@ -584,9 +584,11 @@ Test(missed, the_last_change_of_the_members_is_told)
 Test(missed, what_keeps_a_node_from_leading_is_told)
 {
     static const struct tale tales[] = {
-        {.body = "'duration': '8s', 'faults': [{'at': '1s', 'pause': 3}, "
-                 "{'after': '100ms', 'transfer': 3}, {'when': "
-                 "{'leader_elected': 3}, 'crash': 3}]",
+        {.body =
+             "'duration': '8s', 'faults': [{'at': '0s', 'expire_timer': 1}, "
+             "{'at': '1s', 'pause': 3}, "
+             "{'after': '100ms', 'transfer': 3}, {'when': "
+             "{'leader_elected': 3}, 'crash': 3}]",
          .causes = {SIM_CAUSE_OTHER_LEADER, SIM_CAUSE_FAULTS_AT_END,
                     SIM_CAUSE_NEVER_CAMPAIGNED, SIM_CAUSE_TRANSFER_FAILED},
          .words = " and still led at 8.000000 s; at the end, 3 is paused; node "

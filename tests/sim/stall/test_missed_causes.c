@@ -308,3 +308,32 @@ Test(missed_causes, a_voter_that_never_answered_is_told)
     };
     EXPECT_TALES(tales);
 }
+
+Test(missed_causes, campaigns_count_without_requests_for_votes)
+{
+    static const struct tale tales[] = {
+        {.body =
+             "'nodes': 1, 'duration': '2s', 'disk': {'fsync': '400ms'}, "
+             "'expect': {'leader_within': '2s', 'progress_within': 'never'}",
+         .causes = {SIM_CAUSE_FAILED_CAMPAIGNS},
+         .never = SIM_CAUSE_NO_CAMPAIGN,
+         .words = "# campaigns began from 0.000000 s to 2.000000 s, while no "
+                  "node led"},
+        {.body = "'nodes': 1, 'duration': '1s', 'expect': {'terms_at_most': 0}",
+         .causes = {SIM_CAUSE_CAMPAIGN},
+         .words = "node 1 campaigned in term 1 at # s"},
+    };
+    EXPECT_TALES(tales);
+}
+
+Test(missed_causes, a_node_that_led_has_campaigned)
+{
+    static const struct tale tales[] = {
+        {.body = "'duration': '1s', 'faults': [{'at': '0s', 'expire_timer': "
+                 "1}, {'at': '950ms', 'crash': 1}], 'expect': {'leader': 1}",
+         .causes = {SIM_CAUSE_FAULTS_AT_END, SIM_CAUSE_NO_CAMPAIGN_SINCE},
+         .never = SIM_CAUSE_NEVER_CAMPAIGNED,
+         .words = "1 is down; node 1 has not campaigned since # s"},
+    };
+    EXPECT_TALES(tales);
+}

@@ -226,3 +226,74 @@ Test(stall, a_wait_that_outlasts_its_window_is_told_as_a_whole)
                            result.unmet[0].text);
     }
 }
+
+Test(stall, time_without_a_leader_is_of_the_whole_wait_however_many_faults)
+{
+    struct sim_result result = harness_run(
+        "{'description': 'd', 'duration': '3s', 'network': {'drop': '100%'},"
+        " 'nemeses': [{'every': '3ms', 'for': '1ms', 'pause': 'a node'}],"
+        " 'expect': {'progress_within': 'never'}}",
+        1, NULL);
+    cr_assert_gt(result.longest_wait.waited_us, 2000 * MS);
+    cr_expect_eq(result.longest_wait.leaderless_us,
+                 result.longest_wait.waited_us);
+}
+
+/* What was in the way of the first unmet expectation. */
+static void tell_first(const char *text, const struct sim_node_type *type,
+                       uint64_t seed, char words[SIM_OBSTACLE_SIZE])
+{
+    struct sim_scenario *scenario = harness_parse(text, seed);
+    struct sim_options options = {.seed = seed,
+                                  .node_type = type,
+                                  .checks = true,
+                                  .explain = true,
+                                  .max_steps = 100000};
+    struct sim_simulation *simulation = sim_simulation_new(scenario, &options);
+    while (sim_simulation_advance(simulation, UINT64_MAX) ==
+           SIM_VERDICT_RUNNING) {
+    }
+    cr_assert_gt(sim_simulation_result(simulation)->n_unmet, 0);
+    sim_simulation_tell_obstacle(simulation, 0, words);
+    sim_simulation_free(simulation);
+    sim_scenario_free(scenario);
+}
+
+Test(stall, nothing_is_concluded_from_kinds_that_are_not_classified)
+{
+    static const struct {
+        const char *rest, *said, *untrue;
+    } cases[] = {
+        {"'faults': [{'at': '1s', 'crash': 'leader'}], 'expect': "
+         "{'elections_at_most': 1}",
+         "campaigned in term", "never heard"},
+        {"'faults': [{'at': '1s', 'disk': {'nodes': 'followers', 'fsync': "
+         "'5s'}}], 'raft': {'check_quorum': false}, 'expect': {'during': "
+         "[{'from': '1100ms', 'commits_at_least': 9}]}",
+         "nothing is committed", "no answer ever"},
+    };
+    struct sim_node_type type = sim_raft_node_type;
+    type.classify = NULL;
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        char text[400];
+        char words[SIM_OBSTACLE_SIZE];
+        snprintf(text, sizeof text,
+                 "{'description': 'd', 'duration': '2s', %s}", cases[i].rest);
+        tell_first(text, &type, 1, words);
+        cr_expect_not_null(strstr(words, cases[i].said), "%s", words);
+        cr_expect_null(strstr(words, cases[i].untrue), "%s", words);
+    }
+}
+
+/* All disks lose entries, and the next election violates a property. */
+Test(stall, a_leader_elected_in_the_last_step_leads_at_the_end)
+{
+    char words[SIM_OBSTACLE_SIZE];
+    tell_first("{'description': 'd', 'duration': '3s', 'faults': ["
+               " {'at': '0s', 'expire_timer': 1},"
+               " {'at': '1s', 'crash': 'all', 'lost_writes': '900ms'},"
+               " {'after': '1ms', 'restart': 'all'},"
+               " {'after': '0s', 'expire_timer': 2}], 'expect': {'leader': 3}}",
+               &sim_raft_node_type, 1, words);
+    cr_expect_not_null(strstr(words, "node 2 was elected"), "%s", words);
+}
