@@ -47,11 +47,11 @@ struct plan {
      * minutes. */
     void (*note_death)(struct plan *self, size_t item,
                        const struct outcome *outcome);
-    bool is_foreign;        /* the executable is not this command itself */
-    uint32_t shard, shards; /* only the batches of this part, from 1 */
-    uint64_t time_us;       /* then no further batch is begun */
-    uint64_t silence_us;    /* wall time of a run; node_patience_us() */
-    uint64_t memory_bytes;  /* of a worker; WORKERS_MEMORY_BYTES */
+    bool is_foreign;          /* the executable is not this command itself */
+    uint32_t shard, shards;   /* only the batches of this part, from 1 */
+    uint64_t time_us;         /* then no further batch is begun */
+    uint64_t silence_us;      /* wall time of a run; node_patience_us() */
+    uint64_t memory_bytes;    /* of a worker; WORKERS_MEMORY_BYTES */
     enum job_refusal refusal; /* as of a job */
     bool wants_last_steps;    /* likewise */
     enum {
