@@ -20,6 +20,10 @@ struct stall {
 struct stall stall__begin(const struct sim_watch *watch,
                           struct sim_diagnosis *diagnosis);
 
+/* False if neither the nodes nor their messages show roles: then it only seems
+ * that none leads or campaigns. */
+bool stall__knows_leaders(const struct stall *stall);
+
 /* Causes beyond SIM_MAX_CAUSES are left out. */
 void stall__add(struct stall *stall, enum sim_cause_kind kind,
                 struct sim_cause cause);

@@ -264,7 +264,8 @@ void stall__other_leader(struct stall *stall, uint32_t node,
         return;
     }
     stall__surroundings(stall, node, time);
-    if (!lost_leadership(stall, node, end, time)) {
+    if (stall__knows_leaders(stall) &&
+        !lost_leadership(stall, node, end, time)) {
         if (!sim_configuration_is_voter(members, node)) {
             stall__add(stall,
                        sim_set_has(&members->learners, node)

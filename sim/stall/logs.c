@@ -74,7 +74,7 @@ void stall__other_members(struct stall *stall, struct sim_interval time)
     uint32_t learner = sim_set_next(&end->members.learners, SIM_NONE);
     uint32_t at = rec__last_change(
         stall->rec, rec__count_before(stall->rec, time.until_us));
-    if (end->leader == SIM_NONE) {
+    if (end->leader == SIM_NONE && stall__knows_leaders(stall)) {
         stall__add(stall, SIM_CAUSE_LEADERLESS_AT_END,
                    (struct sim_cause){.time = time});
     }

@@ -39,7 +39,7 @@ static bool explains(const struct sim_question *question,
 }
 
 /* Why none came in the gap; false: the cluster worked, but too slowly for its
- * clients. */
+ * clients, or nothing shows who led. */
 static bool explain_gap(struct stall *stall, enum sim_topic topic,
                         struct sim_interval gap)
 {
@@ -47,6 +47,9 @@ static bool explain_gap(struct stall *stall, enum sim_topic topic,
     uint32_t leader = stall__main_leader(stall, gap, &led);
     if (stall__no_majority(stall, gap)) {
         return true;
+    }
+    if (!stall__knows_leaders(stall)) {
+        return false;
     }
     if (leader == SIM_NONE || led.us < sim_length_us(gap) / 2) {
         stall__add(stall, SIM_CAUSE_LEADERLESS,
@@ -84,12 +87,15 @@ void stall__service(struct stall *stall, const struct sim_question *question)
     struct stall_activity activity = stall__activity(stall, question->time);
     struct sim_interval gap = gap_of(question->topic, &activity);
     uint64_t leaderless_us =
-        sim_timeline_extent(stall->timeline, question->time, SIM_NONE,
-                            SIM_STATE_LEADER)
-            .us;
+        stall__knows_leaders(stall)
+            ? sim_timeline_extent(stall->timeline, question->time, SIM_NONE,
+                                  SIM_STATE_LEADER)
+                  .us
+            : 0;
     struct sim_cause leaderless = {.figures = {leaderless_us}};
     bool by_gap = explains(question, &activity, sim_length_us(gap));
-    if (!by_gap && explains(question, &activity, leaderless_us)) {
+    if (!by_gap && leaderless_us > 0 &&
+        explains(question, &activity, leaderless_us)) {
         stall__add(stall, SIM_CAUSE_LEADERLESS_IN_ALL, leaderless);
         by_gap = true;
     }

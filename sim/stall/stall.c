@@ -14,6 +14,12 @@ struct stall stall__begin(const struct sim_watch *watch,
                           .diagnosis = diagnosis};
 }
 
+bool stall__knows_leaders(const struct stall *stall)
+{
+    return (stall->cluster->type->shows & SIM_SHOWS_ROLE) != 0 ||
+           stall__knows_kinds(stall);
+}
+
 void stall__add(struct stall *stall, enum sim_cause_kind kind,
                 struct sim_cause cause)
 {

@@ -297,3 +297,17 @@ Test(stall, a_leader_elected_in_the_last_step_leads_at_the_end)
                &sim_raft_node_type, 1, words);
     cr_expect_not_null(strstr(words, "node 2 was elected"), "%s", words);
 }
+
+Test(stall, leaders_that_nothing_shows_are_not_said_to_be_missing)
+{
+    char words[SIM_OBSTACLE_SIZE];
+    struct sim_node_type type = sim_raft_node_type;
+    type.classify = NULL;
+    type.inspect = NULL;
+    type.shows = 0;
+    tell_first("{'description': 'd', 'duration': '1s', 'expect': "
+               "{'reads_at_least': 999, 'progress_within': 'never'}}",
+               &type, 1, words);
+    cr_expect_not_null(strstr(words, "were answered"), "%s", words);
+    cr_expect_null(strstr(words, "no leader"), "%s", words);
+}
