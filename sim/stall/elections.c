@@ -211,7 +211,8 @@ static bool campaigns_failed(struct stall *stall, struct sim_interval time)
 
 void stall__few_elections(struct stall *stall, struct sim_interval time)
 {
-    if (!stall__no_majority(stall, time) && stall__knows_leaders(stall) &&
+    if (sim_length_us(time) > 0 && !stall__no_majority(stall, time) &&
+        stall__knows_leaders(stall) &&
         !stall__lost_rounds(stall, SIM_NONE, time) &&
         !leader_was_heard(stall, time) && !campaigns_failed(stall, time)) {
         no_campaign(stall, time);

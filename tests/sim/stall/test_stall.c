@@ -311,3 +311,17 @@ Test(stall, leaders_that_nothing_shows_are_not_said_to_be_missing)
     cr_expect_not_null(strstr(words, "were answered"), "%s", words);
     cr_expect_null(strstr(words, "no leader"), "%s", words);
 }
+
+/* As in a run that its first step stops. */
+Test(stall, no_election_is_missed_in_no_time)
+{
+    struct sim_scenario *scenario =
+        harness_parse("{'description': 'd', 'duration': '1s'}", 1);
+    struct sim_simulation *simulation = run_to_end(scenario, 1, true);
+    struct sim_question question = {.topic = SIM_TOPIC_FEW_ELECTIONS};
+    struct sim_diagnosis diagnosis;
+    sim_stall_diagnose(&simulation->watch, &question, &diagnosis);
+    cr_expect_eq(diagnosis.count, 0);
+    sim_simulation_free(simulation);
+    sim_scenario_free(scenario);
+}
