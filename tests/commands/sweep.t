@@ -294,7 +294,7 @@ It stops after the whole batch, so that the number of workers does not matter.
 
 ## --start-from git takes each commit to seeds of its own
 
-  $ git init -q . 2>/dev/null
+  $ export HOME=$PWD XDG_CONFIG_HOME=; git init -q . 2>/dev/null
   $ refused raftsim sweep good.json --time 1s --start-from git | pick ^raftsim
   raftsim: --start-from git: git cannot tell which commit is checked out; run this in a git repository, or give a seed
   $ commit() { git -c user.name=x -c user.email=x@example.org commit -q --allow-empty -m $1; }

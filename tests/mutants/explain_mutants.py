@@ -4,7 +4,7 @@
     explain_mutants.py RAFTSIM BUILD [--only NAME,...] [--failures N] [--jobs N]
                        [--keep DIR] [--output FILE]
 
-BUILD has the commands raftsim-NAME of the mutants, and tests/mutants/explained.json says what
+BUILD has the commands raftsim-NAME of the mutants, and explained.json says what
 each of them does wrong. For each mutant, N failures (default: 10) of different seeds
 are explained. A story agrees if the first step that it blames fits the mutant. A step
 is blamed falsely if it does not fit, or if RAFTSIM, the library without the defect,
@@ -208,7 +208,7 @@ def main() -> int:
     parser.add_argument("--keep", type=pathlib.Path)
     parser.add_argument("--output", type=pathlib.Path)
     options = parser.parse_args()
-    guilty = json.loads((TOP / "tests/mutants/explained.json").read_text(encoding="utf-8"))
+    guilty = json.loads((TOP / "tests/mutants/explained.json").read_text("utf-8"))
     names = options.only.split(",") if options.only else sorted(guilty)
     build, raftsim = options.build.resolve(), options.raftsim.resolve()
     rows: list[Row] = []

@@ -2,6 +2,7 @@ Each mutant is what it says: described, and a cluster that works as long as noth
 wrong; and the explanation of a run in which it goes wrong names what is broken. How fast
 the simulator finds the defects is measured by the hunt, not here.
 
+  $ command -v raftsim-vote-twice >/dev/null || exit 80
   $ folder=../tests/mutants swarm=../scenarios/swarm.json
   $ names=$(basename -s .patch $folder/*.patch)
 

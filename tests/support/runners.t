@@ -57,6 +57,15 @@ The runner of transcripts and the checker of generated blocks fail when they sho
   $ run x.t
   Synthesis: Tested: 1 | Passing: 1
 
+## An update points out what may be a loss
+
+  $ printf '## a\n  $ false\n## b\n  $ true\n  gone\n## c\n  $ echo new\n  old\n' >x.t
+  $ run --update x.t
+  rewritten, OTHER EXIT CODES: x.t:1: a
+  rewritten, FEWER LINES: x.t:3: b
+  rewritten: x.t:6: c
+  Synthesis: Tested: 3 | Passing: 3
+
 ## An update does not write a case whose shell ended, or whose prelude failed
 
   $ printf '## a\n  $ exit 0\n  $ echo a\n' | tee before >x.t

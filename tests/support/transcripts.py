@@ -25,6 +25,7 @@ INDENT = b"  "
 COMMAND = (b"  $ ", b"  > ")
 LAST = [b"  $ echo finished\n", b"  finished\n"]
 UNEXPECTED = b"  UNEXPECTED: "  # see helpers.sh
+EXIT_CODE = re.compile(rb"  \[\d+\]$")
 PATIENCE_S = 900  # for one case, under sanitizers
 
 # cram writes the script to standard input, where a command could read it away.
@@ -131,11 +132,15 @@ def run(case: Case, build: Path) -> Outcome | None:
     return Outcome(lines[1:], True)
 
 
-def exit_codes(lines: list[bytes]) -> list[list[bytes]]:
-    return [
-        [line for line in output if re.fullmatch(rb" *\[\d+\]\n", line)]
-        for _, output in split(lines)
-    ]
+def doubts(case: Case, outcome: Outcome) -> str:
+    """The changes that a new wording does not explain."""
+    found = set()
+    for (_, old), (_, new) in zip(split(case.prelude + case.lines), split(outcome.lines)):
+        if list(filter(EXIT_CODE.match, old)) != list(filter(EXIT_CODE.match, new)):
+            found.add(", OTHER EXIT CODES")
+        elif len(new) < len(old):
+            found.add(", FEWER LINES")
+    return "".join(sorted(found))
 
 
 def report(case: Case, outcome: Outcome) -> None:
@@ -186,8 +191,7 @@ def main() -> int:
             if outcome.finished and outcome.lines == case.prelude + case.lines:
                 passing += 1
             elif options.update and rewrite(case, outcome):
-                same = exit_codes(outcome.lines) == exit_codes(case.prelude + case.lines)
-                print(f"rewritten{'' if same else ', OTHER EXIT CODES'}: {case.name()}")
+                print(f"rewritten{doubts(case, outcome)}: {case.name()}")
                 passing += 1
             else:
                 report(case, outcome)
