@@ -44,10 +44,18 @@ static inline void sim_set_remove(struct sim_set *set, uint32_t node)
 /* The first member behind `node`, which may be 0; SIM_NONE if there is none. */
 uint32_t sim_set_next(const struct sim_set *set, uint32_t node);
 
+/* The head of a loop over the members, from the lowest. */
+#define SIM_SET_FOR_EACH(node, set)                                            \
+    for (uint32_t node = sim_set_next(set, SIM_NONE); (node) != SIM_NONE;      \
+         (node) = sim_set_next(set, node))
+
 bool sim_set_equal(const struct sim_set *a, const struct sim_set *b);
 bool sim_set_is_empty(const struct sim_set *set);
 uint32_t sim_set_count(const struct sim_set *set);
 struct sim_set sim_set_union(const struct sim_set *a, const struct sim_set *b);
+
+struct sim_set sim_set_intersection(const struct sim_set *a,
+                                    const struct sim_set *b);
 
 /* Those of `a` that are not in `b`. */
 struct sim_set sim_set_without(const struct sim_set *a,

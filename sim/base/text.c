@@ -69,6 +69,32 @@ void sim_text_put(struct sim_text *text, const char *string)
     sim_text_add(text, "%s", string);
 }
 
+char *sim_format(const char *format, ...)
+{
+    struct sim_text text = {0};
+    va_list list;
+    va_start(list, format);
+    sim_text_add_list(&text, format, list);
+    va_end(list);
+    return text.bytes;
+}
+
+struct sim_words sim_words(const char *format, ...)
+{
+    struct sim_words words;
+    struct sim_text text = sim_text_in(words.text, sizeof words.text);
+    va_list list;
+    va_start(list, format);
+    sim_text_add_list(&text, format, list);
+    va_end(list);
+    return words;
+}
+
+struct sim_words sim_count(uint64_t count, const char *noun)
+{
+    return sim_words("%" PRIu64 " %s%s", count, noun, count == 1 ? "" : "s");
+}
+
 struct sim_figure sim_seconds_cut(uint64_t us, unsigned decimals)
 {
     assert(decimals >= 1);

@@ -28,8 +28,23 @@ void sim_text_add(struct sim_text *text, const char *format, ...)
 void sim_text_add_list(struct sim_text *text, const char *format, va_list list)
     __attribute__((format(printf, 2, 0)));
 
+/* What printf() would print, of any length; to be freed. */
+char *sim_format(const char *format, ...) __attribute__((format(printf, 1, 2)));
+
 /* Returned by value, so that `sim_seconds(us).text` can be an argument. It
  * lives until the end of the statement. */
+struct sim_words {
+    char text[96];
+};
+
+/* What printf() would print; cut as by sim_text_in(). */
+struct sim_words sim_words(const char *format, ...)
+    __attribute__((format(printf, 1, 2)));
+
+/* "1 step", "2 steps" */
+struct sim_words sim_count(uint64_t count, const char *noun);
+
+/* The same for a number with its unit. */
 struct sim_figure {
     char text[32];
 };

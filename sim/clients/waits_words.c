@@ -73,9 +73,9 @@ static void add_disks(struct sim_text *story, const struct sim_set *nodes)
 static void add_pace(struct sim_text *story, const struct sim_wait *wait)
 {
     char words[SIM_CONFIGURATION_TEXT_SIZE];
-    sim_text_put(story, wait->reason == SIM_WAIT_DISK ? "a write can take "
-                                                      : "a message can take ");
-    sim_text_put(story, sim_seconds(wait->takes_us).text);
+    sim_text_add(story, "a %s can take %s",
+                 wait->reason == SIM_WAIT_DISK ? "write" : "message",
+                 sim_seconds(wait->takes_us).text);
     if (wait->reason == SIM_WAIT_DISK) {
         sim_text_add(story, " on ");
         add_disks(story, &wait->nodes);
@@ -216,9 +216,9 @@ static void add_reason(struct sim_text *story, const struct sim_wait *wait)
         sim_text_add(story, "; there was no leader for %s",
                      sim_seconds(wait->leaderless_us).text);
     } else if (wait->timeout_us > 0 && wait->reason != SIM_WAIT_BACKLOG) {
-        sim_text_add(story, "; clients turn to another one after %s",
+        sim_text_add(story,
+                     "; clients turn to another one after %s (\"timeout\")",
                      sim_seconds(wait->timeout_us).text);
-        sim_text_add(story, " (\"timeout\")");
     }
 }
 
@@ -229,22 +229,20 @@ const char *sim_wait_describe(const struct sim_wait *wait,
     if (wait->end == SIM_WAIT_FORGOTTEN) {
         sim_text_add(&story, "client %" PRIu32 " asked", wait->client);
         add_wish(&story, wait);
-        sim_text_add(&story, " at %s", sim_seconds(wait->from_us).text);
-        sim_text_add(&story, ", and was never answered: ");
+        sim_text_add(&story, " at %s, and was never answered: ",
+                     sim_seconds(wait->from_us).text);
         add_reason(&story, wait);
         return text;
     }
     sim_text_add(&story, "client %" PRIu32 " waited %s", wait->client,
                  sim_seconds(wait->until_us - wait->from_us).text);
     add_wish(&story, wait);
-    sim_text_add(&story, ", from %s", sim_seconds(wait->from_us).text);
-    sim_text_add(&story, " to %s", sim_seconds(wait->until_us).text);
-    if (wait->end == SIM_WAIT_GOES_ON) {
-        sim_text_add(&story, " and longer");
-    }
+    sim_text_add(&story, ", from %s to %s%s", sim_seconds(wait->from_us).text,
+                 sim_seconds(wait->until_us).text,
+                 wait->end == SIM_WAIT_GOES_ON ? " and longer" : "");
     if (wait->given_up > 0) {
-        sim_text_add(&story, ", and gave up %" PRIu32 " operation%s",
-                     wait->given_up, wait->given_up == 1 ? "" : "s");
+        sim_text_add(&story, ", and gave up %s",
+                     sim_count(wait->given_up, "operation").text);
     }
     sim_text_add(&story, ": ");
     add_reason(&story, wait);

@@ -20,14 +20,7 @@ struct why_account_line *why__add_line(struct why_account *account,
         .record = record,
         .number = (uint32_t)account->n,
     };
-    if (r->node != SIM_NONE) {
-        line->line.role = sim_role_name(
-            rec__leads(account->rec, record) ? SIM_LEADER : r->view.role);
-        line->line.input = rec__input_name(account->rec, record);
-        line->line.from = rec__input(account->rec, record) != NULL
-                              ? rec__input(account->rec, record)->from
-                              : SIM_NONE;
-    }
+    why__name_actor(account->rec, record, &line->line);
     account->n++;
     return line;
 }
@@ -157,8 +150,8 @@ static void add_handover(struct sim_text *text, const struct sim_recorder *rec,
         rec__disk(rec, rec__get(rec, record)->node, record);
     sim_text_add(text, " and tells %" PRIu32 " to campaign", successor);
     if (disk->tip != rec__tip_before(rec, record)) {
-        sim_text_add(text, ": its disk has finished no write since ");
-        sim_text_put(text, sim_seconds(disk->time_us).text);
+        sim_text_add(text, ": its disk has finished no write since %s",
+                     sim_seconds(disk->time_us).text);
     }
 }
 
@@ -333,10 +326,10 @@ static void add_elections(struct why_account *account)
         struct sim_text text = text_of(line);
         text.size = strlen(line->line.text);
         if (kinds[i].more > 0) {
-            sim_text_add(&text, "; %s %" PRIu32 " more time%s until ",
+            sim_text_add(&text, "; %s %s until %s",
                          kinds[i].mixed ? "it loses" : "the same",
-                         kinds[i].more, kinds[i].more == 1 ? "" : "s");
-            sim_text_put(&text, sim_seconds(kinds[i].last_us).text);
+                         sim_count(kinds[i].more, "more time").text,
+                         sim_seconds(kinds[i].last_us).text);
         }
     }
     free(kinds);

@@ -97,8 +97,7 @@ void why__add_round(struct sim_text *text, const struct sim_recorder *rec,
     for (int ballot = SIM_BALLOT_GIVEN + 1; ballot < SIM_BALLOT_COUNT;
          ballot++) {
         struct sim_set set = {{0}};
-        for (uint32_t node = sim_set_next(&round->voters, SIM_NONE);
-             node != SIM_NONE; node = sim_set_next(&round->voters, node)) {
+        SIM_SET_FOR_EACH (node, &round->voters) {
             if ((int)round->ballots[node] == ballot) {
                 sim_set_add(&set, node);
             }

@@ -267,8 +267,7 @@ static void put_set(struct sim_json_writer *json, const char *name,
                     const struct sim_set *set)
 {
     sim_json_open_list(json, name);
-    for (uint32_t node = sim_set_next(set, SIM_NONE); node != SIM_NONE;
-         node = sim_set_next(set, node)) {
+    SIM_SET_FOR_EACH (node, set) {
         sim_json_put_number(json, NULL, node);
     }
     sim_json_close_list(json);
@@ -367,8 +366,7 @@ static void put_blocked(const struct sim_epoch *epoch,
     sim_json_open_list(json, "blocked");
     for (uint32_t from = 1; from <= epoch->n; from++) {
         const struct sim_set *set = &epoch->of[from].blocked;
-        for (uint32_t to = sim_set_next(set, SIM_NONE); to != SIM_NONE;
-             to = sim_set_next(set, to)) {
+        SIM_SET_FOR_EACH (to, set) {
             sim_json_open_list(json, NULL);
             sim_json_put_number(json, NULL, from);
             sim_json_put_number(json, NULL, to);

@@ -7,27 +7,20 @@
 /* So many directions of links are named; "and others" stands for the rest. */
 #define NAMED_DIRECTIONS 3u
 
-static struct sim_set common(const struct sim_set *a, const struct sim_set *b)
-{
-    struct sim_set others = sim_set_without(a, b);
-    return sim_set_without(a, &others);
-}
-
 /* --- links ---------------------------------------------------------------- */
 
 /* Those of `among` to which the node's links are cut, or else degraded. */
 static struct sim_set affected(const struct sim_epoch *epoch, bool cut,
                                uint32_t node, const struct sim_set *among)
 {
-    return common(among,
-                  cut ? &epoch->of[node].blocked : &epoch->of[node].degraded);
+    return sim_set_intersection(among, cut ? &epoch->of[node].blocked
+                                           : &epoch->of[node].degraded);
 }
 
 static bool has_links(const struct sim_epoch *epoch, bool cut,
                       const struct sim_set *among)
 {
-    for (uint32_t node = sim_set_next(among, SIM_NONE); node != SIM_NONE;
-         node = sim_set_next(among, node)) {
+    SIM_SET_FOR_EACH (node, among) {
         struct sim_set to = affected(epoch, cut, node, among);
         if (!sim_set_is_empty(&to)) {
             return true;
@@ -74,12 +67,10 @@ static uint32_t count_groups(const struct sim_epoch *epoch,
                              const struct sim_set *among)
 {
     uint32_t groups = 0;
-    for (uint32_t a = sim_set_next(among, SIM_NONE); a != SIM_NONE;
-         a = sim_set_next(among, a)) {
+    SIM_SET_FOR_EACH (a, among) {
         struct sim_set group = sim_set_without(among, &epoch->of[a].blocked);
         groups += sim_set_next(&group, SIM_NONE) == a;
-        for (uint32_t b = sim_set_next(among, SIM_NONE); b != SIM_NONE;
-             b = sim_set_next(among, b)) {
+        SIM_SET_FOR_EACH (b, among) {
             struct sim_set other =
                 sim_set_without(among, &epoch->of[b].blocked);
             if (sim_set_has(&group, b) != sim_set_equal(&group, &other)) {
@@ -113,7 +104,7 @@ void why__add_cuts(struct sim_text *text, const char *before,
 {
     struct sim_set all = sim_epoch_nodes(epoch, 0);
     all = sim_epoch_running(epoch, &all);
-    struct sim_set running = common(among, &all);
+    struct sim_set running = sim_set_intersection(among, &all);
     if (!has_links(epoch, true, &running)) {
         return;
     }
@@ -154,7 +145,7 @@ void why__add_faults(struct sim_text *text, const struct sim_recorder *rec,
     const char *separator = "";
     for (size_t i = 0; i < sizeof states / sizeof *states; i++) {
         struct sim_set all = sim_epoch_nodes(epoch, states[i].state);
-        struct sim_set these = common(&left, &all);
+        struct sim_set these = sim_set_intersection(&left, &all);
         left = sim_set_without(&left, &these);
         if (!sim_set_is_empty(&these)) {
             sim_text_put(text, separator);
@@ -165,8 +156,7 @@ void why__add_faults(struct sim_text *text, const struct sim_recorder *rec,
             separator = "; ";
         }
     }
-    for (uint32_t node = sim_set_next(&running, SIM_NONE); node != SIM_NONE;
-         node = sim_set_next(&running, node)) {
+    SIM_SET_FOR_EACH (node, &running) {
         if (sim_epoch_has_wrong_clock(epoch, node)) {
             sim_text_add(text, "%sthe clock of %" PRIu32 " ", separator, node);
             rec__add_clock(text, rec, node, time_us);

@@ -12,8 +12,7 @@ static struct fault_use use_of(const struct sim_cluster *cluster,
                                const struct sim_set *nodes)
 {
     struct fault_use use = {0, 0};
-    for (uint32_t node = sim_set_next(nodes, SIM_NONE); node != SIM_NONE;
-         node = sim_set_next(nodes, node)) {
+    SIM_SET_FOR_EACH (node, nodes) {
         use.lives += cluster->machines[node].lives;
         use.writes += cluster->machines[node].last_write_id;
     }

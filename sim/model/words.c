@@ -2,19 +2,6 @@
 
 #include <inttypes.h>
 
-#include "sim/base/text.h"
-
-struct sim_words sim_words(const char *format, ...)
-{
-    struct sim_words words;
-    struct sim_text text = sim_text_in(words.text, sizeof words.text);
-    va_list list;
-    va_start(list, format);
-    sim_text_add_list(&text, format, list);
-    va_end(list);
-    return words;
-}
-
 struct sim_words sim_words_entry(struct sim_position place)
 {
     return place.index == 0 ? sim_words("no entry")

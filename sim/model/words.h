@@ -3,11 +3,8 @@
 #ifndef SIM_MODEL_WORDS_H
 #define SIM_MODEL_WORDS_H
 
+#include "sim/base/text.h"
 #include "sim/model/log_tree.h"
-
-struct sim_words {
-    char text[96];
-};
 
 /* "entry 8 of term 3"; for {0, 0}, "no entry" and "the start". */
 struct sim_words sim_words_entry(struct sim_position place);
@@ -20,9 +17,5 @@ struct sim_words sim_words_entry_at(const struct sim_log_tree *tree,
 
 /* How a log ends, as a verb: "ends with entry 8 of term 3", "is empty". */
 struct sim_words sim_words_end(struct sim_position last);
-
-/* As printf() would print it. */
-struct sim_words sim_words(const char *format, ...)
-    __attribute__((format(printf, 1, 2)));
 
 #endif

@@ -349,9 +349,8 @@ static bool acknowledges(const struct sim_recorder *rec,
                          const struct rec_message *sent, uint64_t term,
                          sim_tip entry)
 {
-    if (sent == NULL || !sent->message.granted || sent->message.term != term ||
-        (sent->message.kind != SIM_MESSAGE_APPEND_RESPONSE &&
-         sent->message.kind != SIM_MESSAGE_INSTALL_RESPONSE)) {
+    if (sent == NULL || sent->message.term != term ||
+        !rec__is_acknowledgement(&sent->message)) {
         return false;
     }
     const struct rec_record *disk = rec__disk(rec, sent->from, sent->left);

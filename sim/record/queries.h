@@ -32,6 +32,13 @@ static inline const struct rec_record *rec__get(const struct sim_recorder *rec,
     return &rec->records[record];
 }
 
+/* Whether a follower says that it has entries or a snapshot. */
+static inline bool rec__is_acknowledgement(const struct sim_message *message)
+{
+    return message->granted && (message->kind == SIM_MESSAGE_APPEND_RESPONSE ||
+                                message->kind == SIM_MESSAGE_INSTALL_RESPONSE);
+}
+
 static inline bool rec__has_role(const struct sim_view *view,
                                  enum sim_role role, uint64_t term)
 {

@@ -161,8 +161,7 @@ bool sim_epoch_has_wrong_clock(const struct sim_epoch *epoch, uint32_t node)
 bool sim_epoch_has_faults(const struct sim_epoch *epoch,
                           const struct sim_set *among)
 {
-    for (uint32_t node = sim_set_next(among, SIM_NONE); node != SIM_NONE;
-         node = sim_set_next(among, node)) {
+    SIM_SET_FOR_EACH (node, among) {
         const struct sim_epoch_node *own = &epoch->of[node];
         struct sim_set bad = sim_set_union(&own->blocked, &own->degraded);
         struct sim_set good = sim_set_without(among, &bad);

@@ -11,11 +11,9 @@
 void rec__add_set(struct sim_text *text, const struct sim_set *set)
 {
     bool first = true;
-    for (uint32_t node = 1; node <= SIM_MAX_NODES; node++) {
-        if (sim_set_has(set, node)) {
-            sim_text_add(text, "%s%" PRIu32, first ? "" : ", ", node);
-            first = false;
-        }
+    SIM_SET_FOR_EACH (node, set) {
+        sim_text_add(text, "%s%" PRIu32, first ? "" : ", ", node);
+        first = false;
     }
     sim_text_add(text, "%s", first ? "no node" : "");
 }
@@ -43,10 +41,10 @@ static void add_share(struct sim_text *text, const struct sim_set *set,
                       const struct sim_set *voters, const char *name,
                       const char *names)
 {
-    struct sim_set without = sim_set_without(voters, set);
+    struct sim_set given = sim_set_intersection(voters, set);
     uint32_t n = sim_set_count(voters);
-    sim_text_add(text, "%" PRIu32 " of %" PRIu32 " %s",
-                 n - sim_set_count(&without), n, n == 1 ? name : names);
+    sim_text_add(text, "%" PRIu32 " of %" PRIu32 " %s", sim_set_count(&given),
+                 n, n == 1 ? name : names);
 }
 
 void rec__add_share(struct sim_text *text, const struct sim_set *set,
@@ -115,8 +113,7 @@ void rec__add_clock(struct sim_text *text, const struct sim_recorder *rec,
     if (off_ppm == 0) {
         return;
     }
-    sim_text_add(text, "runs ");
-    sim_text_add(text, "%s too %s", sim_percent(off_ppm, percent),
+    sim_text_add(text, "runs %s too %s", sim_percent(off_ppm, percent),
                  rate_ppm < 0 ? "slow" : "fast");
     if (rec->leases && options != NULL && off_ppm > options->clock_drift_ppm) {
         sim_text_add(text, ", but leases allow for %s",

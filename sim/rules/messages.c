@@ -37,15 +37,9 @@ bool rules__lacks_vote(const struct rule_message *m)
 }
 
 /* A refusal promises nothing. */
-static bool is_acknowledgement(const struct sim_message *message)
-{
-    return message->granted && (message->kind == SIM_MESSAGE_APPEND_RESPONSE ||
-                                message->kind == SIM_MESSAGE_INSTALL_RESPONSE);
-}
-
 static bool promises_term(const struct sim_message *message)
 {
-    return is_acknowledgement(message) ||
+    return rec__is_acknowledgement(message) ||
            message->kind == SIM_MESSAGE_APPEND_REQUEST ||
            message->kind == SIM_MESSAGE_INSTALL_REQUEST ||
            message->kind == SIM_MESSAGE_READ_REQUEST ||
@@ -56,7 +50,7 @@ static bool promises_term(const struct sim_message *message)
  */
 static bool promises_entries(const struct rule_message *m)
 {
-    return is_acknowledgement(&m->sent->message) &&
+    return rec__is_acknowledgement(&m->sent->message) &&
            m->sent->message.match_index > 0 &&
            !rec__assumes(m->rec, m->sent->from, SIM_ASSUMES_LATE_MESSAGES);
 }

@@ -8,6 +8,7 @@
 #ifndef SIM_EXPECT_INTERNAL_H
 #define SIM_EXPECT_INTERNAL_H
 
+#include "sim/base/text.h"
 #include "sim/run/expect.h"
 
 /* How something that was missed may still come true. It is held against the run
@@ -104,10 +105,8 @@ void expect__judge(struct sim_expect_tracker *tracker,
                    const struct stretch *stretch, uint64_t end_us,
                    const struct sim_expect_sample *sample);
 
-#define EXPECT_NAME_SIZE 32u
-
 /* A key's name as words: "write error". */
-const char *expect__in_words(const char *name, char words[EXPECT_NAME_SIZE]);
+struct sim_words expect__in_words(const char *name);
 
 /* --- expect_answers.c ----------------------------------------------------- */
 
@@ -140,10 +139,8 @@ bool expect__voters_fit(const struct sim_expect_window *window,
 bool expect__is_true(const struct late *late, const struct sim_log_tree *tree,
                      const struct sim_expect_sample *sample);
 
-#define EXPECT_TIME_SIZE 32u
-
 /* "2.31 s" */
-const char *expect__seconds(uint64_t time_us, char text[EXPECT_TIME_SIZE]);
+struct sim_words expect__seconds(uint64_t time_us);
 
 /* Appends when it came to a text of so many bytes: "; node 3 became leader at
  * 2.31 s, 0.31 s too late". Nothing if it did not come. */

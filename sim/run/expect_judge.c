@@ -37,31 +37,23 @@ void expect__note(struct sim_expect_tracker *tracker,
     }
 }
 
-#define LEADER_SIZE 24u
-
 /* "leader 3" or "no leader". */
-static const char *leader_words(uint32_t leader, char *text)
+static struct sim_words leader_words(uint32_t leader)
 {
-    if (leader == SIM_NONE) {
-        snprintf(text, LEADER_SIZE, "no leader");
-    } else {
-        snprintf(text, LEADER_SIZE, "leader %" PRIu32, leader);
-    }
-    return text;
+    return leader == SIM_NONE ? sim_words("no leader")
+                              : sim_words("leader %" PRIu32, leader);
 }
 
 /* --- judging ------------------------------------------------------------- */
 
-const char *expect__in_words(const char *name, char words[EXPECT_NAME_SIZE])
+struct sim_words expect__in_words(const char *name)
 {
-    size_t i = 0;
-    for (; name[i] != '\0' && i < EXPECT_NAME_SIZE - 1; i++) {
-        words[i] = name[i];
-        if (words[i] == '_') {
-            words[i] = ' ';
+    struct sim_words words = sim_words("%s", name);
+    for (size_t i = 0; words.text[i] != '\0'; i++) {
+        if (words.text[i] == '_') {
+            words.text[i] = ' ';
         }
     }
-    words[i] = '\0';
     return words;
 }
 
@@ -78,8 +70,6 @@ static void judge_count(struct sim_expect_tracker *tracker,
                         const struct count *count,
                         const struct sim_expect_sample *sample)
 {
-    char key[EXPECT_NAME_SIZE + 16];
-    char words[EXPECT_NAME_SIZE];
     uint64_t before = expect__count(&stretch->start, count->field);
     uint64_t seen = expect__count(sample, count->field) - before;
     if (seen < count->at_least) {
@@ -91,20 +81,20 @@ static void judge_count(struct sim_expect_tracker *tracker,
                             .due_us = end_us};
         struct sim_question question = {.topic = count->too_few,
                                         .count = count->at_least};
-        snprintf(key, sizeof key, "/%ss_at_least", count->what);
-        expect__note(tracker, stretch, key, question, &late,
-                     "expected at least %" PRIu64 " %s%s, saw %" PRIu64,
-                     count->at_least, expect__in_words(count->what, words),
-                     count->at_least == 1 ? "" : "s", seen);
+        expect__note(
+            tracker, stretch, sim_words("/%ss_at_least", count->what).text,
+            question, &late, "expected at least %s, saw %" PRIu64,
+            sim_count(count->at_least, expect__in_words(count->what).text).text,
+            seen);
     }
     if (seen > count->at_most) {
         struct sim_question question = {.topic = count->too_many,
                                         .count = count->at_most};
-        snprintf(key, sizeof key, "/%ss_at_most", count->what);
-        expect__note(tracker, stretch, key, question, NULL,
-                     "expected at most %" PRIu64 " %s%s, saw %" PRIu64,
-                     count->at_most, expect__in_words(count->what, words),
-                     count->at_most == 1 ? "" : "s", seen);
+        expect__note(
+            tracker, stretch, sim_words("/%ss_at_most", count->what).text,
+            question, NULL, "expected at most %s, saw %" PRIu64,
+            sim_count(count->at_most, expect__in_words(count->what).text).text,
+            seen);
     }
 }
 
@@ -129,7 +119,6 @@ static void judge_leader_within(struct sim_expect_tracker *tracker,
 {
     const struct sim_expect_window *window = stretch->window;
     uint64_t due_us = window->from_us + window->leader_within_us;
-    char when[EXPECT_TIME_SIZE];
     if (!window->has_leader_within) {
         return;
     }
@@ -148,7 +137,7 @@ static void judge_leader_within(struct sim_expect_tracker *tracker,
             ", at %s",
             wanted.text, sim_duration(stretch->leader_after_us).text,
             stretch->first_leader,
-            expect__seconds(window->from_us + stretch->leader_after_us, when));
+            expect__seconds(window->from_us + stretch->leader_after_us).text);
     }
 }
 
@@ -157,7 +146,6 @@ static void judge_new_leader(struct sim_expect_tracker *tracker,
 {
     uint64_t from_us = stretch->window->from_us;
     uint64_t within_us = sim_expect_new_leader_us(stretch->window);
-    char when[EXPECT_TIME_SIZE];
     struct late late = {
         .kind = LATE_COUNT,
         .what = "election",
@@ -173,13 +161,12 @@ static void judge_new_leader(struct sim_expect_tracker *tracker,
                      "expected a new leader within %s, but none was elected",
                      wanted.text);
     } else if (within_us > 0 && stretch->elected_after_us > within_us) {
-        expect__note(
-            tracker, stretch, "/new_leader_within", question, NULL,
-            "expected a new leader within %s, saw the first after "
-            "%s: node %" PRIu32 ", at %s",
-            wanted.text, sim_duration(stretch->elected_after_us).text,
-            stretch->elected,
-            expect__seconds(from_us + stretch->elected_after_us, when));
+        expect__note(tracker, stretch, "/new_leader_within", question, NULL,
+                     "expected a new leader within %s, saw the first after "
+                     "%s: node %" PRIu32 ", at %s",
+                     wanted.text, sim_duration(stretch->elected_after_us).text,
+                     stretch->elected,
+                     expect__seconds(from_us + stretch->elected_after_us).text);
     }
 }
 
@@ -192,15 +179,13 @@ static void judge_leader(struct sim_expect_tracker *tracker,
                         .node = window->leader,
                         .led_until_us = stretch->led_until_us,
                         .due_us = end_us};
-    char wanted[LEADER_SIZE];
-    char seen[LEADER_SIZE];
     if (window->has_leader && window->leader != sample->leader) {
         expect__note(tracker, stretch, "/leader",
                      (struct sim_question){.topic = SIM_TOPIC_OTHER_LEADER,
                                            .node = window->leader},
                      &late, "expected %s at the end, saw %s",
-                     leader_words(window->leader, wanted),
-                     leader_words(sample->leader, seen));
+                     leader_words(window->leader).text,
+                     leader_words(sample->leader).text);
     }
 }
 

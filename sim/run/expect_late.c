@@ -1,4 +1,5 @@
 /* What was missed, and came true later. */
+#include "sim/base/text.h"
 #include "sim/run/expect_internal.h"
 
 #include <inttypes.h>
@@ -60,71 +61,57 @@ bool expect__is_true(const struct late *late, const struct sim_log_tree *tree,
 
 /* --- words ---------------------------------------------------------------- */
 
-const char *expect__seconds(uint64_t time_us, char text[EXPECT_TIME_SIZE])
+struct sim_words expect__seconds(uint64_t time_us)
 {
-    int size = snprintf(text, EXPECT_TIME_SIZE, "%" PRIu64 ".%06" PRIu64,
-                        time_us / 1000000, time_us % 1000000);
-    size_t end = size > 0 ? (size_t)size : 0;
-    while (end > 0 && text[end - 1] == '0') {
-        end--;
+    unsigned decimals = 6;
+    for (uint64_t rest = time_us; decimals > 0 && rest % 10 == 0; rest /= 10) {
+        decimals--;
     }
-    if (end > 0 && text[end - 1] == '.') {
-        end--;
-    }
-    snprintf(text + end, EXPECT_TIME_SIZE - end, " s");
-    return text;
+    return decimals > 0
+               ? sim_words("%s", sim_seconds_cut(time_us, decimals).text)
+               : sim_words("%" PRIu64 " s", time_us / 1000000);
 }
 
-#define WHAT_SIZE 64u
-
-static const char *what_came(const struct late *late, char what[WHAT_SIZE])
+static struct sim_words what_came(const struct late *late)
 {
-    char words[EXPECT_NAME_SIZE];
     switch (late->kind) {
     case LATE_COUNT:
-        if (late->number == 1) {
-            return "it came";
-        }
-        snprintf(what, WHAT_SIZE, "%s %" PRIu64 " came",
-                 expect__in_words(late->what, words), late->number);
-        return what;
+        return late->number == 1
+                   ? sim_words("it came")
+                   : sim_words("%s %" PRIu64 " came",
+                               expect__in_words(late->what).text, late->number);
     case LATE_LEADER:
     case LATE_ANY_LEADER:
-        if (late->leader == SIM_NONE) {
-            return "there was none";
-        }
-        snprintf(what, WHAT_SIZE, "node %" PRIu32 " became leader",
-                 late->leader);
-        return what;
+        return late->leader == SIM_NONE
+                   ? sim_words("there was none")
+                   : sim_words("node %" PRIu32 " became leader", late->leader);
     case LATE_VOTERS:
-        return "the expected ones came";
+        return sim_words("the expected ones came");
     case LATE_LOG:
-        return "it did";
+        return sim_words("it did");
     case LATE_NOT:
         break;
     }
-    return "";
+    return (struct sim_words){""};
 }
 
 void expect__tell(const struct late *late, char *text, size_t size)
 {
-    char what[WHAT_SIZE];
-    char when[2][EXPECT_TIME_SIZE];
     size_t used = strlen(text);
     if (used >= size) {
         return;
     }
     if (!late->came && late->led_until_us > 0 && late->node != SIM_NONE) {
         snprintf(text + used, size - used, "; node %" PRIu32 " led until %s",
-                 late->node, expect__seconds(late->led_until_us, when[0]));
+                 late->node, expect__seconds(late->led_until_us).text);
     }
     if (!late->came) {
         return;
     }
     uint64_t by_us = late->came_us - late->due_us;
     snprintf(text + used, size - used, "; %s at %s, %s too late%s",
-             what_came(late, what), expect__seconds(late->came_us, when[0]),
-             by_us > 0 ? expect__seconds(by_us, when[1]) : "just",
+             what_came(late).text, expect__seconds(late->came_us).text,
+             by_us > 0 ? expect__seconds(by_us).text : "just",
              late->healed      ? ", when all faults had ended"
              : late->after_end ? ", when the run was continued after its end"
                                : "");

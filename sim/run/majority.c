@@ -60,8 +60,7 @@ static bool is_usual(const struct sim_cluster *cluster, uint32_t a, uint32_t b)
 static bool is_linked(const struct sim_cluster *cluster, uint32_t node,
                       const struct sim_set *to)
 {
-    for (uint32_t other = sim_set_next(to, SIM_NONE); other != SIM_NONE;
-         other = sim_set_next(to, other)) {
+    SIM_SET_FOR_EACH (other, to) {
         if (!is_usual(cluster, node, other)) {
             return false;
         }
@@ -73,8 +72,7 @@ static bool is_linked(const struct sim_cluster *cluster, uint32_t node,
 static bool is_away(const struct sim_cluster *cluster, uint32_t node,
                     const struct sim_set *from)
 {
-    for (uint32_t other = sim_set_next(from, SIM_NONE); other != SIM_NONE;
-         other = sim_set_next(from, other)) {
+    SIM_SET_FOR_EACH (other, from) {
         if (!sim_network_is_blocked(cluster->network, node, other) ||
             !sim_network_is_blocked(cluster->network, other, node)) {
             return false;
@@ -89,12 +87,10 @@ static struct sim_set find_core(const struct sim_cluster *cluster,
                                 const struct sim_set *usable)
 {
     struct sim_set best = {0};
-    for (uint32_t first = sim_set_next(usable, SIM_NONE); first != SIM_NONE;
-         first = sim_set_next(usable, first)) {
+    SIM_SET_FOR_EACH (first, usable) {
         struct sim_set core = {0};
         sim_set_add(&core, first);
-        for (uint32_t node = sim_set_next(usable, SIM_NONE); node != SIM_NONE;
-             node = sim_set_next(usable, node)) {
+        SIM_SET_FOR_EACH (node, usable) {
             if (node != first && is_linked(cluster, node, &core)) {
                 sim_set_add(&core, node);
             }

@@ -94,8 +94,7 @@ static void add_voters(struct stall *stall, uint32_t leader,
     add_nodes(stall, SIM_CAUSE_SILENT_SINCE, silent);
     add_nodes(stall, SIM_CAUSE_SILENT, never);
     add_nodes(stall, SIM_CAUSE_REJECTING, rejecting);
-    for (uint32_t node = sim_set_next(&answering, SIM_NONE); node != SIM_NONE;
-         node = sim_set_next(&answering, node)) {
+    SIM_SET_FOR_EACH (node, &answering) {
         add_stuck(stall, leader, node, time);
     }
 }

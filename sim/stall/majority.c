@@ -108,8 +108,7 @@ static bool could_lead(const struct sim_epoch *epoch,
                        const struct sim_configuration *members)
 {
     struct sim_set working = find_working(epoch);
-    for (uint32_t node = sim_set_next(&working, SIM_NONE); node != SIM_NONE;
-         node = sim_set_next(&working, node)) {
+    SIM_SET_FOR_EACH (node, &working) {
         struct sim_set linked = stall__linked(epoch, node, &working);
         if (is_full_voter(members, node) &&
             sim_configuration_is_quorum(members, &linked)) {
@@ -166,8 +165,7 @@ bool stall__no_majority(struct stall *stall, struct sim_interval time)
     stall__add_faults(stall, SIM_CAUSE_FAULTS, lack.longest.from_us, &members);
     add_change(stall, number);
     struct sim_set unaware = sim_epoch_nodes(epoch, SIM_STATE_NO_MEMBERS);
-    struct sim_set aware = sim_set_without(&epoch->members.voters, &unaware);
-    unaware = sim_set_without(&epoch->members.voters, &aware);
+    unaware = sim_set_intersection(&epoch->members.voters, &unaware);
     if (!sim_set_is_empty(&unaware)) {
         stall__add(stall, SIM_CAUSE_MEMBERS_FORGOTTEN,
                    (struct sim_cause){.nodes = unaware});

@@ -48,11 +48,9 @@ static uint64_t time_of_majority(const uint64_t *us,
                                  const struct sim_set *voters)
 {
     uint64_t least_us = UINT64_MAX;
-    for (uint32_t node = sim_set_next(voters, SIM_NONE); node != SIM_NONE;
-         node = sim_set_next(voters, node)) {
+    SIM_SET_FOR_EACH (node, voters) {
         struct sim_set done = {{0}};
-        for (uint32_t other = sim_set_next(voters, SIM_NONE); other != SIM_NONE;
-             other = sim_set_next(voters, other)) {
+        SIM_SET_FOR_EACH (other, voters) {
             if (us[other] <= us[node]) {
                 sim_set_add(&done, other);
             }
@@ -73,8 +71,7 @@ static void measure(struct part *part, const uint64_t *us, uint32_t node,
     part->us = us[node] > part->us ? us[node] : part->us;
     struct sim_set all = *voters;
     sim_set_add(&all, node);
-    for (uint32_t other = sim_set_next(&all, SIM_NONE); other != SIM_NONE;
-         other = sim_set_next(&all, other)) {
+    SIM_SET_FOR_EACH (other, &all) {
         if (us[other] > 0 && us[other] >= part->us / 2) {
             sim_set_add(&part->nodes, other);
         }
@@ -115,8 +112,7 @@ static struct part of_disks(const struct sim_cluster *cluster,
     }
     measure(&part, us, cluster->leader, &sim_cluster_members(cluster)->voters);
     part.nodes = sim_set_without(&part.nodes, &down);
-    for (uint32_t node = sim_set_next(&part.nodes, SIM_NONE); node != SIM_NONE;
-         node = sim_set_next(&part.nodes, node)) {
+    SIM_SET_FOR_EACH (node, &part.nodes) {
         uint64_t takes_us = length_of_write(cluster, node, true);
         part.takes_us = takes_us > part.takes_us ? takes_us : part.takes_us;
         by_fault = by_fault || sim_set_has(faulty, node);
@@ -147,8 +143,7 @@ static struct part of_links(const struct sim_cluster *cluster,
     }
     measure(&part, us, wait->node, &sim_cluster_members(cluster)->voters);
     part.us += us[wait->node]; /* a follower asks first */
-    for (uint32_t node = sim_set_next(&part.nodes, SIM_NONE); node != SIM_NONE;
-         node = sim_set_next(&part.nodes, node)) {
+    SIM_SET_FOR_EACH (node, &part.nodes) {
         part.takes_us =
             most_us[node] > part.takes_us ? most_us[node] : part.takes_us;
     }

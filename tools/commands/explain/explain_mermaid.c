@@ -63,8 +63,7 @@ static void print_over_all(const struct sim_set *nodes, FILE *out)
 {
     uint32_t first = sim_set_next(nodes, SIM_NONE);
     uint32_t last = first;
-    for (uint32_t node = first; node != SIM_NONE;
-         node = sim_set_next(nodes, node)) {
+    SIM_SET_FOR_EACH (node, nodes) {
         last = node;
     }
     fprintf(out, "    Note over n%" PRIu32, first);
@@ -106,8 +105,7 @@ void explain_print_mermaid(const char *words, const struct sim_why_story *story,
 {
     struct sim_set nodes = nodes_of(story);
     fputs("sequenceDiagram\n", out);
-    for (uint32_t node = sim_set_next(&nodes, SIM_NONE); node != SIM_NONE;
-         node = sim_set_next(&nodes, node)) {
+    SIM_SET_FOR_EACH (node, &nodes) {
         fprintf(out, "    participant n%" PRIu32 " as node %" PRIu32 "\n", node,
                 node);
     }

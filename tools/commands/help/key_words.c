@@ -33,10 +33,7 @@ const char *key_form_name(enum sim_form form)
 
 static cJSON *with_unit(uint64_t number, const char *unit)
 {
-    struct sim_figure figure;
-    struct sim_text text = sim_text_in(figure.text, sizeof figure.text);
-    sim_text_add(&text, "%" PRIu64 "%s", number, unit);
-    return cJSON_CreateString(figure.text);
+    return cJSON_CreateString(sim_words("%" PRIu64 "%s", number, unit).text);
 }
 
 cJSON *key_size(uint64_t bytes)
