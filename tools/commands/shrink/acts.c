@@ -1,40 +1,24 @@
 /* Of a script, the steps: what was done in the run that is written down. */
 #include <cjson/cJSON.h>
 #include <inttypes.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
 #include "sim/scenario/action_table.h"
-#include "sim/scenario/units.h"
 #include "tools/commands/shrink/script.h"
+#include "tools/commands/shrink/tree.h"
 
 /* Keys of a nemesis or a step that say when, not what. */
 static const char *const whens[] = {"every", "when",    "after",   "odds",
                                     "for",   "from",    "until",   "chance",
                                     "at",    "comment", "optional"};
 
-static cJSON *get(const cJSON *object, const char *key)
-{
-    return cJSON_GetObjectItemCaseSensitive(object, key);
-}
-
-static void drop(cJSON *object, const char *key)
-{
-    cJSON_DeleteItemFromObjectCaseSensitive(object, key);
-}
-
 static uint64_t number_of(const cJSON *object, const char *key)
 {
     const cJSON *item = get(object, key);
     return cJSON_IsNumber(item) ? (uint64_t)item->valuedouble : 0;
-}
-
-static void put_time(cJSON *step, const char *key, uint64_t us)
-{
-    cJSON_AddStringToObject(step, key, sim_duration(us).text);
 }
 
 /* --- what was done by the scenario ---------------------------------------- */
@@ -198,14 +182,10 @@ static cJSON *step_of_act(const cJSON *from, const cJSON *act,
 /* --- what clients and nodes did by themselves ----------------------------- */
 
 /* "a", "b", … "z", "v27", … */
-static const char *value_name(uint64_t value, char text[24])
+static struct sim_words value_name(uint64_t value)
 {
-    if (value >= 1 && value <= 26) {
-        snprintf(text, 24, "%c", (char)('a' + value - 1));
-    } else {
-        snprintf(text, 24, "v%" PRIu64, value);
-    }
-    return text;
+    return value >= 1 && value <= 26 ? sim_words("%c", (char)('a' + value - 1))
+                                     : sim_words("v%" PRIu64, value);
 }
 
 static bool is_session(const cJSON *act)
@@ -235,7 +215,6 @@ static cJSON *step_of_operation(const cJSON *act, bool sessions,
                                 uint64_t delay_us)
 {
     const cJSON *begun = session_before(act);
-    char value[24];
     const char *operation = cJSON_GetStringValue(get(act, "operation"));
     bool is_read = strncmp(operation, "read", 4) == 0;
     cJSON *step = cJSON_CreateObject();
@@ -245,7 +224,7 @@ static cJSON *step_of_operation(const cJSON *act, bool sessions,
     cJSON_AddStringToObject(what, "key", cJSON_GetStringValue(get(act, "key")));
     if (!is_read) {
         cJSON_AddStringToObject(what, "value",
-                                value_name(number_of(act, "value"), value));
+                                value_name(number_of(act, "value")).text);
     }
     if (strcmp(operation, "compare_and_set") == 0) {
         cJSON_AddTrueToObject(what, "compare");
@@ -284,13 +263,6 @@ static bool was_expired(const cJSON *from, const cJSON *before,
     return get(source, "expire_timer") != NULL;
 }
 
-static uint64_t at_us(const cJSON *step)
-{
-    uint64_t us = 0;
-    sim_read_duration(cJSON_GetStringValue(get(step, "at")), UINT64_MAX, &us);
-    return us;
-}
-
 void script_sort(struct cJSON *scenario)
 {
     cJSON *steps = cJSON_DetachItemFromObjectCaseSensitive(scenario, "faults");
@@ -298,7 +270,7 @@ void script_sort(struct cJSON *scenario)
     while (steps->child != NULL) {
         cJSON *first = steps->child;
         for (cJSON *each = first; each != NULL; each = each->next) {
-            first = at_us(each) < at_us(first) ? each : first;
+            first = time_of(each, "at") < time_of(first, "at") ? each : first;
         }
         cJSON_AddItemToArray(sorted, cJSON_DetachItemViaPointer(steps, first));
     }

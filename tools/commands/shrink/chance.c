@@ -6,6 +6,7 @@
 #include "tools/cli/json_tree.h"
 #include "tools/commands/shrink/nodes.h"
 #include "tools/commands/shrink/shrink.h"
+#include "tools/commands/shrink/tree.h"
 
 /* After so many runs, no more seeds are tried for each change. */
 #define ENOUGH_RUNS 20000u
@@ -15,8 +16,8 @@
 /* The alternative that was drawn; NULL if it is no choice. */
 static cJSON *drawn(const cJSON *value)
 {
-    const cJSON *list = cJSON_GetObjectItemCaseSensitive(value, "one_of");
-    const cJSON *place = cJSON_GetObjectItemCaseSensitive(value, "drawn");
+    const cJSON *list = get(value, "one_of");
+    const cJSON *place = get(value, "drawn");
     if (!cJSON_IsArray(list) || !cJSON_IsNumber(place)) {
         return NULL;
     }
@@ -43,26 +44,26 @@ static void resolve_below(cJSON *value)
 
 static bool never_comes(const cJSON *nemesis)
 {
-    const cJSON *chance = cJSON_GetObjectItemCaseSensitive(nemesis, "chance");
+    const cJSON *chance = get(nemesis, "chance");
     return cJSON_IsNumber(chance) && chance->valuedouble == 0.0;
 }
 
 void shrink_drop_nemeses(cJSON *scenario)
 {
-    cJSON *nemeses = cJSON_GetObjectItemCaseSensitive(scenario, "nemeses");
+    cJSON *nemeses = get(scenario, "nemeses");
     int place = 0;
     for (cJSON *each = nemeses == NULL ? NULL : nemeses->child; each != NULL;) {
         cJSON *next = each->next;
         if (never_comes(each)) {
             cJSON_DeleteItemFromArray(nemeses, place);
         } else {
-            cJSON_DeleteItemFromObjectCaseSensitive(each, "chance");
+            drop(each, "chance");
             place++;
         }
         each = next;
     }
     if (nemeses != NULL && nemeses->child == NULL) {
-        cJSON_DeleteItemFromObjectCaseSensitive(scenario, "nemeses");
+        drop(scenario, "nemeses");
     }
 }
 
@@ -70,9 +71,9 @@ void shrink_drop_nemeses(cJSON *scenario)
  * has none of the other. */
 static void settle_leases(cJSON *scenario)
 {
-    cJSON *raft = cJSON_GetObjectItemCaseSensitive(scenario, "raft");
-    if (cJSON_IsFalse(cJSON_GetObjectItemCaseSensitive(raft, "check_quorum"))) {
-        cJSON_DeleteItemFromObjectCaseSensitive(raft, "lease_reads");
+    cJSON *raft = get(scenario, "raft");
+    if (cJSON_IsFalse(get(raft, "check_quorum"))) {
+        drop(raft, "lease_reads");
     }
 }
 
@@ -80,7 +81,7 @@ void shrink_resolve(cJSON *scenario)
 {
     resolve_below(scenario);
     settle_leases(scenario);
-    cJSON_DeleteItemFromObjectCaseSensitive(scenario, "$schema");
+    drop(scenario, "$schema");
     shrink_keep_nodes(scenario, shrink_nodes_of(scenario));
 }
 
@@ -112,13 +113,12 @@ static void look_for_less(struct shrink *shrink, uint32_t n_seeds)
  * did not anyway. */
 static bool mute(cJSON *scenario, int first, int last)
 {
-    cJSON *nemeses = cJSON_GetObjectItemCaseSensitive(scenario, "nemeses");
+    cJSON *nemeses = get(scenario, "nemeses");
     bool any = false;
     for (int i = first; i < last; i++) {
         cJSON *nemesis = cJSON_GetArrayItem(nemeses, i);
         if (!never_comes(nemesis)) {
-            cJSON_DeleteItemFromObjectCaseSensitive(nemesis, "chance");
-            cJSON_AddNumberToObject(nemesis, "chance", 0);
+            put(nemesis, "chance", cJSON_CreateNumber(0));
             any = true;
         }
     }
@@ -129,8 +129,7 @@ static bool mute(cJSON *scenario, int first, int last)
  * had. */
 static void mute_nemeses(struct shrink *shrink)
 {
-    int n = cJSON_GetArraySize(
-        cJSON_GetObjectItemCaseSensitive(shrink->best, "nemeses"));
+    int n = cJSON_GetArraySize(get(shrink->best, "nemeses"));
     for (int chunk = n; chunk > 0 && !shrink_is_over(shrink); chunk /= 2) {
         for (int first = 0; first < n && !shrink_is_over(shrink);
              first += chunk) {

@@ -290,17 +290,15 @@ static void tell(const struct shrinking *shrinking, bool certain)
     fprintf(stderr, "%s, seed %" PRIu64 ": %s\n  ", shrinking->file,
             shrinking->seed, shrink->trials.wanted.what);
     if (shrinking->first.steps > 0) {
-        fprintf(stderr, "from %" PRIu64 " step%s to ", shrinking->first.steps,
-                shrinking->first.steps == 1 ? "" : "s");
+        fprintf(stderr, "from %s to %" PRIu64,
+                sim_count(shrinking->first.steps, "step").text,
+                shrink->found.steps);
+    } else {
+        fputs(sim_count(shrink->found.steps, "step").text, stderr);
     }
-    fprintf(stderr, "%" PRIu64 "%s", shrink->found.steps,
-            shrinking->first.steps > 0 ? ""
-            : shrink->found.steps == 1 ? " step"
-                                       : " steps");
     if (certain) {
-        unsigned size = script_size(shrink->best);
-        fprintf(stderr, " and %u action%s; any seed reproduces it\n", size,
-                size == 1 ? "" : "s");
+        fprintf(stderr, " and %s; any seed reproduces it\n",
+                sim_count(script_size(shrink->best), "action").text);
     } else {
         fprintf(stderr,
                 "; some randomness is left%s; reproduce it with seed "

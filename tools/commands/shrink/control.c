@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/text.h"
 #include "tools/cli/adapters.h"
 #include "tools/cli/command.h"
 #include "tools/cli/self.h"
@@ -96,9 +97,8 @@ enum control_answer control_run(const struct control *control, const char *text,
                                 uint64_t first, uint64_t last,
                                 const struct trials *trials)
 {
-    char seeds[48];
-    const char *argv[8] = {control->command, "run", "--seeds", seeds, "-"};
-    snprintf(seeds, sizeof seeds, "%" PRIu64 "..%" PRIu64, first, last);
+    struct sim_words seeds = sim_words("%" PRIu64 "..%" PRIu64, first, last);
+    const char *argv[8] = {control->command, "run", "--seeds", seeds.text, "-"};
     if (control->node != NULL) {
         argv[5] = "--node";
         argv[6] = control->node;

@@ -6,6 +6,7 @@
 
 #include "sim/base/memory.h"
 #include "tools/commands/shrink/shrink.h"
+#include "tools/commands/shrink/tree.h"
 
 #define DURING "/expect/during/"
 
@@ -56,7 +57,7 @@ static void renumber(char *places, size_t from, size_t to)
 
 static void keep_windows(cJSON *expect, char *places)
 {
-    cJSON *during = cJSON_GetObjectItemCaseSensitive(expect, "during");
+    cJSON *during = get(expect, "during");
     size_t place = 0;
     size_t left = 0;
     if (!cJSON_IsArray(during)) {
@@ -78,7 +79,7 @@ static void keep_windows(cJSON *expect, char *places)
 
 void shrink_expectations(struct cJSON *scenario, struct failure *failure)
 {
-    cJSON *expect = cJSON_GetObjectItemCaseSensitive(scenario, "expect");
+    cJSON *expect = get(scenario, "expect");
     char none[] = "";
     char *places = failure->type == FAILURE_EXPECTATION ? failure->kind : none;
     if (expect == NULL) {
@@ -87,6 +88,6 @@ void shrink_expectations(struct cJSON *scenario, struct failure *failure)
     keep_named(expect, "/expect", places, "progress_within", "");
     keep_windows(expect, places);
     if (expect->child == NULL) {
-        cJSON_DeleteItemFromObjectCaseSensitive(scenario, "expect");
+        drop(scenario, "expect");
     }
 }

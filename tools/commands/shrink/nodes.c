@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "sim/scenario/action_table.h"
+#include "tools/commands/shrink/tree.h"
 
 /* Beside those of the actions, the keys whose values name nodes. */
 static const char *const naming[] = {
@@ -54,9 +55,9 @@ static bool keep_value(cJSON *value, unsigned n)
 /* Items of a list at the top that name nobody any more go. */
 static void keep_items(cJSON *scenario, const char *list, unsigned n)
 {
-    cJSON *items = cJSON_GetObjectItemCaseSensitive(scenario, list);
+    cJSON *items = get(scenario, list);
     if (items != NULL && !keep_value(items, n)) {
-        cJSON_DeleteItemFromObjectCaseSensitive(scenario, list);
+        drop(scenario, list);
     }
 }
 
@@ -64,7 +65,7 @@ static void keep_items(cJSON *scenario, const char *list, unsigned n)
  * comes. */
 static void keep_nemeses(cJSON *scenario, unsigned n)
 {
-    cJSON *nemeses = cJSON_GetObjectItemCaseSensitive(scenario, "nemeses");
+    cJSON *nemeses = get(scenario, "nemeses");
     for (int i = 0; i < cJSON_GetArraySize(nemeses); i++) {
         if (!keep_value(cJSON_GetArrayItem(nemeses, i), n)) {
             cJSON_ReplaceItemInArray(
@@ -77,7 +78,7 @@ static void keep_nemeses(cJSON *scenario, unsigned n)
 
 unsigned shrink_nodes_of(const cJSON *scenario)
 {
-    const cJSON *nodes = cJSON_GetObjectItemCaseSensitive(scenario, "nodes");
+    const cJSON *nodes = get(scenario, "nodes");
     return cJSON_IsNumber(nodes) ? (unsigned)nodes->valueint
                                  : (unsigned)sim_key_find("nodes")->usual;
 }
@@ -89,25 +90,23 @@ void shrink_keep_nodes(cJSON *scenario, unsigned n)
     keep_items(scenario, "initial", n);
     keep_items(scenario, "faults", n);
     keep_nemeses(scenario, n);
-    cJSON *network = cJSON_GetObjectItemCaseSensitive(scenario, "network");
+    cJSON *network = get(scenario, "network");
     keep_items(network, "links", n);
     keep_items(network, "messages", n);
-    keep_items(cJSON_GetObjectItemCaseSensitive(scenario, "raft"), "by_node",
-               n);
-    keep_items(cJSON_GetObjectItemCaseSensitive(scenario, "disk"), "by_node",
-               n);
+    keep_items(get(scenario, "raft"), "by_node", n);
+    keep_items(get(scenario, "disk"), "by_node", n);
 }
 
 void shrink_end_within(cJSON *scenario)
 {
-    cJSON *nemeses = cJSON_GetObjectItemCaseSensitive(scenario, "nemeses");
-    cJSON *workload = cJSON_GetObjectItemCaseSensitive(scenario, "workload");
+    cJSON *nemeses = get(scenario, "nemeses");
+    cJSON *workload = get(scenario, "workload");
     cJSON *each;
     cJSON_ArrayForEach(each, nemeses)
     {
-        cJSON_DeleteItemFromObjectCaseSensitive(each, "until");
-        cJSON_DeleteItemFromObjectCaseSensitive(each, "from");
+        drop(each, "until");
+        drop(each, "from");
     }
-    cJSON_DeleteItemFromObjectCaseSensitive(workload, "stop");
-    cJSON_DeleteItemFromObjectCaseSensitive(workload, "start");
+    drop(workload, "stop");
+    drop(workload, "start");
 }

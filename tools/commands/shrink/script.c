@@ -2,31 +2,15 @@
 
 #include <cjson/cJSON.h>
 #include <inttypes.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/base/memory.h"
 #include "sim/base/text.h"
 #include "sim/node.h"
 #include "sim/random/recording.h"
 #include "sim/scenario/keys.h"
 #include "sim/scenario/units.h"
-
-static cJSON *get(const cJSON *object, const char *key)
-{
-    return cJSON_GetObjectItemCaseSensitive(object, key);
-}
-
-static void drop(cJSON *object, const char *key)
-{
-    cJSON_DeleteItemFromObjectCaseSensitive(object, key);
-}
-
-static void put_time(cJSON *step, const char *key, uint64_t us)
-{
-    cJSON_AddStringToObject(step, key, sim_duration(us).text);
-}
+#include "tools/commands/shrink/tree.h"
 
 /* --- messages ------------------------------------------------------------- */
 
@@ -74,23 +58,13 @@ static cJSON *rules_of(const struct sim_recording *recording)
 
 /* --- the whole ------------------------------------------------------------ */
 
-static cJSON *section(cJSON *scenario, const char *key)
-{
-    cJSON *there = get(scenario, key);
-    return there != NULL ? there : cJSON_AddObjectToObject(scenario, key);
-}
-
 static void set_times(cJSON *raft, const struct script_manner *manner)
 {
     if (manner->elections == SCRIPT_EXPIRES) {
-        drop(raft, "election_timeout");
-        cJSON *range = cJSON_AddArrayToObject(raft, "election_timeout");
-        cJSON_AddItemToArray(range, cJSON_CreateString("1h"));
-        cJSON_AddItemToArray(range, cJSON_CreateString("1h"));
+        put(raft, "election_timeout", cJSON_Parse("[\"1h\", \"1h\"]"));
     }
     if (manner->slow_heartbeat) {
-        drop(raft, "heartbeat_interval");
-        cJSON_AddStringToObject(raft, "heartbeat_interval", "10s");
+        put(raft, "heartbeat_interval", cJSON_CreateString("10s"));
     }
 }
 
@@ -98,9 +72,8 @@ static void set_times(cJSON *raft, const struct script_manner *manner)
 static void set_progress(cJSON *script, const struct script_manner *manner)
 {
     if (manner->elections == SCRIPT_EXPIRES) {
-        cJSON *expect = section(script, "expect");
-        drop(expect, "progress_within");
-        cJSON_AddStringToObject(expect, "progress_within", "never");
+        put(section_of(script, "expect"), "progress_within",
+            cJSON_CreateString("never"));
     }
 }
 
@@ -110,17 +83,13 @@ static void set_disks(cJSON *script, const struct script_manner *manner)
     if (!manner->even_disks) {
         return;
     }
-    drop(script, "disk");
-    cJSON_AddStringToObject(cJSON_AddObjectToObject(script, "disk"), "fsync",
-                            "1ms");
+    put(script, "disk", cJSON_Parse("{\"fsync\": \"1ms\"}"));
     if (manner->slow_disk > 0) {
-        cJSON *faults = get(script, "faults");
-        cJSON *step = cJSON_CreateObject();
-        put_time(step, "at", 0);
-        cJSON *disk = cJSON_AddObjectToObject(step, "disk");
-        cJSON_AddNumberToObject(disk, "nodes", manner->slow_disk);
-        cJSON_AddStringToObject(disk, "fsync", "20ms");
-        cJSON_InsertItemInArray(faults, 0, step);
+        struct sim_words step = sim_words(
+            "{\"at\": \"0us\", \"disk\": {\"nodes\": %u, \"fsync\": \"20ms\"}}",
+            manner->slow_disk);
+        cJSON_InsertItemInArray(get(script, "faults"), 0,
+                                cJSON_Parse(step.text));
     }
 }
 
@@ -128,9 +97,8 @@ static void set_disks(cJSON *script, const struct script_manner *manner)
 static void set_clients(cJSON *script, const cJSON *from)
 {
     static const char *const ways[] = {"timeout", "delay", "sessions"};
-    drop(script, "workload");
-    cJSON *workload = cJSON_AddObjectToObject(script, "workload");
-    cJSON_AddNumberToObject(workload, "clients", 0);
+    cJSON *workload = cJSON_Parse("{\"clients\": 0}");
+    put(script, "workload", workload);
     for (size_t i = 0; i < sizeof ways / sizeof *ways; i++) {
         const cJSON *way = get(get(from, "workload"), ways[i]);
         if (way != NULL) {
@@ -160,33 +128,27 @@ struct cJSON *script_of(const struct cJSON *from,
                         const struct script_manner *manner)
 {
     cJSON *script = cJSON_Duplicate(from, 1);
-    size_t room = recording->acts.size + 3;
-    char *text = sim_calloc(room, 1);
-    snprintf(text, room, "[%.*s]", (int)recording->acts.size,
-             recording->acts.size > 0 ? recording->acts.text : "");
+    char *text =
+        sim_format("[%.*s]", (int)recording->acts.size,
+                   recording->acts.size > 0 ? recording->acts.text : "");
     cJSON *acts = cJSON_Parse(text);
     drop(script, "nemeses");
-    drop(script, "faults");
     set_clients(script, from);
-    cJSON_AddItemToObject(script, "faults",
-                          script_steps_of(from, acts, manner));
-    cJSON *raft = section(script, "raft");
+    put(script, "faults", script_steps_of(from, acts, manner));
+    cJSON *raft = section_of(script, "raft");
     set_times(raft, manner);
     if (manner->elections == SCRIPT_SEEDED) {
-        drop(raft, "random_seed");
-        cJSON_AddNumberToObject(raft, "random_seed", (double)seed);
+        put(raft, "random_seed", cJSON_CreateNumber((double)seed));
     }
     set_progress(script, manner);
     set_disks(script, manner);
     if (manner->rules) {
-        drop(script, "network");
-        cJSON *network = cJSON_AddObjectToObject(script, "network");
-        cJSON_AddStringToObject(network, "delay", "1ms");
+        cJSON *network = cJSON_Parse("{\"delay\": \"1ms\"}");
+        put(script, "network", network);
         cJSON_AddItemToObject(network, "messages", rules_of(recording));
     }
     heal_at_end(script, from, duration_us);
     script_sort(script);
-    drop(script, "duration");
     put_time(script, "duration", (duration_us / 100000 + 1) * 100000);
     cJSON_Delete(acts);
     free(text);

@@ -9,6 +9,7 @@
 #include "tools/cli/json_tree.h"
 #include "tools/cli/wall_clock.h"
 #include "tools/commands/shrink/script.h"
+#include "tools/commands/shrink/tree.h"
 
 /* Seeds are tried in so many parts, whatever the number of workers, so that the
  * same one is found. */
@@ -60,7 +61,7 @@ static uint64_t weight_of(const struct cJSON *scenario,
     return (uint64_t)script_size(scenario) * STEPS_OF_AN_ACTION + result->steps;
 }
 
-uint64_t shrink_weight(const struct shrink *shrink)
+static uint64_t shrink_weight(const struct shrink *shrink)
 {
     return weight_of(shrink->best, &shrink->found);
 }
@@ -147,10 +148,8 @@ bool shrink_try_less(struct shrink *shrink, struct cJSON *changed)
 
 static cJSON *list_in(cJSON *scenario, const char *section, const char *list)
 {
-    cJSON *object = section == NULL
-                        ? scenario
-                        : cJSON_GetObjectItemCaseSensitive(scenario, section);
-    return cJSON_GetObjectItemCaseSensitive(object, list);
+    cJSON *object = section == NULL ? scenario : get(scenario, section);
+    return get(object, list);
 }
 
 /* Without `count` items from `first` on. */
@@ -163,11 +162,7 @@ static bool try_without(struct shrink *shrink, const char *section,
         cJSON_DeleteItemFromArray(items, first);
     }
     if (items->child == NULL) {
-        cJSON_DeleteItemFromObjectCaseSensitive(
-            section == NULL
-                ? changed
-                : cJSON_GetObjectItemCaseSensitive(changed, section),
-            list);
+        drop(section == NULL ? changed : get(changed, section), list);
     }
     return shrink_try(shrink, changed);
 }

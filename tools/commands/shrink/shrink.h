@@ -72,10 +72,6 @@ bool shrink_control_passes(const struct shrink *shrink,
                            const struct cJSON *scenario, uint64_t first_seed,
                            uint64_t last_seed);
 
-/* How much there is to read of the best: steps and rules of the script, and
- * steps of the run. */
-uint64_t shrink_weight(const struct shrink *shrink);
-
 /* A copy of the best, to be changed. */
 struct cJSON *shrink_copy(const struct shrink *shrink);
 

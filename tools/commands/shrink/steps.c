@@ -4,11 +4,11 @@
 #include <string.h>
 
 #include "sim/base/text.h"
-#include "sim/scenario/units.h"
 #include "tools/cli/json_tree.h"
 #include "tools/commands/shrink/nodes.h"
 #include "tools/commands/shrink/script.h"
 #include "tools/commands/shrink/shrink.h"
+#include "tools/commands/shrink/tree.h"
 
 /* A quarter of the seeds that all have to fail in the end. */
 #define SEEDS_TO_BE_SURE 50u
@@ -16,55 +16,27 @@
 /* Nothing is put farther off than this, in a round number. */
 #define N_GRIDS 6u
 
-static cJSON *get(const cJSON *object, const char *key)
-{
-    return cJSON_GetObjectItemCaseSensitive(object, key);
-}
-
 /* --- making it smaller ---------------------------------------------------- */
 
-/* What lasts for a time may as well last. */
-static bool drop_ends(struct shrink *shrink)
+/* Each step without `key`, which is in its member `within`, or for NULL in the
+ * step itself. */
+static bool drop_keys(struct shrink *shrink, const char *within,
+                      const char *key)
 {
     bool any = false;
     int n = cJSON_GetArraySize(get(shrink->best, "faults"));
     for (int i = 0; i < n && !shrink_is_over(shrink); i++) {
         cJSON *changed = shrink_copy(shrink);
         cJSON *step = cJSON_GetArrayItem(get(changed, "faults"), i);
-        if (get(step, "for") != NULL) {
-            cJSON_DeleteItemFromObjectCaseSensitive(step, "for");
+        cJSON *owner = within != NULL ? get(step, within) : step;
+        if (get(owner, key) != NULL) {
+            drop(owner, key);
             any = shrink_try(shrink, changed) || any;
         } else {
             cJSON_Delete(changed);
         }
     }
     return any;
-}
-
-/* A read that need not be asked for in its way is a read. */
-static bool drop_ways(struct shrink *shrink)
-{
-    bool any = false;
-    int n = cJSON_GetArraySize(get(shrink->best, "faults"));
-    for (int i = 0; i < n && !shrink_is_over(shrink); i++) {
-        cJSON *changed = shrink_copy(shrink);
-        cJSON *read =
-            get(cJSON_GetArrayItem(get(changed, "faults"), i), "read");
-        if (get(read, "by") != NULL) {
-            cJSON_DeleteItemFromObjectCaseSensitive(read, "by");
-            any = shrink_try(shrink, changed) || any;
-        } else {
-            cJSON_Delete(changed);
-        }
-    }
-    return any;
-}
-
-static uint64_t time_of(const cJSON *object, const char *key)
-{
-    uint64_t us = 0;
-    sim_read_duration(cJSON_GetStringValue(get(object, key)), UINT64_MAX, &us);
-    return us;
 }
 
 static void set_time(cJSON *object, const char *key, uint64_t us)
@@ -170,9 +142,8 @@ static bool stop_nodes(struct shrink *shrink)
     int n = (int)shrink_nodes_of(shrink->best);
     for (int node = 1; node <= n && !shrink_is_over(shrink); node++) {
         cJSON *changed = shrink_copy(shrink);
-        cJSON *step = cJSON_CreateObject();
-        cJSON_AddStringToObject(step, "at", "0us");
-        cJSON_AddNumberToObject(step, "crash", node);
+        cJSON *step = cJSON_Parse(
+            sim_words("{\"at\": \"0us\", \"crash\": %d}", node).text);
         if (get(changed, "faults") == NULL) {
             cJSON_AddArrayToObject(changed, "faults");
         }
@@ -218,16 +189,10 @@ static bool say_the_rest(struct shrink *shrink)
     for (int seed = 1; seed <= 8; seed++) {
         for (size_t i = 0; i < 2 && !shrink_is_over(shrink); i++) {
             cJSON *changed = shrink_copy(shrink);
-            cJSON *raft = get(changed, "raft");
-            raft =
-                raft != NULL ? raft : cJSON_AddObjectToObject(changed, "raft");
-            cJSON_DeleteItemFromObjectCaseSensitive(raft, "random_seed");
-            cJSON_AddNumberToObject(raft, "random_seed", seed);
-            cJSON *disk = get(changed, "disk");
-            disk =
-                disk != NULL ? disk : cJSON_AddObjectToObject(changed, "disk");
-            cJSON_DeleteItemFromObjectCaseSensitive(disk, "unfinished_writes");
-            cJSON_AddStringToObject(disk, "unfinished_writes", unfinished[i]);
+            put(section_of(changed, "raft"), "random_seed",
+                cJSON_CreateNumber(seed));
+            put(section_of(changed, "disk"), "unfinished_writes",
+                cJSON_CreateString(unfinished[i]));
             if (is_sure(shrink, changed)) {
                 cJSON_Delete(shrink->best);
                 shrink->best = changed;
@@ -262,7 +227,7 @@ static void tidy(struct shrink *shrink)
             }
             cJSON_DeleteItemFromArray(section, j);
             if (section->child == NULL) {
-                cJSON_DeleteItemFromObjectCaseSensitive(changed, sections[i]);
+                drop(changed, sections[i]);
             }
             shrink_try(shrink, changed);
         }
@@ -275,8 +240,10 @@ static void leave_out_steps(struct shrink *shrink)
     for (int round = 0; any && round < 8 && !shrink_is_over(shrink); round++) {
         any = shrink_list(shrink, NULL, "faults");
         any = shrink_list(shrink, "network", "messages") || any;
-        any = drop_ends(shrink) || any;
-        any = drop_ways(shrink) || any;
+        /* What lasts for a time may as well last, and a read that need not be
+         * asked for in its way is a read. */
+        any = drop_keys(shrink, NULL, "for") || any;
+        any = drop_keys(shrink, "read", "by") || any;
         any = shrink_duration(shrink) || any;
         any = shrink_wishes(shrink) || any;
         any = shrink_node_count(shrink) || any;

@@ -25,7 +25,7 @@ bool trials_are_over(const struct trials *trials)
     return runner_is_interrupted() || wall_clock_us() >= trials->deadline_us;
 }
 
-struct trial_result trial_result_of(const struct sim_result *end)
+static struct trial_result trial_result_of(const struct sim_result *end)
 {
     return (struct trial_result){
         .found = true,

@@ -26,9 +26,6 @@ struct trial_result {
     uint64_t faults, operations; /* that took effect; that clients began */
 };
 
-/* Of a run that ended with this. */
-struct trial_result trial_result_of(const struct sim_result *end);
-
 /* What is worth more: less of it. */
 uint64_t trial_weight(const struct trial_result *result);
 

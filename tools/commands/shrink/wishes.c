@@ -8,6 +8,7 @@
 #include "sim/scenario/units.h"
 #include "tools/commands/shrink/nodes.h"
 #include "tools/commands/shrink/shrink.h"
+#include "tools/commands/shrink/tree.h"
 
 /* A key of a section (or of the top, for NULL), and what it may be instead, as
  * JSON; NULL: it is left out. Without a key: each key that the section has in
@@ -87,8 +88,7 @@ static uint64_t limit_s(const char *text)
 static bool is_fixed(const cJSON *scenario, const char *section,
                      const char *key)
 {
-    return cJSON_IsString(cJSON_GetObjectItemCaseSensitive(
-        cJSON_GetObjectItemCaseSensitive(scenario, section), key));
+    return cJSON_IsString(get(get(scenario, section), key));
 }
 
 /* What is late by chance is not stuck: there may be less time only where
@@ -96,11 +96,9 @@ static bool is_fixed(const cJSON *scenario, const char *section,
  * in a script. */
 static bool may_hurry(const struct shrink *shrink, const struct wish *wish)
 {
-    const cJSON *network =
-        cJSON_GetObjectItemCaseSensitive(shrink->best, "network");
-    const char *now = cJSON_GetStringValue(cJSON_GetObjectItemCaseSensitive(
-        cJSON_GetObjectItemCaseSensitive(shrink->best, "expect"),
-        "progress_within"));
+    const cJSON *network = get(shrink->best, "network");
+    const char *now = cJSON_GetStringValue(
+        get(get(shrink->best, "expect"), "progress_within"));
     char wanted[8];
     snprintf(wanted, sizeof wanted, "%.*s", (int)strlen(wish->value) - 2,
              wish->value + 1);
@@ -118,9 +116,7 @@ static bool may_hurry(const struct shrink *shrink, const struct wish *wish)
 static bool is_sensible(const struct shrink *shrink, const struct wish *wish)
 {
     const cJSON *section =
-        wish->section == NULL
-            ? NULL
-            : cJSON_GetObjectItemCaseSensitive(shrink->best, wish->section);
+        wish->section == NULL ? NULL : get(shrink->best, wish->section);
     if (wish->section == NULL) {
         return !shrink->certain || strcmp(wish->key, "workload") != 0;
     }
@@ -155,12 +151,12 @@ static bool try_wish(struct shrink *shrink, const struct wish *wish)
     cJSON *changed = shrink_copy(shrink);
     cJSON *section = changed;
     if (wish->section != NULL) {
-        section = cJSON_GetObjectItemCaseSensitive(changed, wish->section);
+        section = get(changed, wish->section);
         if (section == NULL && wish->value != NULL) {
             section = cJSON_AddObjectToObject(changed, wish->section);
         }
     }
-    cJSON *old = cJSON_GetObjectItemCaseSensitive(section, wish->key);
+    cJSON *old = get(section, wish->key);
     cJSON *value = wish->value == NULL ? NULL : cJSON_Parse(wish->value);
     if (section == NULL || (old == NULL && value == NULL) ||
         (old != NULL && value != NULL && cJSON_Compare(old, value, 1))) {
@@ -168,11 +164,11 @@ static bool try_wish(struct shrink *shrink, const struct wish *wish)
         cJSON_Delete(changed);
         return false;
     }
-    cJSON_DeleteItemFromObjectCaseSensitive(section, wish->key);
+    drop(section, wish->key);
     if (value != NULL) {
         cJSON_AddItemToObject(section, wish->key, value);
     } else if (section != changed && section->child == NULL) {
-        cJSON_DeleteItemFromObjectCaseSensitive(changed, wish->section);
+        drop(changed, wish->section);
     }
     return shrink_try(shrink, changed);
 }
@@ -212,12 +208,10 @@ static bool shrink_operations(struct shrink *shrink)
     sim_keys_below(sim_key_find("workload.operations"), &keys);
     for (size_t i = keys.count; i-- > 0;) {
         cJSON *changed = shrink_copy(shrink);
-        cJSON *operations = cJSON_GetObjectItemCaseSensitive(
-            cJSON_GetObjectItemCaseSensitive(changed, "workload"),
-            "operations");
+        cJSON *operations = get(get(changed, "workload"), "operations");
         if (cJSON_HasObjectItem(operations, keys.names[i]) &&
             cJSON_GetArraySize(operations) > 1) {
-            cJSON_DeleteItemFromObjectCaseSensitive(operations, keys.names[i]);
+            drop(operations, keys.names[i]);
             any = shrink_try(shrink, changed) || any;
         } else {
             cJSON_Delete(changed);
@@ -261,7 +255,7 @@ static const struct wish nemesis_wishes[] = {
  * for. */
 static bool is_idle(const cJSON *section, const struct wish *wish)
 {
-    const cJSON *old = cJSON_GetObjectItemCaseSensitive(section, wish->key);
+    const cJSON *old = get(section, wish->key);
     cJSON *value = wish->value == NULL ? NULL : cJSON_Parse(wish->value);
     /* One simple value is as good as another. */
     bool idle = old == NULL ||
@@ -277,17 +271,14 @@ static bool try_nemesis_wish(struct shrink *shrink, int place,
                              const struct wish *wish)
 {
     cJSON *changed = shrink_copy(shrink);
-    cJSON *nemesis = cJSON_GetArrayItem(
-        cJSON_GetObjectItemCaseSensitive(changed, "nemeses"), place);
+    cJSON *nemesis = cJSON_GetArrayItem(get(changed, "nemeses"), place);
     cJSON *section =
-        wish->section == NULL
-            ? nemesis
-            : cJSON_GetObjectItemCaseSensitive(nemesis, wish->section);
+        wish->section == NULL ? nemesis : get(nemesis, wish->section);
     if (section == NULL || is_idle(section, wish)) {
         cJSON_Delete(changed);
         return false;
     }
-    cJSON_DeleteItemFromObjectCaseSensitive(section, wish->key);
+    drop(section, wish->key);
     if (wish->value != NULL) {
         cJSON_AddItemToObject(section, wish->key, cJSON_Parse(wish->value));
     }
@@ -297,8 +288,7 @@ static bool try_nemesis_wish(struct shrink *shrink, int place,
 bool shrink_nemesis_wishes(struct shrink *shrink)
 {
     bool any = false;
-    int n = cJSON_GetArraySize(
-        cJSON_GetObjectItemCaseSensitive(shrink->best, "nemeses"));
+    int n = cJSON_GetArraySize(get(shrink->best, "nemeses"));
     size_t n_wishes = sizeof nemesis_wishes / sizeof *nemesis_wishes;
     for (int i = 0; i < n; i++) {
         for (size_t j = 0; j < n_wishes && !shrink_is_over(shrink); j++) {
@@ -313,8 +303,7 @@ bool shrink_node_count(struct shrink *shrink)
     unsigned now = shrink_nodes_of(shrink->best);
     for (unsigned n = 1; n < now && !shrink_is_over(shrink); n++) {
         cJSON *changed = shrink_copy(shrink);
-        cJSON_DeleteItemFromObjectCaseSensitive(changed, "nodes");
-        cJSON_AddNumberToObject(changed, "nodes", n);
+        put(changed, "nodes", cJSON_CreateNumber(n));
         shrink_keep_nodes(changed, n);
         if (shrink_try(shrink, changed)) {
             return true;
@@ -334,14 +323,13 @@ bool shrink_duration(struct shrink *shrink)
                                             "1s",   "2s",    "3s",    "5s"};
     for (size_t i = 0; i < sizeof durations / sizeof *durations; i++) {
         cJSON *changed = shrink_copy(shrink);
-        cJSON *now = cJSON_GetObjectItemCaseSensitive(changed, "duration");
+        cJSON *now = get(changed, "duration");
         if (cJSON_IsString(now) &&
             strcmp(now->valuestring, durations[i]) == 0) {
             cJSON_Delete(changed);
             return false;
         }
-        cJSON_DeleteItemFromObjectCaseSensitive(changed, "duration");
-        cJSON_AddStringToObject(changed, "duration", durations[i]);
+        put(changed, "duration", cJSON_CreateString(durations[i]));
         shrink_end_within(changed);
         if (shrink_try(shrink, changed)) {
             return true;

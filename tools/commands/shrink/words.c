@@ -2,25 +2,15 @@
 
 #include <cjson/cJSON.h>
 #include <inttypes.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/text.h"
 #include "sim/scenario/action_table.h"
 #include "tools/commands/shrink/script.h"
-
-static cJSON *get(const cJSON *object, const char *key)
-{
-    return cJSON_GetObjectItemCaseSensitive(object, key);
-}
+#include "tools/commands/shrink/tree.h"
 
 /* --- steps ---------------------------------------------------------------- */
-
-static void add_number(struct sim_text *words, const cJSON *number)
-{
-    sim_text_add(words, "%.0f", number->valuedouble);
-}
 
 /* "node 2", "nodes 1 and 3", or as it is written: "all". */
 /* NOLINTNEXTLINE(misc-no-recursion): groups are lists of lists. */
@@ -29,8 +19,7 @@ static void add_nodes(struct sim_text *words, const cJSON *nodes)
     if (cJSON_IsString(nodes)) {
         sim_text_put(words, nodes->valuestring);
     } else if (cJSON_IsNumber(nodes)) {
-        sim_text_put(words, "node ");
-        add_number(words, nodes);
+        sim_text_add(words, "node %.0f", nodes->valuedouble);
     } else if (cJSON_IsArray(nodes)) {
         sim_text_put(words,
                      cJSON_GetArraySize(nodes) == 1 ? "node " : "nodes ");
@@ -40,7 +29,7 @@ static void add_nodes(struct sim_text *words, const cJSON *nodes)
                                 : each->next == NULL ? " and "
                                                      : ", ");
             if (cJSON_IsNumber(each)) {
-                add_number(words, each);
+                sim_text_add(words, "%.0f", each->valuedouble);
             } else if (cJSON_IsString(each)) {
                 sim_text_put(words, each->valuestring);
             } else if (cJSON_IsArray(each)) {
@@ -54,16 +43,13 @@ static void add_request(struct sim_text *words, const cJSON *what,
                         const char *verb)
 {
     if (get(what, "client") != NULL) {
-        sim_text_put(words, "client ");
-        add_number(words, get(what, "client"));
+        sim_text_add(words, "client %.0f", get(what, "client")->valuedouble);
     } else {
         sim_text_put(words, "a client");
     }
-    sim_text_put(words, verb);
-    sim_text_put(words, cJSON_GetStringValue(get(what, "key")));
+    sim_text_add(words, "%s%s", verb, cJSON_GetStringValue(get(what, "key")));
     if (get(what, "value") != NULL) {
-        sim_text_put(words, " = ");
-        sim_text_put(words, cJSON_GetStringValue(get(what, "value")));
+        sim_text_add(words, " = %s", cJSON_GetStringValue(get(what, "value")));
     }
     sim_text_put(words, " at ");
 }
@@ -141,13 +127,10 @@ static void add_rule(struct sim_text *words, const cJSON *rule)
     sim_text_put(words, number != NULL ? "the " : "each ");
     sim_text_put(words, kind != NULL ? kind : "message");
     if (cJSON_IsArray(number)) {
-        sim_text_put(words, "s number ");
-        add_number(words, cJSON_GetArrayItem(number, 0));
-        sim_text_put(words, " to ");
-        add_number(words, cJSON_GetArrayItem(number, 1));
+        sim_text_add(words, "s number %.0f to %.0f", number->child->valuedouble,
+                     number->child->next->valuedouble);
     } else if (number != NULL) {
-        sim_text_put(words, " number ");
-        add_number(words, number);
+        sim_text_add(words, " number %.0f", number->valuedouble);
     }
     add_end(words, " from ", get(rule, "from"));
     add_end(words, " to ", get(rule, "to"));
@@ -197,8 +180,8 @@ static char *description(const struct shrink *shrink, const char *file,
             &words, " some randomness is left; seed %" PRIu64 " reproduces it.",
             shrink->found.seed);
     }
-    sim_text_add(&words, " The failure, after %" PRIu64 " step%s: ",
-                 shrink->found.steps, shrink->found.steps == 1 ? "" : "s");
+    sim_text_add(&words, " The failure, after %s: ",
+                 sim_count(shrink->found.steps, "step").text);
     if (shrink->trials.wanted.type == FAILURE_DIED) {
         sim_text_put(&words, shrink->trials.wanted.kind);
     } else {
@@ -233,25 +216,23 @@ void shrink_describe(struct shrink *shrink, const char *file,
         script_sort(best); /* rounding may have changed it */
     }
     char *text = description(shrink, file, seed, certain);
-    cJSON_DeleteItemFromObjectCaseSensitive(best, "description");
-    cJSON_AddStringToObject(best, "description", text);
-    cJSON_DeleteItemFromObjectCaseSensitive(best, "seed");
+    put(best, "description", cJSON_CreateString(text));
+    drop(best, "seed");
     if (!certain) {
-        char digits[24];
-        snprintf(digits, sizeof digits, "%" PRIu64, shrink->found.seed);
-        cJSON_AddStringToObject(best, "seed", digits);
+        cJSON_AddStringToObject(best, "seed",
+                                sim_words("%" PRIu64, shrink->found.seed).text);
     }
     cJSON_ArrayForEach(step, get(best, "nemeses"))
     {
-        cJSON_DeleteItemFromObjectCaseSensitive(step, "comment");
+        drop(step, "comment");
     }
     if (cJSON_GetArraySize(get(best, "faults")) == 0) {
-        cJSON_DeleteItemFromObjectCaseSensitive(best, "faults");
+        drop(best, "faults");
     }
     cJSON *expect = get(best, "expect");
     const char *violation = cJSON_GetStringValue(get(expect, "violation"));
     if (violation != NULL && strcmp(violation, "none") == 0) {
-        cJSON_DeleteItemFromObjectCaseSensitive(expect, "violation");
+        drop(expect, "violation");
     }
     put_in_order(best);
     free(text);

@@ -8,6 +8,7 @@
 #include "tools/commands/shrink/nodes.h"
 #include "tools/commands/shrink/script.h"
 #include "tools/commands/shrink/shrink.h"
+#include "tools/commands/shrink/tree.h"
 
 /* Of a scenario with chance in it, so many runs are tried to be written down.
  */
@@ -15,11 +16,6 @@
 
 /* Between two looks at the clock. */
 #define EVENTS_AT_ONCE 20000u
-
-static cJSON *get(const cJSON *object, const char *key)
-{
-    return cJSON_GetObjectItemCaseSensitive(object, key);
-}
 
 struct sim_result shrink_run(const struct shrink *shrink,
                              struct sim_recording *recording)
@@ -156,18 +152,14 @@ static bool write_down(struct shrink *shrink)
     return false;
 }
 
-static bool write_down_recorded(struct shrink *shrink,
-                                struct sim_recording *recording)
+bool shrink_write_down(struct shrink *shrink, struct sim_recording *recording)
 {
+    if (recording == NULL) {
+        return write_down(shrink);
+    }
     sim_recording_follow(recording);
     shrink_run(shrink, recording);
     return write_down_run(shrink, recording);
-}
-
-bool shrink_write_down(struct shrink *shrink, struct sim_recording *recording)
-{
-    return recording != NULL ? write_down_recorded(shrink, recording)
-                             : write_down(shrink);
 }
 
 bool shrink_write_elections(struct shrink *shrink)

@@ -1,0 +1,48 @@
+/* Edits of a scenario as a tree of cJSON. An object may be NULL where nothing
+ * is put into it. */
+#ifndef TOOLS_SHRINK_TREE_H
+#define TOOLS_SHRINK_TREE_H
+
+#include <cjson/cJSON.h>
+
+#include "sim/base/text.h"
+#include "sim/scenario/units.h"
+
+static inline cJSON *get(const cJSON *object, const char *key)
+{
+    return cJSON_GetObjectItemCaseSensitive(object, key);
+}
+
+static inline void drop(cJSON *object, const char *key)
+{
+    cJSON_DeleteItemFromObjectCaseSensitive(object, key);
+}
+
+/* As the last member, instead of one that is there. Takes over `value`. */
+static inline void put(cJSON *object, const char *key, cJSON *value)
+{
+    drop(object, key);
+    cJSON_AddItemToObject(object, key, value);
+}
+
+static inline void put_time(cJSON *object, const char *key, uint64_t us)
+{
+    put(object, key, cJSON_CreateString(sim_duration(us).text));
+}
+
+/* 0 if there is none. */
+static inline uint64_t time_of(const cJSON *object, const char *key)
+{
+    uint64_t us = 0;
+    sim_read_duration(cJSON_GetStringValue(get(object, key)), UINT64_MAX, &us);
+    return us;
+}
+
+/* The object of that key, which is made if there is none. */
+static inline cJSON *section_of(cJSON *scenario, const char *key)
+{
+    cJSON *there = get(scenario, key);
+    return there != NULL ? there : cJSON_AddObjectToObject(scenario, key);
+}
+
+#endif
