@@ -2,38 +2,35 @@
 
 #include "tools/cli/adapters.h"
 
-#include <dirent.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
+#include "tools/cli/arguments.h"
 #include "tools/cli/command.h"
+#include "tools/cli/folder.h"
 #include "tools/cli/self.h"
 
-/* DIRECTORY/NAME.so, to be freed; NULL if there is no such file. */
-static char *in_directory(const char *directory, size_t size, const char *name)
+/* Where adapters are looked for, in that order; to be freed. */
+static struct arguments list_folders(void)
 {
-    struct sim_text path = {0};
-    sim_text_add(&path, "%.*s/%s.so", (int)size, directory, name);
-    if (size > 0 && access(path.bytes, R_OK) == 0) {
-        return path.bytes;
-    }
-    free(path.bytes);
-    return NULL;
-}
-
-/* Along a list with ':'. */
-static char *along(const char *list, const char *name)
-{
-    char *path = NULL;
-    while (list != NULL && path == NULL) {
+    struct arguments folders = {0};
+    char *beside = self_beside("nodes");
+    char *installed = self_installed(RAFTSIM_NODE_DIRECTORY);
+    for (const char *list = getenv("RAFTSIM_NODES"); list != NULL;) {
         size_t size = strcspn(list, ":");
-        path = in_directory(list, size, name);
+        if (size > 0) {
+            arguments_add(&folders, "%.*s", (int)size, list);
+        }
         list = list[size] == ':' ? list + size + 1 : NULL;
     }
-    return path;
+    arguments_add(&folders, "%s", beside);
+    arguments_add(&folders, "%s", installed);
+    free(beside);
+    free(installed);
+    return folders;
 }
 
 char *adapters_find(const char *word)
@@ -41,59 +38,32 @@ char *adapters_find(const char *word)
     if (strchr(word, '/') != NULL) {
         return sim_strdup(word);
     }
-    char *path = along(getenv("RAFTSIM_NODES"), word);
-    char *folders[] = {self_beside("nodes"),
-                       self_installed(RAFTSIM_NODE_DIRECTORY)};
-    for (size_t i = 0; i < sizeof folders / sizeof *folders; i++) {
-        if (path == NULL) {
-            path = in_directory(folders[i], strlen(folders[i]), word);
+    struct arguments folders = list_folders();
+    char *path = NULL;
+    for (size_t i = 0; i < folders.count && path == NULL; i++) {
+        path = sim_format("%s/%s.so", folders.argv[i], word);
+        if (access(path, R_OK) != 0) {
+            free(path);
+            path = NULL;
         }
-        free(folders[i]);
     }
+    arguments_free(&folders);
     return path;
 }
 
-struct names {
-    void (*visit)(const char *name, void *context);
-    void *context;
-};
-
-static void visit_folder(const char *path, size_t size,
-                         const struct names *names)
+struct arguments adapters_names(void)
 {
-    struct sim_text folder = {0};
-    sim_text_add(&folder, "%.*s", (int)size, path);
-    DIR *stream = opendir(folder.bytes);
-    const struct dirent *entry;
-    while (stream != NULL && (entry = readdir(stream)) != NULL) {
-        size_t length = strlen(entry->d_name);
-        if (length > 3 && strcmp(entry->d_name + length - 3, ".so") == 0) {
-            struct sim_text name = {0};
-            sim_text_add(&name, "%.*s", (int)length - 3, entry->d_name);
-            names->visit(name.bytes, names->context);
-            free(name.bytes);
+    struct arguments folders = list_folders();
+    struct arguments all = {0};
+    arguments_add(&all, "%s", NODE_BUILTIN);
+    for (size_t i = 0; i < folders.count; i++) {
+        struct arguments names;
+        folder_stems(folders.argv[i], ".so", &names);
+        for (size_t k = 0; k < names.count; k++) {
+            arguments_add(&all, "%s", names.argv[k]);
         }
+        arguments_free(&names);
     }
-    if (stream != NULL) {
-        closedir(stream);
-    }
-    free(folder.bytes);
-}
-
-void adapters_each_name(void (*visit)(const char *name, void *context),
-                        void *context)
-{
-    struct names names = {visit, context};
-    char *folders[] = {self_beside("nodes"),
-                       self_installed(RAFTSIM_NODE_DIRECTORY)};
-    visit(NODE_BUILTIN, context);
-    for (const char *list = getenv("RAFTSIM_NODES"); list != NULL;) {
-        size_t size = strcspn(list, ":");
-        visit_folder(list, size, &names);
-        list = list[size] == ':' ? list + size + 1 : NULL;
-    }
-    for (size_t i = 0; i < sizeof folders / sizeof *folders; i++) {
-        visit_folder(folders[i], strlen(folders[i]), &names);
-        free(folders[i]);
-    }
+    arguments_free(&folders);
+    return all;
 }

@@ -4,13 +4,13 @@
 #ifndef TOOLS_ADAPTERS_H
 #define TOOLS_ADAPTERS_H
 
+#include "tools/cli/arguments.h"
 /* The path of NAME.so, or a word with a '/' in it as it is; to be freed. NULL
  * if there is no such file. */
 char *adapters_find(const char *word);
 
-/* Calls `visit` for "builtin" and the name of each adapter, in the order in
- * which they are looked for; a name may come twice. */
-void adapters_each_name(void (*visit)(const char *name, void *context),
-                        void *context);
+/* "builtin" and the name of each adapter, folder by folder; a name may come
+ * twice. To be freed. */
+struct arguments adapters_names(void);
 
 #endif

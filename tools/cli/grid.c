@@ -2,11 +2,13 @@
 #include "tools/cli/grid.h"
 
 #include <assert.h>
+#include <stdarg.h>
 #include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/text.h"
 
 struct grid {
     size_t columns;
@@ -22,16 +24,21 @@ struct grid *grid_new(const char *const *heads, size_t columns)
     grid->right = sim_calloc(columns, sizeof *grid->right);
     for (size_t i = 0; i < columns; i++) {
         grid->right[i] = heads[i][0] == '>';
-        grid_add(grid, heads[i] + (grid->right[i] ? 1 : 0));
+        grid_add(grid, "%s", heads[i] + (grid->right[i] ? 1 : 0));
     }
     return grid;
 }
 
-void grid_add(struct grid *grid, const char *text)
+void grid_add(struct grid *grid, const char *format, ...)
 {
+    struct sim_text cell = {0};
+    va_list list;
+    va_start(list, format);
+    sim_text_add_list(&cell, format, list);
+    va_end(list);
     grid->cells =
         sim_grow(grid->cells, &grid->capacity, grid->count + 1, sizeof(char *));
-    grid->cells[grid->count++] = sim_strdup(text);
+    grid->cells[grid->count++] = cell.bytes;
 }
 
 static size_t width_of(const struct grid *grid, size_t column)
@@ -62,7 +69,7 @@ static void print_row(const struct grid *grid, size_t row, const size_t *widths,
     fputc('\n', out);
 }
 
-void grid_print(const struct grid *grid, FILE *out)
+static void grid_print(const struct grid *grid, FILE *out)
 {
     assert(grid->count % grid->columns == 0);
     size_t *widths = sim_calloc(grid->columns, sizeof *widths);

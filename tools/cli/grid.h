@@ -14,11 +14,11 @@ struct grid;
  * printed) are of columns of numbers, which stand at the right. */
 struct grid *grid_new(const char *const *heads, size_t columns);
 
-/* The next cell, from left to right, row by row. It is copied. */
-void grid_add(struct grid *grid, const char *text);
+/* The next cell, from left to right, row by row: what printf() would print. */
+void grid_add(struct grid *grid, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
 
 /* Prints the rows; the last one must be whole. */
-void grid_print(const struct grid *grid, FILE *out);
 void grid_print_markdown(const struct grid *grid, FILE *out);
 
 void grid_free(struct grid *grid);

@@ -1,7 +1,9 @@
 /* What may follow on a command line, for the completions of the shells. */
 #include <string.h>
 
+#include "sim/base/text.h"
 #include "tools/cli/adapters.h"
+#include "tools/cli/arguments.h"
 #include "tools/cli/help.h"
 #include "tools/cli/shipped.h"
 
@@ -21,14 +23,14 @@ static void offer(const struct completion *at, const char *word,
     }
 }
 
-static void offer_node(const char *name, void *context)
+/* Takes over the names. */
+static void offer_all(const struct completion *at, struct arguments names,
+                      const char *meaning)
 {
-    offer(context, name, "Raft implementation");
-}
-
-static void offer_scenario(const char *name, void *context)
-{
-    offer(context, name, "shipped scenario");
+    for (size_t i = 0; i < names.count; i++) {
+        offer(at, names.argv[i], meaning);
+    }
+    arguments_free(&names);
 }
 
 static void offer_values(struct completion *at, const struct option_row *option)
@@ -41,7 +43,7 @@ static void offer_values(struct completion *at, const struct option_row *option)
     case HINT_NONE:
         break;
     case HINT_NODE:
-        adapters_each_name(offer_node, at);
+        offer_all(at, adapters_names(), "Raft implementation");
         fputs("<file>\n", at->out);
         break;
     case HINT_FILE:
@@ -56,10 +58,9 @@ static void offer_values(struct completion *at, const struct option_row *option)
 static void offer_options(const struct completion *at,
                           const struct option_table *table)
 {
-    char word[HELP_TERM_SIZE];
     for (size_t i = 0; i < table->count; i++) {
-        snprintf(word, sizeof word, "--%s", table->rows[i].name);
-        offer(at, word, table->rows[i].help);
+        offer(at, sim_words("--%s", table->rows[i].name).text,
+              table->rows[i].help);
     }
 }
 
@@ -100,7 +101,7 @@ static void offer_operand(struct completion *at, enum help_operands operands)
         fputs("<json>\n", at->out);
         /* Before the first letter, a hundred names would hide the files. */
         if (at->begins[0] != '\0') {
-            shipped_each_name(offer_scenario, at);
+            offer_all(at, shipped_names(), "shipped scenario");
         }
         break;
     case OPERANDS_FILES:

@@ -44,21 +44,18 @@ static struct entry *entry_of(struct entries *entries,
 /* The meaning is the first sentence of the help. */
 static void add_entry(struct grid *grid, const struct entry *entry)
 {
-    struct sim_text name = {0};
     struct sim_text meaning = {0};
     char term[HELP_TERM_SIZE];
     const char *help = entry->option.help;
     const char *end = strstr(help, ". ");
     help_option_term(&entry->option, term);
-    sim_text_add(&name, "`%s`", term);
     sim_text_add(&meaning, "%.*s",
                  (int)(end != NULL ? (size_t)(end - help) + 1 : strlen(help)),
                  help);
     help_add_preset(&meaning, &entry->option);
-    grid_add(grid, name.bytes);
-    grid_add(grid, entry->commands.bytes);
-    grid_add(grid, meaning.bytes);
-    free(name.bytes);
+    grid_add(grid, "`%s`", term);
+    grid_add(grid, "%s", entry->commands.bytes);
+    grid_add(grid, "%s", meaning.bytes);
     free(meaning.bytes);
 }
 

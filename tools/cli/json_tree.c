@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "sim/base/json_write.h"
 #include "sim/base/memory.h"
 
 const cJSON *json_member(const cJSON *object, const char *name)
@@ -71,4 +72,12 @@ char *json_print(const cJSON *tree)
     char *text = cJSON_PrintUnformatted(copy);
     cJSON_Delete(copy);
     return text;
+}
+
+void json_put_if_any(struct sim_json_writer *json, const char *name,
+                     const char *text)
+{
+    if (text[0] != '\0') {
+        sim_json_put_text(json, name, text);
+    }
 }

@@ -23,4 +23,10 @@ bool json_number(const cJSON *item, uint64_t *number);
  * rounds whole numbers of 16 digits. */
 char *json_print(const cJSON *tree);
 
+struct sim_json_writer;
+
+/* Writes a string, unless it is empty. */
+void json_put_if_any(struct sim_json_writer *json, const char *name,
+                     const char *text);
+
 #endif

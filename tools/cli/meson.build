@@ -4,6 +4,7 @@ command_sources += files(
   'atomic_file.c',
   'command.c',
   'file_kind.c',
+  'folder.c',
   'github.c',
   'grid.c',
   'help.c',

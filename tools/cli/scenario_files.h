@@ -8,19 +8,12 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-/* All zero: none. */
-struct scenario_files {
-    char **paths;
-    size_t count, capacity;
-};
+#include "tools/cli/arguments.h"
 
 /* Adds the files of each operand. False, after saying so on stderr, if a folder
  * cannot be read or has none; the other operands are added all the same. To be
  * freed in both cases. */
-bool scenario_files_add(struct scenario_files *files, char **operands,
-                        int count);
-
-void scenario_files_free(struct scenario_files *files);
+bool scenario_files_add(struct arguments *files, char **operands, int count);
 
 /* Whether the path is that of a stream, such as standard input, which gives its
  * bytes once. */

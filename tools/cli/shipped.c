@@ -2,7 +2,6 @@
 
 #include "tools/cli/shipped.h"
 
-#include <dirent.h>
 #include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -12,6 +11,8 @@
 #include "sim/base/json.h"
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
+#include "tools/cli/arguments.h"
+#include "tools/cli/folder.h"
 #include "tools/cli/self.h"
 
 static const char folder_name[] = "scenarios";
@@ -24,7 +25,9 @@ static bool exists(const char *path)
     return lstat(path, &file) == 0;
 }
 
-char *shipped_folder(void)
+/* To be freed: the folder of the sources for a program in a build folder, or
+ * else the installed one. It need not exist. */
+static char *shipped_folder(void)
 {
     char *link = self_beside("raftsim-scenarios");
     char *sources = realpath(link, NULL);
@@ -32,15 +35,13 @@ char *shipped_folder(void)
     return sources != NULL ? sources : self_installed(RAFTSIM_SCENARIOS);
 }
 
-/* The three parts in a row, to be freed; NULL if there is no such path. */
-static char *existing(const char *first, const char *second, const char *third)
+/* Takes over the path; NULL if there is no such file. */
+static char *existing(char *path)
 {
-    struct sim_text path = {0};
-    sim_text_add(&path, "%s%s%s", first, second, third);
-    if (exists(path.bytes)) {
-        return path.bytes;
+    if (exists(path)) {
+        return path;
     }
-    free(path.bytes);
+    free(path);
     return NULL;
 }
 
@@ -50,14 +51,9 @@ static char *find_name(const char *folder, const char *name)
         strchr(name, '.') != NULL) {
         return NULL;
     }
-    char *path = existing("", name, ending);
-    if (path == NULL) {
-        struct sim_text within = {0};
-        sim_text_add(&within, "/%s", name);
-        path = existing(folder, within.bytes, ending);
-        free(within.bytes);
-    }
-    return path;
+    char *path = existing(sim_format("%s%s", name, ending));
+    return path != NULL ? path
+                        : existing(sim_format("%s/%s%s", folder, name, ending));
 }
 
 static char *find_below(const char *folder, const char *operand)
@@ -66,7 +62,7 @@ static char *find_below(const char *folder, const char *operand)
     bool is_below = strncmp(operand, folder_name, size) == 0 &&
                     (operand[size] == '\0' || operand[size] == '/');
     return is_below && !exists(folder_name)
-               ? existing(folder, operand + size, "")
+               ? existing(sim_format("%s%s", folder, operand + size))
                : NULL;
 }
 
@@ -93,67 +89,27 @@ static size_t stem_size(const char *name)
                                                                 : size;
 }
 
-void shipped_each_name(void (*visit)(const char *name, void *context),
-                       void *context)
+struct arguments shipped_names(void)
 {
+    struct arguments names;
     char *folder = shipped_folder();
-    DIR *stream = opendir(folder);
+    folder_stems(folder, ending, &names);
     free(folder);
-    if (stream == NULL) {
-        return;
-    }
-    for (struct dirent *entry; (entry = readdir(stream)) != NULL;) {
-        size_t size = stem_size(entry->d_name);
-        if (entry->d_name[size] != '\0') {
-            struct sim_text name = {0};
-            sim_text_add(&name, "%.*s", (int)size, entry->d_name);
-            visit(name.bytes, context);
-            free(name.bytes);
-        }
-    }
-    closedir(stream);
-}
-
-struct names {
-    char **items;
-    size_t count, capacity;
-};
-
-static void add_name(const char *name, void *context)
-{
-    struct names *names = context;
-    names->items = sim_grow(names->items, &names->capacity, names->count + 1,
-                            sizeof *names->items);
-    names->items[names->count++] = sim_strdup(name);
-}
-
-static int compare_names(const void *a, const void *b)
-{
-    return strcmp(*(char *const *)a, *(char *const *)b);
+    return names;
 }
 
 void shipped_suggest(const char *path)
 {
-    struct names names = {0};
-    if (strchr(path, '/') == NULL) {
-        shipped_each_name(add_name, &names);
-    }
-    if (names.count == 0) {
+    if (strchr(path, '/') != NULL) {
         return;
     }
-    /* The same one of two that are equally near, on every machine. */
-    qsort(names.items, names.count, sizeof *names.items, compare_names);
-    struct sim_text stem = {0};
-    sim_text_add(&stem, "%.*s", (int)stem_size(path), path);
-    const char *nearest = sim_json_nearest(
-        stem.bytes, (const char *const *)names.items, names.count);
+    struct arguments names = shipped_names();
+    char *stem = sim_format("%.*s", (int)stem_size(path), path);
+    const char *nearest = sim_json_nearest(stem, names.argv, names.count);
     if (nearest != NULL) {
         fprintf(stderr, "raftsim: did you mean the shipped scenario '%s'?\n",
                 nearest);
     }
-    free(stem.bytes);
-    for (size_t i = 0; i < names.count; i++) {
-        free(names.items[i]);
-    }
-    free(names.items);
+    free(stem);
+    arguments_free(&names);
 }

@@ -3,9 +3,7 @@
 #ifndef TOOLS_SHIPPED_H
 #define TOOLS_SHIPPED_H
 
-/* The folder that has them, to be freed: that of the sources for a program in a
- * build folder, or else the installed one. It need not exist. */
-char *shipped_folder(void);
+#include "tools/cli/arguments.h"
 
 /* The path that an operand stands for, to be freed. It is the first of these
  * that exists, or else the operand itself:
@@ -19,9 +17,8 @@ char *shipped_folder(void);
  * is missing is an error, and is not replaced by a shipped one. */
 char *shipped_find(const char *operand);
 
-/* Calls `visit` with each name at the top of the folder, in any order. */
-void shipped_each_name(void (*visit)(const char *name, void *context),
-                       void *context);
+/* The names at the top of their folder, in order; to be freed. */
+struct arguments shipped_names(void);
 
 /* For a path that does not exist: if a shipped scenario has nearly its name,
  * says so on stderr. */

@@ -45,12 +45,12 @@ void alike_print_rest(const struct alike *alike, uint64_t most,
     for (size_t i = 0; i < alike->count; i++) {
         const struct alike_kind *one = &alike->kinds[i];
         if (one->count > most) {
-            uint64_t rest = one->count - most;
             fprintf(out,
-                    "%s: %" PRIu64 " more seed%s failed like seed %" PRIu64
+                    "%s: %s failed like seed %" PRIu64
                     "; not %s (--max-alike %" PRIu64 ")\n",
-                    input_name(one->path), rest, rest == 1 ? "" : "s",
-                    one->first, none, most);
+                    input_name(one->path),
+                    sim_count(one->count - most, "more seed").text, one->first,
+                    none, most);
         }
     }
 }
@@ -88,23 +88,19 @@ void alike_clear(struct alike *alike)
 
 static char *enough_line(const char *path, const struct failure *failure)
 {
-    struct sim_text line = {0};
-    sim_text_add(&line, "\n%s\t%s\t%s\n", path, failure_name(failure),
-                 failure_exactly(failure));
-    return line.bytes;
+    return sim_format("\n%s\t%s\t%s\n", path, failure_name(failure),
+                      failure_exactly(failure));
 }
 
 void alike_tell_enough(const char *path, const struct failure *failure)
 {
     const char *before = getenv(ENOUGH);
     char *line = enough_line(path, failure);
-    struct sim_text all = {0};
-    sim_text_put(&all, before != NULL ? before : "");
-    sim_text_put(&all, line);
-    if (strlen(all.bytes) < ENOUGH_SIZE) {
-        setenv(ENOUGH, all.bytes, 1);
+    char *all = sim_format("%s%s", before != NULL ? before : "", line);
+    if (strlen(all) < ENOUGH_SIZE) {
+        setenv(ENOUGH, all, 1);
     }
-    free(all.bytes);
+    free(all);
     free(line);
 }
 

@@ -160,8 +160,7 @@ static void read_last_steps(struct sim_json *json, struct artifact *artifact)
     sim_text_put(&text, "");
     for (; each != NULL; each = sim_json_next(json, each)) {
         const char *line = sim_json_string(each);
-        sim_text_put(&text, line != NULL ? line : "");
-        sim_text_put(&text, "\n");
+        sim_text_add(&text, "%s\n", line != NULL ? line : "");
     }
     terminal_make_plain(text.bytes, TERMINAL_LINES);
     artifact->last_steps = text.bytes;
@@ -220,7 +219,7 @@ static void read_scenario(struct sim_json *json, const char *path,
     char *text = sim_calloc(size + 1, 1);
     memcpy(text, json->text + value->begin, size);
     artifact->expanded = (struct input_text){text, size};
-    artifact->scenario = input_parse(path, text, size, &artifact->seed, stderr);
+    artifact->scenario = input_parse(path, text, size, &artifact->seed);
     if (artifact->scenario == NULL) {
         sim_json_refuse(json, value, "this scenario is not valid");
     }

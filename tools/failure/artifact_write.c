@@ -15,6 +15,7 @@
 #include "sim/run/recording_json.h"
 #include "sim/scenario/expand.h"
 #include "tools/cli/atomic_file.h"
+#include "tools/cli/json_tree.h"
 #include "tools/failure/artifact.h"
 #include "tools/load/node.h"
 
@@ -63,8 +64,7 @@ static void witness_record(struct sim_trace_sink *base, const char *text,
     while (size > 0) {
         const char *end = memchr(text, '\n', size);
         size_t length = end == NULL ? size : (size_t)(end - text);
-        char *line = sim_calloc(length + 1, 1);
-        memcpy(line, text, length);
+        char *line = sim_format("%.*s", (int)length, text);
         witness_line(witness, line);
         free(line);
         length += end == NULL ? 0 : 1;
@@ -236,13 +236,9 @@ static void begin(struct sim_json_writer *writer, const char *file,
     }
     sim_json_open_object(writer, "failure");
     sim_json_put_text(writer, "what", failure->what);
-    if (failure->check[0] != '\0') {
-        sim_json_put_text(writer, "check", failure->check);
-    }
+    json_put_if_any(writer, "check", failure->check);
     sim_json_put_text(writer, "kind", failure->kind);
-    if (failure->rule[0] != '\0') {
-        sim_json_put_text(writer, "rule", failure->rule);
-    }
+    json_put_if_any(writer, "rule", failure->rule);
     sim_json_put_text(writer, "text", text);
     sim_json_close_object(writer);
 }

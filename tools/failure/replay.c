@@ -64,17 +64,13 @@ void replay_clear(struct replay *replay)
 
 const char *replay_word(enum replay_end end)
 {
-    switch (end) {
-    case REPLAY_SAME:
-        return "same";
-    case REPLAY_OTHER:
-        return "other";
-    case REPLAY_FIXED:
-        return "fixed";
-    case REPLAY_INTERRUPTED:
-        return "interrupted";
-    }
-    return "";
+    static const char *const words[] = {
+        [REPLAY_SAME] = "same",
+        [REPLAY_OTHER] = "other",
+        [REPLAY_FIXED] = "fixed",
+        [REPLAY_INTERRUPTED] = "interrupted",
+    };
+    return words[end];
 }
 
 enum replay_end replay_end_named(const char *word)

@@ -147,11 +147,10 @@ static void say_job(struct driver *driver, uint32_t number)
 {
     const struct job *job = driver->workers[number].job;
     struct seeds seeds = seeds_left(job);
-    struct sim_text text = {0};
-    sim_text_add(&text, "%" PRIu64 "..%" PRIu64 " %s", seeds.first, seeds.last,
-                 job->files[0]);
-    pool_say(driver->pool, number, text.bytes, text.size + 1);
-    free(text.bytes);
+    char *text = sim_format("%" PRIu64 "..%" PRIu64 " %s", seeds.first,
+                            seeds.last, job->files[0]);
+    pool_say(driver->pool, number, text, strlen(text) + 1);
+    free(text);
 }
 
 void driver_add(struct driver *driver, struct job *job)

@@ -62,10 +62,8 @@ void progress_show(struct progress *progress, struct driver *driver)
 
 void progress_print_total(const struct driver *driver)
 {
-    fprintf(stderr,
-            "raftsim: %" PRIu64 " runs in %s, %" PRIu64 "/s with %" PRIu32
-            " worker%s\n",
+    fprintf(stderr, "raftsim: %" PRIu64 " runs in %s, %" PRIu64 "/s with %s\n",
             driver->n_runs, sim_seconds_cut(gone_us(driver), 1).text,
-            progress_bar_rate(&driver->bar, driver->n_runs), driver->n_workers,
-            driver->n_workers == 1 ? "" : "s");
+            progress_bar_rate(&driver->bar, driver->n_runs),
+            sim_count(driver->n_workers, "worker").text);
 }

@@ -50,12 +50,12 @@ void ending_tell_github(const struct ending *ending, FILE *out)
          i < ending->count && i < GITHUB_MAX_ANNOTATIONS && github_is_reading();
          i++) {
         const struct ending_failure *failure = &ending->failures[i];
-        struct sim_text title = {0};
-        sim_text_add(&title, "raftsim%s%s",
-                     failure->title[0] != '\0' ? ": " : "", failure->title);
-        github_annotate(failure->path, title.bytes, failure->problem,
+        char *title =
+            sim_format("raftsim%s%s", failure->title[0] != '\0' ? ": " : "",
+                       failure->title);
+        github_annotate(failure->path, title, failure->problem,
                         failure->command, out);
-        free(title.bytes);
+        free(title);
     }
 }
 

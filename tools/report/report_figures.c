@@ -49,18 +49,12 @@ static void print_counts(FILE *out, const char *label, size_t count,
     fputc('\n', out);
 }
 
-static void print_time(FILE *out, uint64_t time_us)
-{
-    fputs(sim_seconds(time_us).text, out);
-}
-
 static void print_speed(FILE *out, const struct runner_outcome *outcome)
 {
     char text[REPORT_NUMBER_SIZE];
     uint64_t wall_us = outcome->wall_us > 0 ? outcome->wall_us : 1;
     print_label(out, "wall time");
-    print_time(out, outcome->wall_us);
-    fprintf(out, ", %s steps a second\n",
+    fprintf(out, "%s, %s steps a second\n", sim_seconds(outcome->wall_us).text,
             report_grouped(text, outcome->result.steps * 1000000u / wall_us));
 }
 
@@ -88,8 +82,8 @@ static void print_cluster(FILE *out, const struct sim_scenario *scenario)
         enabled += scenario->nemeses[i].enabled ? 1 : 0;
     }
     print_label(out, "cluster");
-    fprintf(out, "%" PRIu32 " node%s, pre-vote %s, check-quorum %s",
-            scenario->nodes, scenario->nodes == 1 ? "" : "s",
+    fprintf(out, "%s, pre-vote %s, check-quorum %s",
+            sim_count(scenario->nodes, "node").text,
             scenario->raft.pre_vote ? "on" : "off",
             scenario->raft.check_quorum ? "on" : "off");
     print_exceptions(out, scenario);
@@ -98,8 +92,8 @@ static void print_cluster(FILE *out, const struct sim_scenario *scenario)
                 scenario->n_nemeses);
     }
     if (scenario->n_members > 0) {
-        fprintf(out, ", %" PRIu32 " initial member%s", scenario->n_members,
-                scenario->n_members == 1 ? "" : "s");
+        fprintf(out, ", %s",
+                sim_count(scenario->n_members, "initial member").text);
     }
     fputc('\n', out);
 }
@@ -160,25 +154,25 @@ static void print_availability(FILE *out, const struct sim_result *r)
 {
     char text[REPORT_NUMBER_SIZE];
     print_label(out, "availability");
-    print_time(out, r->leaderless_us);
-    fputs(" without a leader", out);
+    fprintf(out, "%s without a leader", sim_seconds(r->leaderless_us).text);
     if (r->unrecovered > 0) {
-        fputs("; not recovered after ", out);
-        print_time(out, r->unrecovered_us);
+        fprintf(out, "; not recovered after %s",
+                sim_seconds(r->unrecovered_us).text);
     }
     if (r->recoveries > 0) {
         fputs(r->unrecovered > 0 ? ";\n                 before that, " : "; ",
               out);
-        fprintf(out, "%s recover%s, longest ",
+        fprintf(out, "%s recover%s, longest %s",
                 report_grouped(text, r->recoveries),
-                r->recoveries == 1 ? "y" : "ies");
-        print_time(out, r->longest_recovery_us);
+                r->recoveries == 1 ? "y" : "ies",
+                sim_seconds(r->longest_recovery_us).text);
     }
     if (r->violated && r->violation.property == SIM_PROGRESS &&
         r->time_us > r->observed_us) {
-        fputs(",\n                 in the first ", out);
-        print_time(out, r->observed_us);
-        fputs(", before the wait for progress", out);
+        fprintf(
+            out,
+            ",\n                 in the first %s, before the wait for progress",
+            sim_seconds(r->observed_us).text);
     }
     fputc('\n', out);
 }
@@ -245,8 +239,8 @@ void report_print_figures(const struct report *report, FILE *out)
     print_cluster(out, scenario);
     print_lacks(out, report);
     print_label(out, "virtual time");
-    print_time(out, r->time_us);
-    fprintf(out, " in %s steps\n", report_grouped(text, r->steps));
+    fprintf(out, "%s in %s steps\n", sim_seconds(r->time_us).text,
+            report_grouped(text, r->steps));
     print_label(out, "leaders");
     fprintf(out, "%s elected, ", report_grouped(text, r->elections));
     fprintf(out, "highest term %s\n", report_grouped(text, r->highest_term));

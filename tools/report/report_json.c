@@ -4,9 +4,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/base/memory.h"
+#include "sim/base/text.h"
 #include "sim/faults/asks.h"
 #include "sim/run/recording_json.h"
+#include "tools/cli/json_tree.h"
 #include "tools/failure/failure.h"
 #include "tools/failure/replay.h"
 #include "tools/report/report.h"
@@ -189,8 +190,7 @@ static void put_lines(struct sim_json_writer *json, const char *name,
     sim_json_open_list(json, name);
     for (const char *line = story; *line != '\0';) {
         size_t size = strcspn(line, "\n");
-        char *copy = sim_calloc(size + 1, 1);
-        memcpy(copy, line, size);
+        char *copy = sim_format("%.*s", (int)size, line);
         sim_json_put_text(json, NULL, copy);
         free(copy);
         line += size + (line[size] == '\n' ? 1 : 0);
@@ -209,12 +209,8 @@ static void put_failure(struct sim_json_writer *json,
     sim_json_open_object(json, "failure");
     sim_json_put_text(json, "what", failure->what);
     sim_json_put_text(json, "kind", failure->kind);
-    if (failure->check[0] != '\0') {
-        sim_json_put_text(json, "check", failure->check);
-    }
-    if (failure->rule[0] != '\0') {
-        sim_json_put_text(json, "rule", failure->rule);
-    }
+    json_put_if_any(json, "check", failure->check);
+    json_put_if_any(json, "rule", failure->rule);
     sim_json_close_object(json);
 }
 

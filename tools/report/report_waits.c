@@ -13,11 +13,6 @@ bool report_was_asked_for(const struct sim_result *result, uint32_t kind)
            result->longest_without_us[kind] > 0;
 }
 
-static void print_time(FILE *out, uint64_t us)
-{
-    fprintf(out, "%14s", sim_seconds(us).text);
-}
-
 void report_print_waits(const struct sim_result *result, FILE *out)
 {
     bool any = false;
@@ -33,15 +28,14 @@ void report_print_waits(const struct sim_result *result, FILE *out)
         }
         fprintf(out, "    %-16s", sim_waits_for_name(kind));
         if (latency->count > 0) {
-            print_time(out, latency->median_us);
-            print_time(out, latency->p99_us);
-            print_time(out, latency->longest_us);
+            fprintf(out, "%14s%14s%14s", sim_seconds(latency->median_us).text,
+                    sim_seconds(latency->p99_us).text,
+                    sim_seconds(latency->longest_us).text);
         } else {
             fprintf(out, "%14s%14s%14s", "-", "-", "-");
         }
-        fputs("  ", out);
-        print_time(out, result->longest_without_us[kind]);
-        fputc('\n', out);
+        fprintf(out, "%16s\n",
+                sim_seconds(result->longest_without_us[kind]).text);
     }
     if (result->longest_wait.waited_us > 0) {
         char text[SIM_WAIT_TEXT_SIZE];

@@ -2,21 +2,15 @@
 
 const char *result_json_verdict(const struct sim_result *result)
 {
-    switch (result->verdict) {
-    case SIM_VERDICT_RUNNING:
-        return "interrupted";
-    case SIM_VERDICT_AS_EXPECTED:
-        return "as_expected";
-    case SIM_VERDICT_UNEXPECTED:
-        return "unexpected";
-    case SIM_VERDICT_CONTRACT:
-        return "contract";
-    case SIM_VERDICT_STEP_LIMIT:
-        return "step_limit";
-    case SIM_VERDICT_TIME_LIMIT:
-        return "time_limit";
-    }
-    return "contract";
+    static const char *const words[] = {
+        [SIM_VERDICT_RUNNING] = "interrupted",
+        [SIM_VERDICT_AS_EXPECTED] = "as_expected",
+        [SIM_VERDICT_UNEXPECTED] = "unexpected",
+        [SIM_VERDICT_CONTRACT] = "contract",
+        [SIM_VERDICT_STEP_LIMIT] = "step_limit",
+        [SIM_VERDICT_TIME_LIMIT] = "time_limit",
+    };
+    return words[result->verdict];
 }
 
 void result_json_put_violation(struct sim_json_writer *json, const char *name,

@@ -60,14 +60,14 @@ struct sim_scenario *draws_scenario(const char *path,
                                     const uint64_t *seed, const char *draws)
 {
     struct sim_scenario *scenario =
-        input_parse(path, text->bytes, text->size, seed, stderr);
+        input_parse(path, text->bytes, text->size, seed);
     if (scenario == NULL || draws[0] == '\0') {
         return scenario;
     }
     uint64_t own = seed != NULL ? *seed : scenario->seed;
     struct input_text made = draws_make(text, own, draws);
     sim_scenario_free(scenario);
-    scenario = input_parse(path, made.bytes, made.size, &own, stderr);
+    scenario = input_parse(path, made.bytes, made.size, &own);
     free((char *)made.bytes);
     return scenario;
 }

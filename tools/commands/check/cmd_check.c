@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "sim/base/json_write.h"
+#include "tools/cli/arguments.h"
 #include "tools/cli/help.h"
 #include "tools/cli/input.h"
 #include "tools/cli/option_types.h"
@@ -116,16 +117,16 @@ static enum exit_code check(const char *path, bool json)
 static enum exit_code cmd_check(const struct command_line *line)
 {
     const struct command *command = line->values;
-    struct scenario_files files = {0};
+    struct arguments files = {0};
     enum exit_code code =
         scenario_files_add(&files, line->operands, line->n_operands)
             ? EXIT_AS_EXPECTED
             : EXIT_BAD_INPUT;
     for (size_t i = 0; i < files.count; i++) {
-        enum exit_code one = check(files.paths[i], command->json);
+        enum exit_code one = check(files.argv[i], command->json);
         code = one > code ? one : code;
     }
-    scenario_files_free(&files);
+    arguments_free(&files);
     return code;
 }
 

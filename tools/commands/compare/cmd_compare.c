@@ -19,7 +19,7 @@ struct command {
     struct compare_options compare;
     struct arguments nodes;
     struct option_seeds seeds;
-    struct scenario_files scenarios;
+    struct arguments scenarios;
     const char *output;
 };
 
@@ -84,7 +84,7 @@ static bool check_scenarios(const struct command *command)
                            "stream such as standard input does not allow; "
                            "save it to a file first");
         }
-        struct sim_scenario *scenario = input_scenario(path, NULL, stderr);
+        struct sim_scenario *scenario = input_scenario(path, NULL);
         if (scenario == NULL) {
             return false;
         }
@@ -101,7 +101,7 @@ static bool prepare(struct command *command, const struct command_line *line)
                             line->n_operands)) {
         return false;
     }
-    command->compare.scenarios = (const char *const *)command->scenarios.paths;
+    command->compare.scenarios = command->scenarios.argv;
     command->compare.n_scenarios = (uint32_t)command->scenarios.count;
     return check_scenarios(command) &&
            driver_can_afford(command->compare.workers) &&
@@ -196,7 +196,7 @@ static enum exit_code cmd_compare(const struct command_line *line)
         code = go(command);
         free(path);
     }
-    scenario_files_free(&command->scenarios);
+    arguments_free(&command->scenarios);
     return code;
 }
 

@@ -10,29 +10,20 @@
 #include "tools/cli/terminal.h"
 #include "tools/commands/compare/compare.h"
 
-static void add(struct grid *grid, const char *format, uint64_t number)
-{
-    char text[64];
-    snprintf(text, sizeof text, format, number);
-    grid_add(grid, text);
-}
-
 /* "0.12", "4.56", "1234". */
 static void add_ratio(struct grid *grid, uint64_t a, uint64_t b)
 {
-    char text[64];
     double ratio = b == 0 ? 0 : (double)a / (double)b;
-    snprintf(text, sizeof text,
-             b == 0       ? "-"
-             : ratio < 10 ? "%.2f"
-                          : "%.0f",
-             ratio);
-    grid_add(grid, text);
+    if (b == 0) {
+        grid_add(grid, "-");
+    } else {
+        grid_add(grid, "%.*f", ratio < 10 ? 2 : 0, ratio);
+    }
 }
 
 static void add_seconds(struct grid *grid, bool known, uint64_t time_us)
 {
-    grid_add(grid, known ? sim_seconds_cut(time_us, 3).text : "-");
+    grid_add(grid, "%s", known ? sim_seconds_cut(time_us, 3).text : "-");
 }
 
 /* A grid whose first column is named, and that has one more for each node. */
@@ -121,7 +112,7 @@ static void add_cell(struct grid *grid, const struct compare_cell *cell)
         sim_text_add(&text, " (%" PRIu64 " of %" PRIu64 ")", cell->n_worst,
                      cell->n_run);
     }
-    grid_add(grid, text.bytes);
+    grid_add(grid, "%s", text.bytes);
     free(text.bytes);
 }
 
@@ -130,7 +121,7 @@ static void print_scenarios(const struct compare *compare, bool markdown,
 {
     struct grid *grid = grid_of_nodes(compare, "scenario", false);
     for (uint32_t s = 0; s < compare->options.n_scenarios; s++) {
-        grid_add(grid, input_name(compare->options.scenarios[s]));
+        grid_add(grid, "%s", input_name(compare->options.scenarios[s]));
         for (uint32_t n = 0; n < compare->options.n_nodes; n++) {
             add_cell(grid, compare_cell(compare, s, n));
         }
@@ -159,11 +150,9 @@ static uint64_t count_ends(const struct compare *compare, uint32_t node,
 static void add_violations(struct grid *grid, const struct compare *compare)
 {
     for (size_t i = 0; i < compare->n_violations; i++) {
-        char text[FAILURE_WHAT_SIZE + 16];
-        snprintf(text, sizeof text, "  %s", compare->violations[i].what);
-        grid_add(grid, text);
+        grid_add(grid, "  %s", compare->violations[i].what);
         for (uint32_t n = 0; n < compare->options.n_nodes; n++) {
-            add(grid, "%" PRIu64, compare->violations[i].count[n]);
+            grid_add(grid, "%" PRIu64, compare->violations[i].count[n]);
         }
     }
 }
@@ -185,9 +174,9 @@ static void print_ends(const struct compare *compare, bool markdown, FILE *out)
         if (end == COMPARE_NOT_RUN && compare->end == DRIVER_DONE) {
             continue;
         }
-        grid_add(grid, words[end]);
+        grid_add(grid, "%s", words[end]);
         for (uint32_t n = 0; n < compare->options.n_nodes; n++) {
-            add(grid, "%" PRIu64, count_ends(compare, n, end));
+            grid_add(grid, "%" PRIu64, count_ends(compare, n, end));
         }
         if (end == COMPARE_VIOLATED) {
             add_violations(grid, compare);
@@ -280,10 +269,10 @@ static void add_figure(struct grid *grid, enum figure figure,
         add_ratio(grid, all->leaderless_us * 100, all->observed_us);
         break;
     case FIGURE_RECOVERIES:
-        add(grid, "%" PRIu64, count);
+        grid_add(grid, "%" PRIu64, count);
         break;
     case FIGURE_UNRECOVERED:
-        add(grid, "%" PRIu64, all->unrecovered);
+        grid_add(grid, "%" PRIu64, all->unrecovered);
         break;
     case FIGURE_RECOVERY:
         add_seconds(grid, count > 0, count > 0 ? all->recovery_us / count : 0);
@@ -291,10 +280,8 @@ static void add_figure(struct grid *grid, enum figure figure,
     case FIGURE_LONGEST:
         if (all->unrecovered > 0 &&
             all->unrecovered_us >= all->longest_recovery_us) {
-            char text[64];
-            snprintf(text, sizeof text, "not recovered after %s",
+            grid_add(grid, "not recovered after %s",
                      sim_seconds_cut(all->unrecovered_us, 3).text);
-            grid_add(grid, text);
         } else {
             add_seconds(grid, count > 0, all->longest_recovery_us);
         }
@@ -321,20 +308,20 @@ static void print_figures(const struct compare *compare, bool markdown,
     uint32_t n_nodes = compare->options.n_nodes;
     struct outcome_figures all[COMPARE_MAX_NODES];
     uint64_t runs = 0;
-    char heading[96];
     for (uint32_t n = 0; n < n_nodes; n++) {
         runs = sum(compare, n, &all[n]);
     }
     struct grid *grid = grid_of_nodes(compare, "figure", true);
     for (int f = 0; f < FIGURE_COUNT; f++) {
-        grid_add(grid, names[f]);
+        grid_add(grid, "%s", names[f]);
         for (uint32_t n = 0; n < n_nodes; n++) {
             add_figure(grid, (enum figure)f, &all[n], runs);
         }
     }
-    snprintf(heading, sizeof heading, "The %" PRIu64 " runs that %s completed",
-             runs, n_nodes > 1 ? "every implementation" : "the implementation");
-    print_heading(heading, markdown, out);
+    struct sim_words heading =
+        sim_words("The %" PRIu64 " runs that %s completed", runs,
+                  n_nodes > 1 ? "every implementation" : "the implementation");
+    print_heading(heading.text, markdown, out);
     grid_finish(grid, markdown, out);
 }
 
@@ -346,36 +333,34 @@ static void print_reasons(const struct compare *compare, uint32_t node,
     const char *heads[] = {"scenario", ">seed", "why"};
     const char *name = compare->options.nodes[node].type->name;
     struct grid *grid = grid_new(heads, 3);
-    char heading[96];
     bool any = false;
     for (uint32_t s = 0; s < compare->options.n_scenarios; s++) {
         const struct compare_cell *cell = compare_cell(compare, s, node);
         if (cell->worst > COMPARE_AS_EXPECTED) {
             any = true;
-            grid_add(grid, input_name(compare->options.scenarios[s]));
-            add(grid, "%" PRIu64, cell->first.seed);
-            grid_add(grid, cell->failure.problem);
+            grid_add(grid, "%s", input_name(compare->options.scenarios[s]));
+            grid_add(grid, "%" PRIu64, cell->first.seed);
+            grid_add(grid, "%s", cell->failure.problem);
         }
     }
     if (!any) {
         grid_free(grid);
         return;
     }
-    snprintf(heading, sizeof heading, "Why runs of %s failed", name);
-    print_heading(heading, markdown, out);
+    struct sim_words heading = sim_words("Why runs of %s failed", name);
+    print_heading(heading.text, markdown, out);
     grid_finish(grid, markdown, out);
 }
 
 static void print_differences(const struct compare_node *node, bool markdown,
                               FILE *out)
 {
-    char heading[96];
     if (node->type->differences == NULL || node->type->differences[0] == NULL) {
         return;
     }
-    snprintf(heading, sizeof heading,
-             "Deliberate differences of %s from the paper", node->type->name);
-    print_heading(heading, markdown, out);
+    struct sim_words heading = sim_words(
+        "Deliberate differences of %s from the paper", node->type->name);
+    print_heading(heading.text, markdown, out);
     for (const char *const *text = node->type->differences; *text != NULL;
          text++) {
         fprintf(out, "- %s\n", *text);

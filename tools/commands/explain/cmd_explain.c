@@ -96,15 +96,12 @@ static const struct option_row options[] = {
 
 static void print_line(const struct sim_why_line *line, FILE *out)
 {
-    char place[32] = "--";
-    char when[64];
-    if (line->node != SIM_NONE) {
-        snprintf(place, sizeof place, "%" PRIu32, line->node);
-    }
-    snprintf(when, sizeof when, "[%4" PRIu64 ".%06" PRIu64 "] %8" PRIu64 "  ",
-             line->time_us / 1000000, line->time_us % 1000000, line->step);
-    fputs(when, out);
-    fprintf(out, "%-3s ", place);
+    struct sim_words place = line->node != SIM_NONE
+                                 ? sim_words("%" PRIu32, line->node)
+                                 : sim_words("--");
+    fprintf(out, "[%4" PRIu64 ".%06" PRIu64 "] %8" PRIu64 "  %-3s ",
+            line->time_us / 1000000, line->time_us % 1000000, line->step,
+            place.text);
     terminal_hang(out, line->breach ? TERMINAL_BAD : TERMINAL_PLAIN, line->text,
                   WORDS_COLUMN, terminal_width(out));
 }
@@ -163,10 +160,9 @@ static void print_breach(const struct sim_why_story *story, bool obstacle,
 static void print_violation(const struct runner_outcome *outcome, FILE *out)
 {
     const struct sim_violation *violation = &outcome->result.violation;
-    char title[64];
-    snprintf(title, sizeof title, "What was violated, in step %" PRIu64,
-             violation->step);
-    print_paragraph(title, violation->text, out);
+    struct sim_words title =
+        sim_words("What was violated, in step %" PRIu64, violation->step);
+    print_paragraph(title.text, violation->text, out);
     report_print_obstacle(outcome, SIM_OBSTACLE_TO_PROGRESS, out);
     print_paragraph("The property says", sim_property_text(violation->property),
                     out);

@@ -282,17 +282,13 @@ static void print_markdown(const struct table *table, bool of_words, FILE *out)
         of_words ? grid_new(word_heads, 2) : grid_new(heads, N_COLUMNS);
     for (size_t i = 0; i < table->count; i++) {
         const struct entry *entry = &table->entries[i];
-        struct sim_text term = {0};
-        sim_text_add(
-            &term, "`%s%s%s`", entry->parent != NULL ? entry->parent : "",
-            entry->parent != NULL ? "." : "", entry->cells[TERM].bytes);
-        grid_add(grid, term.bytes);
+        grid_add(grid, "`%s%s%s`", entry->parent != NULL ? entry->parent : "",
+                 entry->parent != NULL ? "." : "", entry->cells[TERM].bytes);
         for (size_t column = VALUE; column < N_COLUMNS; column++) {
             if (!of_words || column == MEANING) {
-                grid_add(grid, entry->cells[column].bytes);
+                grid_add(grid, "%s", entry->cells[column].bytes);
             }
         }
-        free(term.bytes);
     }
     grid_print_markdown(grid, out);
     grid_free(grid);
@@ -323,10 +319,9 @@ static void print_lines(const struct table *table, const char *introduction,
     page->text = introduction;
     for (size_t i = 0; i < table->count; i++) {
         const struct entry *entry = &table->entries[i];
-        struct sim_text term = {0};
-        sim_text_add(&term, "%s%s", entry->is_nested ? "  " : "",
-                     entry->cells[TERM].bytes);
-        lines[i] = (struct help_line){term.bytes, line_of(entry)};
+        char *term = sim_format("%s%s", entry->is_nested ? "  " : "",
+                                entry->cells[TERM].bytes);
+        lines[i] = (struct help_line){term, line_of(entry)};
     }
     format->lines(page, out);
     for (size_t i = 0; i < table->count; i++) {

@@ -179,12 +179,11 @@ static void add_contradiction(struct sim_text *text,
 static void add_counts(struct sim_text *text, const struct verdict *verdict)
 {
     const struct operations *operations = &verdict->operations;
-    size_t n_keys = verdict->found.n_keys;
     size_t n_unknown = operations_count(operations, SIM_HISTORY_UNANSWERED);
     size_t n_failed = operations_count(operations, SIM_HISTORY_FAILED);
-    sim_text_add(text, "%zu operation%s on %zu key%s", operations->count,
-                 operations->count == 1 ? "" : "s", n_keys,
-                 n_keys == 1 ? "" : "s");
+    sim_text_add(text, "%s on %s",
+                 sim_count(operations->count, "operation").text,
+                 sim_count(verdict->found.n_keys, "key").text);
     if (n_unknown > 0) {
         sim_text_add(text, "; %zu with unknown result", n_unknown);
     }

@@ -10,7 +10,7 @@
 
 static struct hunt_start *start_of(const struct task *task)
 {
-    return hunt__start_at(task->hunter->hunt, task->mutant, task->start);
+    return hunt_start_of(task->hunter->hunt, task->mutant, task->start);
 }
 
 static bool ends_alike(const struct task *task, const struct outcome *outcome)

@@ -10,7 +10,7 @@ static bool did_enough(const struct hunt *hunt,
     uint64_t runs = 0;
     uint64_t cpu_us = 0;
     for (size_t m = 0; m < hunt->corpus->count; m++) {
-        const struct hunt_start *at = hunt__start_at(hunt, m, control->start);
+        const struct hunt_start *at = hunt_start_of(hunt, m, control->start);
         if (hunt->ground_of[m] == control->ground) {
             runs = at->runs > runs ? at->runs : runs;
             cpu_us = at->cpu_us > cpu_us ? at->cpu_us : cpu_us;
@@ -59,7 +59,7 @@ void hunt__begin_control(struct hunter *hunter, uint32_t ground, uint32_t start)
         if (hunt->ground_of[m] != ground) {
             continue;
         }
-        enum hunt_state state = hunt__start_at(hunt, m, start)->state;
+        enum hunt_state state = hunt_start_of(hunt, m, start)->state;
         if (state == HUNT_PENDING) {
             return;
         }

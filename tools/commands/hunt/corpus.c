@@ -2,7 +2,6 @@
 
 #include "tools/commands/hunt/corpus.h"
 
-#include <dirent.h>
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -10,7 +9,10 @@
 #include <unistd.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/text.h"
 #include "sim/check/checker.h"
+#include "tools/cli/arguments.h"
+#include "tools/cli/folder.h"
 #include "tools/cli/options.h"
 
 #define SUFFIX ".patch"
@@ -51,6 +53,24 @@ static bool is_in(const char *list, const char *wanted)
     return false;
 }
 
+/* Whether a word of the list is none of `known`; then that is in `word`. */
+static bool has_unknown(const char *list, const char *const *known,
+                        size_t count, char word[LINE_SIZE])
+{
+    size_t size;
+    for (const char *at; (at = next_word(&list, &size)) != NULL;) {
+        size_t i = 0;
+        snprintf(word, LINE_SIZE, "%.*s", (int)size, at);
+        while (i < count && strcmp(word, known[i]) != 0) {
+            i++;
+        }
+        if (i == count) {
+            return true;
+        }
+    }
+    return false;
+}
+
 bool corpus_expects(const struct corpus_mutant *mutant, const char *what)
 {
     return is_in(mutant->expected, what);
@@ -81,10 +101,8 @@ static void take_scenario(const char *line, struct corpus_mutant *mutant)
     char *path = NULL;
     take_value(line, "scenario", &path);
     if (path != NULL) {
-        mutant->scenarios =
-            sim_grow(mutant->scenarios, &mutant->capacity,
-                     mutant->n_scenarios + 1, sizeof *mutant->scenarios);
-        mutant->scenarios[mutant->n_scenarios++] = path;
+        arguments_add(&mutant->scenarios, "%s", path);
+        free(path);
     }
 }
 
@@ -92,23 +110,15 @@ static bool check_expected(const char *path, const char *expected)
 {
     const char *known[SIM_MAX_PROPERTIES + OTHER_COUNT];
     char word[LINE_SIZE];
-    size_t size;
     for (size_t i = 0; i < END_COUNT; i++) {
         known[i] = i < sim_property_count()
                        ? sim_property_name((enum sim_property)i)
                        : other_ends[i - sim_property_count()];
     }
-    for (const char *at; (at = next_word(&expected, &size)) != NULL;) {
-        bool found = false;
-        snprintf(word, sizeof word, "%.*s", (int)size, at);
-        for (size_t i = 0; i < END_COUNT && !found; i++) {
-            found = strcmp(word, known[i]) == 0;
-        }
-        if (!found) {
-            fprintf(stderr, "raftsim: %s: 'expected'\n", path);
-            options_unknown("property", word, known, END_COUNT);
-            return false;
-        }
+    if (has_unknown(expected, known, END_COUNT, word)) {
+        fprintf(stderr, "raftsim: %s: 'expected'\n", path);
+        options_unknown("property", word, known, END_COUNT);
+        return false;
     }
     return true;
 }
@@ -133,8 +143,8 @@ static bool check(const char *path, const char *name,
     if (mutant->escapes != NULL && !has_words(mutant->escapes)) {
         return complain(path, "expected a reason after 'escapes:'");
     }
-    for (size_t i = 0; i < mutant->n_scenarios; i++) {
-        if (!has_words(mutant->scenarios[i])) {
+    for (size_t i = 0; i < mutant->scenarios.count; i++) {
+        if (!has_words(mutant->scenarios.argv[i])) {
             return complain(path, "expected a file after 'scenario:'");
         }
     }
@@ -164,26 +174,15 @@ static bool read_header(const char *path, struct corpus_mutant *mutant)
     return true;
 }
 
-/* "FOLDER/BEFORE" + name + "AFTER"; to be freed. */
-static char *make_path(const char *folder, const char *before, const char *name,
-                       const char *after)
-{
-    size_t room =
-        strlen(folder) + strlen(before) + strlen(name) + strlen(after) + 2;
-    char *path = sim_calloc(room, 1);
-    snprintf(path, room, "%s/%s%s%s", folder, before, name, after);
-    return path;
-}
-
 static bool load_one(struct corpus *corpus, const char *directory,
                      const char *build, const char *name)
 {
     corpus->mutants = sim_grow(corpus->mutants, &corpus->capacity,
                                corpus->count + 1, sizeof *corpus->mutants);
     struct corpus_mutant *mutant = &corpus->mutants[corpus->count++];
-    char *path = make_path(directory, "", name, SUFFIX);
+    char *path = sim_format("%s/%s" SUFFIX, directory, name);
     *mutant = (struct corpus_mutant){0};
-    mutant->executable = make_path(build, "raftsim-", name, "");
+    mutant->executable = sim_format("%s/raftsim-%s", build, name);
     bool good = read_header(path, mutant) && check(path, name, mutant);
     if (good && access(mutant->executable, X_OK) != 0) {
         good = complain(mutant->executable, strerror(errno));
@@ -195,66 +194,22 @@ static bool load_one(struct corpus *corpus, const char *directory,
 
 /* --- the directory -------------------------------------------------------- */
 
-struct names {
-    char **items;
-    size_t count, capacity;
-};
-
-static void free_names(struct names *names)
+static bool list_names(const char *directory, struct arguments *names)
 {
-    for (size_t i = 0; i < names->count; i++) {
-        free(names->items[i]);
-    }
-    free(names->items);
-}
-
-static int compare_names(const void *a, const void *b)
-{
-    return strcmp(*(char *const *)a, *(char *const *)b);
-}
-
-static bool list_names(const char *directory, struct names *names)
-{
-    DIR *stream = opendir(directory);
-    if (stream == NULL) {
+    if (!folder_stems(directory, SUFFIX, names)) {
         return complain(directory, strerror(errno));
     }
-    for (struct dirent *entry; (entry = readdir(stream)) != NULL;) {
-        size_t size = strlen(entry->d_name);
-        size_t suffix = strlen(SUFFIX);
-        if (size > suffix &&
-            strcmp(entry->d_name + size - suffix, SUFFIX) == 0) {
-            names->items = sim_grow(names->items, &names->capacity,
-                                    names->count + 1, sizeof(char *));
-            char *name = sim_strdup(entry->d_name);
-            name[size - suffix] = '\0';
-            names->items[names->count++] = name;
-        }
-    }
-    closedir(stream);
-    if (names->count == 0) {
-        return complain(directory, "no mutants (*" SUFFIX ") in this folder");
-    }
-    qsort(names->items, names->count, sizeof(char *), compare_names);
-    return true;
+    return names->count > 0 ||
+           complain(directory, "no mutants (*" SUFFIX ") in this folder");
 }
 
 /* Every word of `only` must be one of them. */
-static bool check_only(const char *only, const struct names *names)
+static bool check_only(const char *only, const struct arguments *names)
 {
     char word[LINE_SIZE];
-    size_t size;
-    for (const char *at; (at = next_word(&only, &size)) != NULL;) {
-        bool found = false;
-        snprintf(word, sizeof word, "%.*s", (int)size, at);
-        for (size_t i = 0; i < names->count && !found; i++) {
-            found = strcmp(word, names->items[i]) == 0;
-        }
-        if (!found) {
-            options_unknown("mutant", word, (const char *const *)names->items,
-                            names->count);
-            return false;
-        }
+    if (has_unknown(only, names->argv, names->count, word)) {
+        options_unknown("mutant", word, names->argv, names->count);
+        return false;
     }
     return true;
 }
@@ -262,15 +217,15 @@ static bool check_only(const char *only, const struct names *names)
 bool corpus_load(struct corpus *corpus, const char *directory,
                  const char *build, const char *only)
 {
-    struct names names = {0};
+    struct arguments names;
     bool good = list_names(directory, &names) &&
                 (only == NULL || check_only(only, &names));
     for (size_t i = 0; i < names.count && good; i++) {
-        if (only == NULL || is_in(only, names.items[i])) {
-            good = load_one(corpus, directory, build, names.items[i]);
+        if (only == NULL || is_in(only, names.argv[i])) {
+            good = load_one(corpus, directory, build, names.argv[i]);
         }
     }
-    free_names(&names);
+    arguments_free(&names);
     if (good && corpus->count == 0) {
         fputs("raftsim: --only names no mutant\n", stderr);
         good = false;
@@ -280,14 +235,11 @@ bool corpus_load(struct corpus *corpus, const char *directory,
 
 static void free_mutant(struct corpus_mutant *mutant)
 {
-    for (size_t i = 0; i < mutant->n_scenarios; i++) {
-        free(mutant->scenarios[i]);
-    }
     free(mutant->name);
     free(mutant->happened);
     free(mutant->defect);
     free(mutant->expected);
-    free(mutant->scenarios);
+    arguments_free(&mutant->scenarios);
     free(mutant->escapes);
     free(mutant->executable);
 }

@@ -22,13 +22,14 @@
 #include <stdbool.h>
 #include <stddef.h>
 
+#include "tools/cli/arguments.h"
+
 struct corpus_mutant {
     char *name;
     char *happened;   /* where, or "own" */
     char *defect;     /* a sentence */
     char *expected;   /* properties as they are in the header */
-    char **scenarios; /* paths; none: the general ones */
-    size_t n_scenarios, capacity;
+    struct arguments scenarios; /* paths; none: the general ones */
     char *escapes;    /* why a hunt misses it; NULL: it does not */
     char *executable; /* its path */
 };

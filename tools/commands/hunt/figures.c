@@ -104,13 +104,12 @@ void hunt__measure(const struct hunt *hunt, size_t mutant,
     free(numbers);
 }
 
-void hunt__print_figure(uint64_t number, enum hunt_figure figure, char *cell)
+struct sim_words hunt__words(uint64_t number, enum hunt_figure figure)
 {
     if (number == NEVER) {
-        snprintf(cell, HUNT_CELL_SIZE, "-");
-    } else if (figure == FIGURE_TIME) {
-        snprintf(cell, HUNT_CELL_SIZE, "%s", sim_seconds_cut(number, 3).text);
-    } else {
-        snprintf(cell, HUNT_CELL_SIZE, "%" PRIu64, number);
+        return sim_words("-");
     }
+    return figure == FIGURE_TIME
+               ? sim_words("%s", sim_seconds_cut(number, 3).text)
+               : sim_words("%" PRIu64, number);
 }

@@ -2,6 +2,7 @@
 #ifndef TOOLS_HUNT_FIGURES_H
 #define TOOLS_HUNT_FIGURES_H
 
+#include "sim/base/text.h"
 #include "tools/commands/hunt/hunt.h"
 
 /* Room for a cell of a table, or for a figure. */
@@ -23,8 +24,7 @@ void hunt__measure(const struct hunt *hunt, size_t mutant,
 /* The one in the middle, or the upper of two; sorts them. */
 uint64_t hunt__median_of(uint64_t *numbers, size_t count);
 
-/* `cell` has HUNT_CELL_SIZE bytes. */
-void hunt__print_figure(uint64_t number, enum hunt_figure figure, char *cell);
+struct sim_words hunt__words(uint64_t number, enum hunt_figure figure);
 
 /* The mutants and the nemeses (table.c). */
 void hunt__print_tables(const struct hunt *hunt, bool markdown, FILE *out);

@@ -53,18 +53,17 @@ bool hunt__place_mutants(struct hunt *hunt)
     const struct corpus *corpus = hunt->corpus;
     size_t most = options->n_scenarios;
     for (size_t m = 0; m < corpus->count; m++) {
-        most += corpus->mutants[m].n_scenarios;
+        most += corpus->mutants[m].scenarios.count;
     }
     hunt->scenarios = sim_calloc(most, sizeof *hunt->scenarios);
     hunt->grounds = sim_calloc(corpus->count + 1, sizeof *hunt->grounds);
     hunt->ground_of = sim_calloc(corpus->count, sizeof *hunt->ground_of);
     for (size_t m = 0; m < corpus->count; m++) {
         const struct corpus_mutant *mutant = &corpus->mutants[m];
-        bool general = options->only_general || mutant->n_scenarios == 0;
-        const char *const *paths = general
-                                       ? options->scenarios
-                                       : (const char *const *)mutant->scenarios;
-        size_t count = general ? options->n_scenarios : mutant->n_scenarios;
+        bool general = options->only_general || mutant->scenarios.count == 0;
+        const char *const *paths =
+            general ? options->scenarios : mutant->scenarios.argv;
+        size_t count = general ? options->n_scenarios : mutant->scenarios.count;
         if (!place_ground(hunt, paths, count, &hunt->ground_of[m])) {
             if (!general) {
                 fprintf(stderr, "Mutant %s names this scenario.\n",

@@ -7,8 +7,8 @@
 
 #include "sim/base/memory.h"
 
-struct hunt_start *hunt__start_at(const struct hunt *hunt, size_t mutant,
-                                  uint32_t start)
+struct hunt_start *hunt_start_of(const struct hunt *hunt, size_t mutant,
+                                 uint32_t start)
 {
     return &hunt->starts[mutant * hunt->options.starts + start];
 }
@@ -19,19 +19,13 @@ struct hunt_control *hunt__control_at(const struct hunt *hunt, uint32_t ground,
     return &hunt->controls[ground * hunt->options.starts + start];
 }
 
-const struct hunt_start *hunt_start_of(const struct hunt *hunt, size_t mutant,
-                                       uint32_t start)
-{
-    return hunt__start_at(hunt, mutant, start);
-}
-
 /* --- what is told meanwhile ----------------------------------------------- */
 
 void hunt__tell_mutant(struct hunter *hunter, uint32_t mutant)
 {
     const struct hunt *hunt = hunter->hunt;
     for (uint32_t k = 0; k < hunt->options.starts; k++) {
-        const struct hunt_start *at = hunt__start_at(hunt, mutant, k);
+        const struct hunt_start *at = hunt_start_of(hunt, mutant, k);
         if (at->state == HUNT_PENDING ||
             (at->state == HUNT_FOUND && !at->checked)) {
             return;
@@ -88,8 +82,7 @@ static struct job *next_start(struct driver *self)
     while (hunter->next < hunter->n_first) {
         uint32_t mutant = (uint32_t)(hunter->next % count);
         uint32_t start = (uint32_t)(hunter->next++ / count);
-        if (hunt__start_at(hunter->hunt, mutant, start)->state !=
-            HUNT_SKIPPED) {
+        if (hunt_start_of(hunter->hunt, mutant, start)->state != HUNT_SKIPPED) {
             return start_job(hunter, mutant, start);
         }
     }
@@ -102,14 +95,14 @@ static void go_on_once(const struct task *task, enum hunt_state state)
     struct hunter *hunter = task->hunter;
     struct hunt *hunt = hunter->hunt;
     if (state == HUNT_ESCAPED && task->start + 1 < hunt->options.starts &&
-        hunt__start_at(hunt, task->mutant, task->start + 1)->state ==
+        hunt_start_of(hunt, task->mutant, task->start + 1)->state ==
             HUNT_PENDING) {
         driver_add(&hunter->driver,
                    start_job(hunter, task->mutant, task->start + 1));
     }
     for (uint32_t k = task->start + 1;
          state == HUNT_FOUND && k < hunt->options.starts; k++) {
-        hunt__start_at(hunt, task->mutant, k)->state = HUNT_SKIPPED;
+        hunt_start_of(hunt, task->mutant, k)->state = HUNT_SKIPPED;
         hunt__begin_control(hunter, task->ground, k);
     }
 }
@@ -117,7 +110,7 @@ static void go_on_once(const struct task *task, enum hunt_state state)
 static void end_start(const struct task *task, enum hunt_state state)
 {
     struct hunter *hunter = task->hunter;
-    hunt__start_at(hunter->hunt, task->mutant, task->start)->state = state;
+    hunt_start_of(hunter->hunt, task->mutant, task->start)->state = state;
     hunter->n_escaped += state == HUNT_ESCAPED ? 1 : 0;
     if (hunter->hunt->options.once) {
         go_on_once(task, state);
@@ -138,7 +131,7 @@ static bool is_out_of_budget(const struct hunt_start *at,
 static void take_run(struct task *task, const struct outcome *outcome)
 {
     const struct hunt *hunt = task->hunter->hunt;
-    struct hunt_start *at = hunt__start_at(hunt, task->mutant, task->start);
+    struct hunt_start *at = hunt_start_of(hunt, task->mutant, task->start);
     bool has_escaped = is_out_of_budget(at, outcome) || hunt__has_left(outcome);
     at->begun = true;
     at->cpu_us = outcome->cpu_us;
@@ -172,7 +165,7 @@ bool hunt_init(struct hunt *hunt, const struct hunt_options *options,
     for (size_t m = 0; m < corpus->count; m++) {
         for (uint32_t k = 1; k < options->starts; k++) {
             if (corpus->mutants[m].escapes != NULL) {
-                hunt__start_at(hunt, m, k)->state = HUNT_SKIPPED;
+                hunt_start_of(hunt, m, k)->state = HUNT_SKIPPED;
             }
         }
     }

@@ -136,8 +136,8 @@ bool hunt_init(struct hunt *hunt, const struct hunt_options *options,
  * terminal, a line on stderr for each mutant elsewhere. */
 void hunt_run(struct hunt *hunt);
 
-const struct hunt_start *hunt_start_of(const struct hunt *hunt, size_t mutant,
-                                       uint32_t start);
+struct hunt_start *hunt_start_of(const struct hunt *hunt, size_t mutant,
+                                 uint32_t start);
 
 void hunt_free(struct hunt *hunt);
 

@@ -31,8 +31,6 @@ struct task {
 
 /* --- hunt.c --------------------------------------------------------------- */
 
-struct hunt_start *hunt__start_at(const struct hunt *hunt, size_t mutant,
-                                  uint32_t start);
 struct hunt_control *hunt__control_at(const struct hunt *hunt, uint32_t ground,
                                       uint32_t start);
 

@@ -22,7 +22,7 @@ static void end_task(struct job *self)
 {
     struct task *task = (struct task *)self;
     if (self->has_begun && task->mutant != NO_MUTANT) {
-        hunt__start_at(task->hunter->hunt, task->mutant, task->start)->begun =
+        hunt_start_of(task->hunter->hunt, task->mutant, task->start)->begun =
             true;
     }
     task->hunter->n_done++;

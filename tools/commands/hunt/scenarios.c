@@ -1,4 +1,5 @@
 /* The scenarios of a hunt: which nemeses there are, and which a seed draws. */
+#include "sim/base/text.h"
 #include "tools/commands/hunt/internal.h"
 
 #include <cjson/cJSON.h>
@@ -30,11 +31,10 @@ static void print_target(const cJSON *value, char *text, size_t size)
 
 static char *name_nemesis(const cJSON *item, const char *action)
 {
-    char target[NAME_SIZE], name[2 * NAME_SIZE];
+    char target[NAME_SIZE];
     print_target(cJSON_GetObjectItemCaseSensitive(item, action), target,
                  sizeof target);
-    snprintf(name, sizeof name, "%s %s", action, target);
-    return sim_strdup(name);
+    return sim_format("%s %s", action, target);
 }
 
 static void name_nemeses(struct hunt_scenario *scenario,
@@ -62,7 +62,7 @@ bool hunt__read_scenario(struct hunt_scenario *scenario, const char *path)
         return false;
     }
     struct sim_scenario *parsed =
-        input_parse(path, scenario->text, scenario->size, &seed, stderr);
+        input_parse(path, scenario->text, scenario->size, &seed);
     if (parsed == NULL) {
         return false;
     }
@@ -76,8 +76,8 @@ void hunt__draw(const struct hunt_scenario *scenario,
 {
     const struct input_text text = {scenario->text, scenario->size};
     struct input_text made = draws_make(&text, at->seed, at->draws);
-    struct sim_scenario *parsed = input_parse(
-        scenario->path, made.bytes, made.size, &at->seed, stderr);
+    struct sim_scenario *parsed =
+        input_parse(scenario->path, made.bytes, made.size, &at->seed);
     free((char *)made.bytes);
     for (uint32_t i = 0; parsed != NULL && i < scenario->n_nemeses; i++) {
         drawn[i] = parsed->nemeses[i].enabled;

@@ -62,9 +62,8 @@ static void print_found(const struct hunt *hunt, uint32_t enough, FILE *out)
             count++;
         }
     }
-    char text[HUNT_CELL_SIZE];
-    snprintf(text, sizeof text, "%zu of %zu mutants found", good, count);
-    terminal_print(out, good == count ? TERMINAL_GOOD : TERMINAL_BAD, text);
+    terminal_print(out, good == count ? TERMINAL_GOOD : TERMINAL_BAD,
+                   sim_words("%zu of %zu mutants found", good, count).text);
     fprintf(out, " in at least %" PRIu32 " of %" PRIu32 " trials", enough,
             hunt->options.starts);
     for (size_t m = 0, n = 0; m < corpus->count; m++) {
@@ -100,7 +99,7 @@ static void print_ground(const struct hunt *hunt, uint32_t place,
     size_t n = 0;
     for (size_t m = 0; m < hunt->corpus->count; m++) {
         const struct corpus_mutant *mutant = &hunt->corpus->mutants[m];
-        if (hunt->ground_of[m] != place || mutant->n_scenarios == 0 ||
+        if (hunt->ground_of[m] != place || mutant->scenarios.count == 0 ||
             hunt->options.only_general) {
             continue;
         }
@@ -120,14 +119,13 @@ static void print_ground(const struct hunt *hunt, uint32_t place,
 static void print_medians(const struct hunt *hunt, FILE *out)
 {
     uint64_t *medians = sim_calloc(hunt->corpus->count, sizeof *medians);
-    char cell[HUNT_CELL_SIZE];
     for (size_t m = 0; m < hunt->corpus->count; m++) {
         uint64_t worst;
         hunt__measure(hunt, m, FIGURE_TIME, &medians[m], &worst);
     }
-    hunt__print_figure(hunt__median_of(medians, hunt->corpus->count),
-                       FIGURE_TIME, cell);
-    fprintf(out, "Median time to detection over all mutants: %s.\n", cell);
+    uint64_t median = hunt__median_of(medians, hunt->corpus->count);
+    fprintf(out, "Median time to detection over all mutants: %s.\n",
+            hunt__words(median, FIGURE_TIME).text);
     free(medians);
 }
 

@@ -17,7 +17,6 @@ static void add_catchers(const struct hunt *hunt, size_t mutant,
     const struct corpus_mutant *known = &hunt->corpus->mutants[mutant];
     struct tally tally = {0};
     char cell[HUNT_CELL_SIZE];
-    char first[HUNT_CELL_SIZE];
     for (uint32_t k = 0; k < hunt->options.starts; k++) {
         const struct hunt_start *start = hunt_start_of(hunt, mutant, k);
         if (hunt__is_found(start)) {
@@ -25,10 +24,9 @@ static void add_catchers(const struct hunt *hunt, size_t mutant,
         }
     }
     tally_print(&tally, hunt_found(hunt, mutant), cell, sizeof cell);
-    snprintf(first, sizeof first, "%s", cell);
-    first[strcspn(first, " ,")] = '\0';
-    grid_add(grid, cell);
-    grid_add(grid, corpus_expects(known, first) ? "" : known->expected);
+    grid_add(grid, "%s", cell);
+    cell[strcspn(cell, " ,")] = '\0'; /* the first of them */
+    grid_add(grid, "%s", corpus_expects(known, cell) ? "" : known->expected);
 }
 
 /* Each action once a start, however many nemeses of its kind were needed. */
@@ -64,7 +62,7 @@ static void add_needs(const struct hunt *hunt, size_t mutant, struct grid *grid)
         }
     }
     tally_print(&tally, judged, cell, sizeof cell);
-    grid_add(grid, cell);
+    grid_add(grid, "%s", cell);
 }
 
 static void add_mutant(const struct hunt *hunt, size_t mutant,
@@ -72,20 +70,16 @@ static void add_mutant(const struct hunt *hunt, size_t mutant,
 {
     static const enum hunt_figure figures[] = {FIGURE_RUNS, FIGURE_STEPS,
                                                FIGURE_TIME};
-    char cell[HUNT_CELL_SIZE];
-    grid_add(grid, hunt->corpus->mutants[mutant].name);
-    snprintf(cell, sizeof cell, "%" PRIu32 " of %" PRIu32,
-             hunt_found(hunt, mutant), hunt_begun(hunt, mutant));
-    grid_add(grid, cell);
+    grid_add(grid, "%s", hunt->corpus->mutants[mutant].name);
+    grid_add(grid, "%" PRIu32 " of %" PRIu32, hunt_found(hunt, mutant),
+             hunt_begun(hunt, mutant));
     add_catchers(hunt, mutant, grid);
     for (size_t i = 0; i < sizeof figures / sizeof figures[0]; i++) {
         uint64_t median;
         uint64_t worst;
         hunt__measure(hunt, mutant, figures[i], &median, &worst);
-        hunt__print_figure(median, figures[i], cell);
-        grid_add(grid, cell);
-        hunt__print_figure(worst, figures[i], cell);
-        grid_add(grid, cell);
+        grid_add(grid, "%s", hunt__words(median, figures[i]).text);
+        grid_add(grid, "%s", hunt__words(worst, figures[i]).text);
     }
     add_needs(hunt, mutant, grid);
 }
@@ -112,7 +106,6 @@ static void add_nemesis(const struct hunt *hunt, uint32_t scenario, uint32_t i,
     uint32_t drawn = 0;
     uint32_t needed = 0;
     uint32_t mutants = 0;
-    char cell[HUNT_CELL_SIZE];
     for (size_t m = 0; m < hunt->corpus->count; m++) {
         uint32_t before = needed;
         for (uint32_t k = 0; k < hunt->options.starts; k++) {
@@ -125,16 +118,12 @@ static void add_nemesis(const struct hunt *hunt, uint32_t scenario, uint32_t i,
         }
         mutants += needed > before ? 1 : 0;
     }
-    grid_add(grid, known->path);
-    snprintf(cell, sizeof cell, "/nemeses/%" PRIu32, i);
-    grid_add(grid, cell);
-    grid_add(grid, known->nemeses[i]);
-    snprintf(cell, sizeof cell, "%" PRIu32, drawn);
-    grid_add(grid, cell);
-    snprintf(cell, sizeof cell, "%" PRIu32, needed);
-    grid_add(grid, cell);
-    snprintf(cell, sizeof cell, "%" PRIu32, mutants);
-    grid_add(grid, cell);
+    grid_add(grid, "%s", known->path);
+    grid_add(grid, "/nemeses/%" PRIu32, i);
+    grid_add(grid, "%s", known->nemeses[i]);
+    grid_add(grid, "%" PRIu32, drawn);
+    grid_add(grid, "%" PRIu32, needed);
+    grid_add(grid, "%" PRIu32, mutants);
 }
 
 static void print_nemeses(const struct hunt *hunt, bool markdown, FILE *out)

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "tools/cli/arguments.h"
 #include "tools/cli/github.h"
 #include "tools/cli/help.h"
 #include "tools/cli/quoting.h"
@@ -123,7 +124,7 @@ static enum exit_code run_noted(struct died_work *self)
                         state->seed);
 }
 
-static enum exit_code run_file(struct run *run, char **files, int i)
+static enum exit_code run_file(struct run *run, const char *const *files, int i)
 {
     const uint64_t *seed =
         run->request.seed.given ? &run->request.seed.value : NULL;
@@ -157,7 +158,8 @@ static enum exit_code run_file(struct run *run, char **files, int i)
 }
 
 /* Each file once. */
-static enum exit_code run_files(struct run *run, char **files, int count)
+static enum exit_code run_files(struct run *run, const char *const *files,
+                                int count)
 {
     enum exit_code code = EXIT_AS_EXPECTED;
     int good = 0;
@@ -178,7 +180,7 @@ static enum exit_code run_files(struct run *run, char **files, int count)
 }
 
 /* The scenarios, at least one, are told in the order given. */
-static enum exit_code go(struct run *run, char **files, int count)
+static enum exit_code go(struct run *run, const char *const *files, int count)
 {
     struct runner_options *runner = &run->runner;
     runner->simulation = run_request_simulation(&run->request);
@@ -212,7 +214,7 @@ static enum exit_code go(struct run *run, char **files, int count)
 static enum exit_code cmd_run(const struct command_line *line)
 {
     struct run *run = line->values;
-    struct scenario_files files = {0};
+    struct arguments files = {0};
     run->program = line->program;
     run->many = run->request.seeds.given || run->request.until_failure;
     if (conflict(run) != NULL) {
@@ -221,10 +223,10 @@ static enum exit_code cmd_run(const struct command_line *line)
     }
     enum exit_code code =
         scenario_files_add(&files, line->operands, line->n_operands)
-            ? go(run, files.paths, (int)files.count)
+            ? go(run, files.argv, (int)files.count)
             : EXIT_BAD_INPUT;
     alike_clear(&run->alike);
-    scenario_files_free(&files);
+    arguments_free(&files);
     return code;
 }
 

@@ -77,7 +77,7 @@ void run_tell_short(struct run *run, const struct report *report);
 
 /* Runs all files with the first seed, then all with the next, until the last
  * seed or, if that is wanted, the first failure. */
-enum exit_code run_seeds(struct run *run, char **files, int count);
+enum exit_code run_seeds(struct run *run, const char *const *files, int count);
 
 /* The worker of a sweep: runs what standard input asks for until it ends, each
  * time as run_seeds() would in a process of its own. A request is "A..B FILE"

@@ -20,7 +20,7 @@ static enum exit_code run_batch(const struct run *options, char *request)
     if (!seeds_parse("seeds", request, &run.request.seeds.range)) {
         return EXIT_BAD_INPUT;
     }
-    enum exit_code code = run_seeds(&run, &file, 1);
+    enum exit_code code = run_seeds(&run, (const char *[]){file}, 1);
     alike_clear(&run.alike);
     return run.state->failed ? EXIT_BAD_INPUT : code;
 }

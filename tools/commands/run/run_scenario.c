@@ -110,15 +110,14 @@ static bool is_surplus(struct run *run, const char *path,
 /* For the end. */
 static void note_failure(struct run *run, const struct report *report)
 {
-    char title[32];
     char problem[REPORT_PROBLEM_SIZE];
     if (report_exit_code(report) == EXIT_AS_EXPECTED) {
         return;
     }
-    snprintf(title, sizeof title, "seed %" PRIu64,
-             report->outcome->result.seed);
     report_problem(report, problem);
-    ending_add(run->ending, report->path, title, problem, report->repeat);
+    ending_add(run->ending, report->path,
+               sim_words("seed %" PRIu64, report->outcome->result.seed).text,
+               problem, report->repeat);
 }
 
 /* A failure leaves its file before anybody is told of it. */
@@ -163,10 +162,9 @@ static void tell_with_commands(struct run *run, struct report *report,
         report->reads_stream = is_stream;
     }
     if (report_is_too_idle(report)) {
-        struct sim_text strict = {0};
-        sim_text_add(&strict, "%s --strict", repeat);
+        char *strict = sim_format("%s --strict", repeat);
         free(repeat);
-        repeat = strict.bytes;
+        repeat = strict;
     }
     report->repeat = repeat;
     report->explain = explain;

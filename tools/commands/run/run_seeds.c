@@ -3,13 +3,14 @@
 #include <stdlib.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/text.h"
 #include "tools/cli/input.h"
 #include "tools/commands/run/run.h"
 
 struct tour {
     struct died_work base;
     struct run *run;
-    char **files;
+    const char *const *files;
     struct input_text *texts;         /* read once: one may be standard input */
     struct sim_scenario_text **taken; /* apart, the same; NULL: no JSON */
     int n_files;
@@ -94,7 +95,7 @@ static enum exit_code run_one(struct tour *tour, int i, uint64_t seed)
     struct sim_scenario *scenario = begin_run(tour, i, seed);
     if (scenario == NULL) { /* it says why */
         scenario = input_parse(tour->files[i], tour->texts[i].bytes,
-                               tour->texts[i].size, &seed, stderr);
+                               tour->texts[i].size, &seed);
     }
     if (scenario == NULL) {
         return EXIT_BAD_INPUT;
@@ -181,8 +182,8 @@ static void print_total(const struct tour *tour)
     alike_print_rest(
         &run->alike, run->request.max_alike,
         run->request.failures != NULL ? "listed or saved" : "listed", stdout);
-    printf("%" PRIu64 " of %" PRIu64 " run%s as expected\n", run->state->good,
-           run->state->done, run->state->done == 1 ? "" : "s");
+    printf("%" PRIu64 " of %s as expected\n", run->state->good,
+           sim_count(run->state->done, "run").text);
     if (run->request.double_check > 0) {
         printf("%" PRIu64 " of them run twice and compared step by step\n",
                tour->twice);
@@ -253,16 +254,16 @@ static void print_end_by_death(const struct run *run)
 {
     const struct run_state *state = run->state;
     fprintf(run->request.json ? stderr : stdout,
-            "%" PRIu64 " of %" PRIu64 " run%s as expected; later seeds were "
+            "%" PRIu64 " of %s as expected; later seeds were "
             "not run, which 'raftsim sweep' does\n",
-            state->good, state->done + 1, state->done == 0 ? "" : "s");
+            state->good, sim_count(state->done + 1, "run").text);
     if (!run->request.json && run->ending->count > 1) {
         printf("To reproduce the first failure: %s\n",
                run->ending->failures[0].command);
     }
 }
 
-enum exit_code run_seeds(struct run *run, char **files, int count)
+enum exit_code run_seeds(struct run *run, const char *const *files, int count)
 {
     struct tour tour = {
         .base = {go}, .run = run, .files = files, .n_files = count};

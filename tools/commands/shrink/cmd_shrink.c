@@ -163,8 +163,8 @@ static enum exit_code find_failure(struct shrinking *shrinking,
                                    size_t size)
 {
     const struct option_number *seed = &shrinking->request.seed;
-    struct sim_scenario *scenario = input_parse(
-        path, text, size, seed->given ? &seed->value : NULL, stderr);
+    struct sim_scenario *scenario =
+        input_parse(path, text, size, seed->given ? &seed->value : NULL);
     if (scenario == NULL) {
         return EXIT_BAD_INPUT;
     }

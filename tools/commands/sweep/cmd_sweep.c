@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "tools/cli/arguments.h"
 #include "tools/cli/help.h"
 #include "tools/cli/quoting.h"
 #include "tools/cli/scenario_files.h"
@@ -23,7 +24,7 @@ struct command {
     struct option_number start;
     const char *corpus;  /* a directory; NULL: none */
     const char *command; /* of the workers, as typed; NULL: this one */
-    struct scenario_files scenarios;
+    struct arguments scenarios;
     struct sweep_files files;
     const char *pages; /* a directory; NULL: none are made */
 };
@@ -221,7 +222,7 @@ static bool prepare(struct command *command, const struct command_line *line)
                             line->n_operands)) {
         return false;
     }
-    command->sweep.scenarios = (const char *const *)command->scenarios.paths;
+    command->sweep.scenarios = command->scenarios.argv;
     command->sweep.n_scenarios = (uint32_t)command->scenarios.count;
     return check_scenarios(&command->sweep) && place_seeds(command) &&
            sweep_files_check(&command->files) &&
@@ -388,7 +389,7 @@ static enum exit_code cmd_sweep(const struct command_line *line)
         code = go(command);
         free(path);
     }
-    scenario_files_free(&command->scenarios);
+    arguments_free(&command->scenarios);
     return code;
 }
 

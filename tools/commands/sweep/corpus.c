@@ -4,7 +4,6 @@
  * became of them is told in the order of their names. */
 #define _POSIX_C_SOURCE 200809L
 
-#include <dirent.h>
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
@@ -13,6 +12,8 @@
 #include "sim/base/hash.h"
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
+#include "tools/cli/arguments.h"
+#include "tools/cli/folder.h"
 #include "tools/cli/input.h"
 #include "tools/cli/quoting.h"
 #include "tools/commands/sweep/sweep.h"
@@ -31,55 +32,36 @@ struct sweep_old_failure {
 
 /* --- reading it ----------------------------------------------------------- */
 
-static bool is_wanted(const char *name)
-{
-    size_t size = strlen(name);
-    return name[0] != '.' && size > 5 && strcmp(name + size - 5, ".json") == 0;
-}
-
 static void add_name(struct sweep *sweep, const char *name)
 {
-    struct sim_text path = {0};
+    char *path = sim_format("%s/%s", sweep->options.request.failures, name);
     struct stat file;
-    sim_text_add(&path, "%s/%s", sweep->options.request.failures, name);
-    if (stat(path.bytes, &file) == 0 && !S_ISREG(file.st_mode)) {
-        free(path.bytes);
+    if (name[0] == '.' || (stat(path, &file) == 0 && !S_ISREG(file.st_mode))) {
+        free(path);
         return;
     }
     sweep->corpus = sim_grow(sweep->corpus, &sweep->corpus_capacity,
                              sweep->n_corpus + 1, sizeof *sweep->corpus);
-    sweep->corpus[sweep->n_corpus++] = (struct sweep_old_failure){
-        .name = sim_strdup(name), .path = path.bytes};
-}
-
-static int compare_names(const void *a, const void *b)
-{
-    return strcmp(((const struct sweep_old_failure *)a)->name,
-                  ((const struct sweep_old_failure *)b)->name);
+    sweep->corpus[sweep->n_corpus++] =
+        (struct sweep_old_failure){.name = sim_strdup(name), .path = path};
 }
 
 /* A directory that is not there is made with the first failure. */
 static bool list(struct sweep *sweep)
 {
     const char *directory = sweep->options.request.failures;
-    DIR *folder = opendir(directory);
-    if (folder == NULL) {
+    struct arguments names;
+    if (!folder_list(directory, ".json", &names)) {
         if (errno != ENOENT) {
             fprintf(stderr, "raftsim: cannot read the corpus %s: %s\n",
                     directory, strerror(errno));
         }
         return errno == ENOENT;
     }
-    for (struct dirent *entry; (entry = readdir(folder)) != NULL;) {
-        if (is_wanted(entry->d_name)) {
-            add_name(sweep, entry->d_name);
-        }
+    for (size_t i = 0; i < names.count; i++) {
+        add_name(sweep, names.argv[i]);
     }
-    closedir(folder);
-    if (sweep->n_corpus > 0) {
-        qsort(sweep->corpus, sweep->n_corpus, sizeof *sweep->corpus,
-              compare_names);
-    }
+    arguments_free(&names);
     return true;
 }
 

@@ -21,19 +21,17 @@
 static void annotate(const struct sweep_scenario *scenario,
                      const struct sweep_failure *failure, FILE *out)
 {
-    char title[48];
-    snprintf(title, sizeof title, "raftsim: seed %" PRIu64, failure->seed);
-    github_annotate(scenario->path, title, failure->problem, failure->repeat,
-                    out);
+    struct sim_words title = sim_words("raftsim: seed %" PRIu64, failure->seed);
+    github_annotate(scenario->path, title.text, failure->problem,
+                    failure->repeat, out);
 }
 
 static void annotate_kept(const struct sweep_kept *kept, FILE *out)
 {
     char *text = sweep_kept_text(kept);
-    struct sim_text title = {0};
-    sim_text_add(&title, "raftsim: corpus, %s", kept->file);
-    github_annotate(NULL, title.bytes, text, kept->run.repeat, out);
-    free(title.bytes);
+    char *title = sim_format("raftsim: corpus, %s", kept->file);
+    github_annotate(NULL, title, text, kept->run.repeat, out);
+    free(title);
     free(text);
 }
 

@@ -226,10 +226,8 @@ static void add_suite(struct sim_text *text, const char *name,
 char *sweep_report_junit(const struct sweep_report *report, bool strict)
 {
     struct sim_text suites = {0};
-    struct sim_text all = {0};
     struct sim_text scenarios = {0};
     struct counts kept = {0};
-    sim_text_put(&suites, "");
     if (report->corpus.wanted) {
         struct sim_text cases = {0};
         sim_text_put(&cases, "");
@@ -238,13 +236,11 @@ char *sweep_report_junit(const struct sweep_report *report, bool strict)
     }
     struct counts swept = add_scenarios(&scenarios, report, strict);
     add_suite(&suites, "sweep", &scenarios, swept);
-    sim_text_add(&all,
-                 "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites "
-                 "name=\"raftsim sweep\" tests=\"%" PRIu64
-                 "\" failures=\"%" PRIu64 "\" errors=\"0\" time=\"0\">\n",
-                 kept.cases + swept.cases, kept.failed + swept.failed);
-    sim_text_put(&all, suites.bytes);
-    sim_text_put(&all, "</testsuites>\n");
+    char *all = sim_format(
+        "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites "
+        "name=\"raftsim sweep\" tests=\"%" PRIu64 "\" failures=\"%" PRIu64
+        "\" errors=\"0\" time=\"0\">\n%s</testsuites>\n",
+        kept.cases + swept.cases, kept.failed + swept.failed, suites.bytes);
     free(suites.bytes);
-    return all.bytes;
+    return all;
 }

@@ -14,33 +14,20 @@ enum sweep_kept_state sweep_kept_state(const struct sweep_kept *kept)
     if (kept->parted) {
         return SWEEP_PARTED;
     }
-    switch (kept->end) {
-    case REPLAY_SAME:
-        return SWEEP_STILL_FAILING;
-    case REPLAY_OTHER:
-        return SWEEP_FAILS_OTHERWISE;
-    case REPLAY_FIXED:
-    case REPLAY_INTERRUPTED:
-        return SWEEP_FIXED;
-    }
-    return SWEEP_FIXED;
+    return kept->end == REPLAY_SAME    ? SWEEP_STILL_FAILING
+           : kept->end == REPLAY_OTHER ? SWEEP_FAILS_OTHERWISE
+                                       : SWEEP_FIXED;
 }
 
 const char *sweep_kept_word(enum sweep_kept_state state)
 {
-    switch (state) {
-    case SWEEP_STILL_FAILING:
-        return "still_failing";
-    case SWEEP_FAILS_OTHERWISE:
-        return "fails_otherwise";
-    case SWEEP_FIXED:
-        return "fixed";
-    case SWEEP_PARTED:
-        return "parted";
-    case SWEEP_KEPT_STATES:
-        break;
-    }
-    return "";
+    static const char *const words[SWEEP_KEPT_STATES] = {
+        [SWEEP_STILL_FAILING] = "still_failing",
+        [SWEEP_FAILS_OTHERWISE] = "fails_otherwise",
+        [SWEEP_FIXED] = "fixed",
+        [SWEEP_PARTED] = "parted",
+    };
+    return words[state];
 }
 
 bool sweep_kept_fails(const struct sweep_kept *kept)
@@ -51,7 +38,6 @@ bool sweep_kept_fails(const struct sweep_kept *kept)
 char *sweep_kept_text(const struct sweep_kept *kept)
 {
     struct sim_text text = {0};
-    sim_text_put(&text, "");
     if (kept->parted) {
         sim_text_add(&text, "diverged at step %" PRIu64 ", and ",
                      kept->parted_at);
@@ -176,8 +162,8 @@ void sweep_corpus_print(const struct sweep_corpus *corpus, FILE *out)
     if (!corpus->wanted) {
         return;
     }
-    fprintf(out, "corpus: %zu kept failure%s replayed", corpus->count,
-            corpus->count == 1 ? "" : "s");
+    fprintf(out, "corpus: %s replayed",
+            sim_count(corpus->count, "kept failure").text);
     for (int i = 0; i < SWEEP_KEPT_STATES; i++) {
         uint64_t count = sweep_corpus_count(corpus, (enum sweep_kept_state)i);
         if (count > 0) {

@@ -30,8 +30,7 @@ static void take_line(struct pool_client *self, uint32_t job, const char *line,
     struct painter *painter = (struct painter *)self;
     (void)job;
     (void)size;
-    sim_text_put(&painter->text, line);
-    sim_text_put(&painter->text, "\n");
+    sim_text_add(&painter->text, "%s\n", line);
 }
 
 static void take_end(struct pool_client *self, uint32_t job,
@@ -111,19 +110,18 @@ bool sweep_pages_check(const char *folder)
 static bool draw_page(struct painter *painter, const char *path,
                       const char *folder)
 {
-    struct sim_text page = {0};
     size_t size;
     const char *name = artifact_name(path, &size);
-    sim_text_add(&page, "%s/%.*s.html", folder, (int)size, name);
+    char *page = sim_format("%s/%.*s.html", folder, (int)size, name);
     const char *argv[] = {painter->sweep->options.plan.executable,
                           "view",
                           "--output",
-                          page.bytes,
+                          page,
                           "--",
                           path,
                           NULL};
     submit(painter, argv);
-    free(page.bytes);
+    free(page);
     return true;
 }
 
@@ -133,8 +131,8 @@ bool sweep_make_pages(const struct sweep *sweep, const char *folder)
     begin(&painter, sweep);
     each_drawable(&painter, folder, draw_page);
     pool_run(painter.pool);
-    fprintf(sweep->options.out, "Pages of %zu failure%s are in %s.\n",
-            painter.n_done, painter.n_done == 1 ? "" : "s", folder);
+    fprintf(sweep->options.out, "Pages of %s are in %s.\n",
+            sim_count(painter.n_done, "failure").text, folder);
     pool_free(painter.pool);
     free(painter.text.bytes);
     return !painter.failed;

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/text.h"
 #include "sim/simulation.h"
 #include "tools/cli/file_kind.h"
 #include "tools/cli/input.h"
@@ -29,12 +30,8 @@ static bool read_seed(const cJSON *item, uint64_t *seed)
 static bool read_hash(const cJSON *item, uint64_t *hash)
 {
     const char *text = cJSON_GetStringValue(item);
-    char number[OUTCOME_HASH_SIZE + 2];
-    if (text == NULL || strlen(text) != OUTCOME_HASH_SIZE - 1) {
-        return false;
-    }
-    snprintf(number, sizeof number, "0x%s", text);
-    return options_number(number, hash);
+    return text != NULL && strlen(text) == OUTCOME_HASH_SIZE - 1 &&
+           options_number(sim_words("0x%s", text).text, hash);
 }
 
 static bool read_ranges(const cJSON *list, struct ranges *ranges)

@@ -20,8 +20,8 @@ static bool read_scenario(struct sweep *sweep, uint32_t i)
     if (text->bytes == NULL) {
         return false;
     }
-    struct sim_scenario *parsed = input_parse(
-        path, text->bytes, text->size, &sweep->options.seeds.first, stderr);
+    struct sim_scenario *parsed =
+        input_parse(path, text->bytes, text->size, &sweep->options.seeds.first);
     sim_scenario_free(parsed);
     sim_hash_bytes(&hash, (const uint8_t *)text->bytes, text->size);
     told->hash = sim_hash_value(&hash);

@@ -11,8 +11,8 @@
 #include <unistd.h>
 
 #include "sim/base/hash.h"
-#include "sim/base/memory.h"
 #include "sim/base/text.h"
+#include "tools/cli/arguments.h"
 #include "tools/cli/atomic_file.h"
 #include "tools/cli/input.h"
 
@@ -31,11 +31,9 @@ static bool make_folder(struct sweep_streams *streams, const char *folder)
 static char *path_of(const char *folder, const char *bytes, size_t size)
 {
     struct sim_hash hash = {0};
-    struct sim_text path = {0};
     sim_hash_bytes(&hash, (const uint8_t *)bytes, size);
-    sim_text_add(&path, "%s/stdin-%08" PRIx32, folder,
-                 (uint32_t)(sim_hash_value(&hash) >> 32));
-    return path.bytes;
+    return sim_format("%s/stdin-%08" PRIx32, folder,
+                      (uint32_t)(sim_hash_value(&hash) >> 32));
 }
 
 /* The path, to be freed; NULL if that failed. */
@@ -46,7 +44,7 @@ static char *save(struct sweep_streams *streams, const char *name,
     size_t size = 0;
     char *bytes = run_request_read(request, name, &size);
     struct sim_scenario *scenario =
-        bytes != NULL ? input_parse(name, bytes, size, NULL, stderr) : NULL;
+        bytes != NULL ? input_parse(name, bytes, size, NULL) : NULL;
     char *path = NULL;
     if (scenario != NULL && make_folder(streams, folder)) {
         path = path_of(folder, bytes, size);
@@ -55,9 +53,7 @@ static char *save(struct sweep_streams *streams, const char *name,
             free(path);
             path = NULL;
         } else if (is_new) {
-            streams->paths = sim_grow(streams->paths, &streams->capacity,
-                                      streams->count + 1, sizeof(char *));
-            streams->paths[streams->count++] = sim_strdup(path);
+            arguments_add(&streams->paths, "%s", path);
         }
     }
     sim_scenario_free(scenario);
@@ -65,20 +61,19 @@ static char *save(struct sweep_streams *streams, const char *name,
     return path;
 }
 
-bool sweep_streams_save(struct sweep_streams *streams,
-                        struct scenario_files *files,
+bool sweep_streams_save(struct sweep_streams *streams, struct arguments *files,
                         const struct run_request *request)
 {
     for (size_t i = 0; i < files->count; i++) {
-        if (!scenario_files_is_stream(files->paths[i])) {
+        if (!scenario_files_is_stream(files->argv[i])) {
             continue;
         }
-        char *path = save(streams, files->paths[i], request);
+        char *path = save(streams, files->argv[i], request);
         if (path == NULL) {
             return false;
         }
-        free(files->paths[i]);
-        files->paths[i] = path;
+        free((char *)files->argv[i]);
+        files->argv[i] = path;
     }
     return true;
 }
@@ -86,15 +81,12 @@ bool sweep_streams_save(struct sweep_streams *streams,
 void sweep_streams_end(struct sweep_streams *streams, const char *folder,
                        bool keep)
 {
-    for (size_t i = 0; i < streams->count; i++) {
-        if (!keep) {
-            unlink(streams->paths[i]);
-        }
-        free(streams->paths[i]);
+    for (size_t i = 0; i < streams->paths.count && !keep; i++) {
+        unlink(streams->paths.argv[i]);
     }
     if (!keep && streams->made_folder) {
         rmdir(folder); /* unless there is something else in it by now */
     }
-    free(streams->paths);
+    arguments_free(&streams->paths);
     *streams = (struct sweep_streams){0};
 }

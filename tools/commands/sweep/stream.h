@@ -7,20 +7,19 @@
 
 #include <stdbool.h>
 
+#include "tools/cli/arguments.h"
 #include "tools/cli/scenario_files.h"
 #include "tools/run/request.h"
 
 /* All zero: nothing was saved. */
 struct sweep_streams {
-    char **paths; /* of files that were not there before */
-    size_t count, capacity;
+    struct arguments paths; /* of files that were not there before */
     bool made_folder;
 };
 
 /* Puts the path of a saved file in the place of each stream. False, after
  * saying so on stderr, if a scenario is not valid or cannot be saved. */
-bool sweep_streams_save(struct sweep_streams *streams,
-                        struct scenario_files *files,
+bool sweep_streams_save(struct sweep_streams *streams, struct arguments *files,
                         const struct run_request *request);
 
 /* Removes what was made, unless it is to be kept; and frees it. */

@@ -29,9 +29,8 @@ static char *ranges_text(const struct ranges *ranges, size_t most)
         }
     }
     if (ranges->count > most) {
-        size_t more = ranges->count - most;
-        sim_text_add(&text, " and %zu range%s more", more,
-                     more == 1 ? "" : "s");
+        sim_text_add(&text, " and %s more",
+                     sim_count(ranges->count - most, "range").text);
     }
     return text.bytes;
 }
@@ -109,8 +108,8 @@ void sweep_print_summary(const struct sweep_report *report,
         print_scenario(&report->scenarios[i], report->guided, out);
     }
     print_alike(report, summary, &alike, out);
-    fprintf(out, "%" PRIu64 " of %" PRIu64 " run%s as expected\n",
-            runs - failed, runs, runs == 1 ? "" : "s");
+    fprintf(out, "%" PRIu64 " of %s as expected\n", runs - failed,
+            sim_count(runs, "run").text);
     if (report->double_check > 0) {
         fprintf(out,
                 "%" PRIu64 " of them run twice and compared step by step\n",

@@ -3,13 +3,13 @@
 
 #include "tools/commands/sweep/sweep.h"
 
-#include <dirent.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
 #include "sim/base/hash.h"
 #include "sim/base/memory.h"
+#include "tools/cli/folder.h"
 #include "tools/failure/alike.h"
 #include "tools/failure/artifact.h"
 #include "tools/run/batches.h"
@@ -19,37 +19,23 @@ struct sweeper {
     struct plan plan;
     struct sweep *sweep;
     struct alike alike;
-    struct arguments before; /* paths of the files that were there, in order */
+    struct arguments before; /* names of the files that were there, in order */
     bool cannot_save;
 };
 
 /* --- the files of failures ------------------------------------------------ */
 
-static int compare_paths(const void *a, const void *b)
+static int compare_names(const void *a, const void *b)
 {
     return strcmp(*(char *const *)a, *(char *const *)b);
 }
 
-/* A directory that is not there is made with the first failure. */
-static struct arguments list_files(const char *directory)
-{
-    struct arguments paths = {0};
-    DIR *folder = opendir(directory);
-    if (folder != NULL) {
-        for (struct dirent *entry; (entry = readdir(folder)) != NULL;) {
-            arguments_add(&paths, "%s/%s", directory, entry->d_name);
-        }
-        closedir(folder);
-        qsort(paths.argv, paths.count, sizeof *paths.argv, compare_paths);
-    }
-    return paths;
-}
-
 static bool was_there(const struct sweeper *sweeper, const char *path)
 {
+    const char *name = strrchr(path, '/') + 1;
     return sweeper->before.count > 0 &&
-           bsearch(&path, sweeper->before.argv, sweeper->before.count,
-                   sizeof *sweeper->before.argv, compare_paths) != NULL;
+           bsearch(&name, sweeper->before.argv, sweeper->before.count,
+                   sizeof *sweeper->before.argv, compare_names) != NULL;
 }
 
 static void save(struct sweeper *sweeper, size_t item,
@@ -208,9 +194,9 @@ void sweep_run(struct sweep *sweep)
                                       .path = options->scenarios[i]};
         items[i].request.seeds.range = options->seeds;
     }
-    struct sweeper sweeper = {.plan = options->plan,
-                              .sweep = sweep,
-                              .before = list_files(options->request.failures)};
+    struct sweeper sweeper = {.plan = options->plan, .sweep = sweep};
+    /* A directory that is not there is made with the first failure. */
+    folder_list(options->request.failures, "", &sweeper.before);
     sweeper.plan.items = items;
     sweeper.plan.n_items = options->n_scenarios;
     sweeper.plan.take = take_batch;

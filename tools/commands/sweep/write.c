@@ -3,6 +3,7 @@
 
 #include "sim/base/json_write.h"
 #include "sim/simulation.h"
+#include "tools/cli/json_tree.h"
 #include "tools/commands/sweep/report.h"
 #include "tools/load/node.h"
 #include "tools/run/batches.h"
@@ -58,31 +59,15 @@ static void put_run(struct sim_json_writer *writer,
         sim_json_put_text(writer, "what", failure->id.what);
         sim_json_put_text(writer, "problem", failure->problem);
     }
-    if (failure_exactly(&failure->id)[0] != '\0') {
-        sim_json_put_text(writer, "kind", failure_exactly(&failure->id));
-    }
-    if (failure->id.rule[0] != '\0') {
-        sim_json_put_text(writer, "rule", failure->id.rule);
-    }
-    if (failure->detail[0] != '\0') {
-        sim_json_put_text(writer, "detail", failure->detail);
-    }
+    json_put_if_any(writer, "kind", failure_exactly(&failure->id));
+    json_put_if_any(writer, "rule", failure->id.rule);
+    json_put_if_any(writer, "detail", failure->detail);
     if (failure->hash[0] != '\0') {
         sim_json_put_text(writer, "hash", failure->hash);
         sim_json_put_number(writer, "steps", failure->steps);
     }
-    if (failure->last_steps[0] != '\0') {
-        sim_json_put_text(writer, "last_steps", failure->last_steps);
-    }
+    json_put_if_any(writer, "last_steps", failure->last_steps);
     sim_json_put_text(writer, "repeat", failure->repeat);
-}
-
-static void put_failure(struct sim_json_writer *writer,
-                        const struct sweep_failure *failure)
-{
-    sim_json_open_object(writer, NULL);
-    put_run(writer, failure);
-    sim_json_close_object(writer);
 }
 
 static void put_kept(struct sim_json_writer *writer,
@@ -143,7 +128,9 @@ static void put_scenario(struct sim_json_writer *writer,
     put_ranges(writer, "done", &scenario->done);
     sim_json_open_list(writer, "failures");
     for (size_t i = 0; i < scenario->n_failures; i++) {
-        put_failure(writer, &scenario->failures[i]);
+        sim_json_open_object(writer, NULL);
+        put_run(writer, &scenario->failures[i]);
+        sim_json_close_object(writer);
     }
     sim_json_close_list(writer);
     sim_json_open_list(writer, "batches");
