@@ -50,8 +50,8 @@ See scenarios/etcd/README.md.
   $ needs_etcd
   $ raftsim run ../scenarios/etcd/*.json --node etcd 2>&1 | tail -n 1
   12 of 12 scenarios as expected
-  $ run etcd/snapshot-ignored | unwrap | pick -o '2 answers, but its log has ended .{1,99} up to entry [0-9]+' | uniq
-  2 answers, but its log has ended with entry 61 of term 2 since 0.496687 s; it has been sent a snapshot up to entry 118
+  $ run etcd/snapshot-ignored | unwrap | pick -o '2 answers, but its log ends .{1,150} up to entry [0-9]+' | uniq
+  2 answers, but its log ends with entry 61 of term 2, and has not changed since 0.496687 s; leader 1 began to send node 2 a snapshot up to entry 118
   $ run etcd/dies/snapshot-unfinished | pick -o '^panic: unexpected error getting unapplied entries' | uniq
   panic: unexpected error getting unapplied entries
   [3]

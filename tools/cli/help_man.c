@@ -11,8 +11,8 @@
 /* Steps by which terms that belong to others are indented. */
 #define STEP 4u
 
-/* Lines of the source are broken at the first blank from here on. */
-#define WIDTH 50u
+/* Lines of the source are broken before a word that would end beyond this. */
+#define WIDTH 68u
 
 /* As roff reads it: no character steers it, and dashes can be copied. */
 static unsigned print_letter(char letter, FILE *out)
@@ -53,7 +53,7 @@ static void print_text(const char *text, FILE *out)
     unsigned column = 0;
     for (const char *at = text; *at != '\0'; at++) {
         bool ends = at > text && strchr(".:", at[-1]) != NULL;
-        if (*at == ' ' && (column > WIDTH || ends)) {
+        if (*at == ' ' && (column + strcspn(at + 1, " ") > WIDTH || ends)) {
             fputs(at[1] == '.' ? "\n\\&" : "\n", out);
             column = 0;
         } else {
