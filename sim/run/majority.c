@@ -132,10 +132,11 @@ bool sim_majority_works(const struct sim_cluster *cluster,
     struct sim_set damaged = sim_set_union(&disks, &clocks);
     struct sim_set usable = find_usable(cluster, &members->voters, &damaged);
     struct sim_set core = find_core(cluster, &usable);
-    bool is_robust =
-        raft->pre_vote && sim_cluster_can(cluster, SIM_FEATURE_PRE_VOTE) &&
-        (leader_stays || (raft->check_quorum &&
-                          sim_cluster_can(cluster, SIM_FEATURE_CHECK_QUORUM)));
+    bool steps_down = raft->check_quorum &&
+                      sim_cluster_can(cluster, SIM_FEATURE_CHECK_QUORUM);
+    bool is_robust = raft->pre_vote &&
+                     sim_cluster_can(cluster, SIM_FEATURE_PRE_VOTE) &&
+                     (leader_stays || steps_down);
     if (sim_configuration_is_joint(members) ||
         !sim_set_is_empty(&members->witnesses) ||
         !sim_set_has_majority(&core, &members->voters)) {
@@ -146,6 +147,12 @@ bool sim_majority_works(const struct sim_cluster *cluster,
             sim_set_has(&core, node) || !sim_cluster_runs(cluster, node) ||
             is_away(cluster, node, &core) ||
             (!sim_set_has(&damaged, node) && is_linked(cluster, node, &core));
+        bool keeps_clients = !steps_down && !sim_set_has(&core, node) &&
+                             sim_cluster_runs(cluster, node) &&
+                             cluster->machines[node].view.role == SIM_LEADER;
+        if (keeps_clients && !leader_stays) {
+            return false;
+        }
         if (!is_harmless && (!is_robust || sim_set_has(&disks, node) ||
                              (leader_stays && sim_set_has(&clocks, node)))) {
             return false;

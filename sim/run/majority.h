@@ -7,7 +7,9 @@
  * directions. One that still reaches some of them, or is reached by them, is no
  * excuse if all nodes have pre-vote, which keeps it from disturbing a leader,
  * and check quorum, which keeps it from leading in vain; but its disk has to
- * work, because a leader with a disk that hangs keeps its followers.
+ * work, because a leader with a disk that hangs keeps its followers. Without
+ * check quorum, even a leader that is cut off is an excuse: clients stay with
+ * it as long as it tells them that it is busy.
  *
  * Raft needs messages that are much faster than its election timeouts (paper,
  * 5.6). Where the scenario does not have them, nothing is said.

@@ -65,12 +65,18 @@ Test(served, only_a_majority_that_works_has_to_serve)
 {
     static const char *const list[] = {
         RUN(", 'faults': [{'at': '1s', 'crash': [1, 2], 'for': '20s'}]"),
+        /* Only the end of the run heals this. */
+        RUN(", 'faults': [{'at': '1s', 'isolate': 'all'}]"),
         RUN(", 'nodes': 5, 'faults': [{'at': '1s', 'mesh': [[1, 2], [2, 3], "
             "[3, 4], [4, 5]], 'for': '20s'}]"),
         /* The leader is heard, but hears nobody, and nothing makes it step
          * down. */
         RUN(", 'raft': {'check_quorum': false}, 'faults': [{'at': '1s', 'cut': "
             "{'from': 'rest', 'to': 'leader'}, 'for': '20s'}]"),
+        /* It keeps its clients too, by telling them that it is busy. */
+        RUN(", 'raft': {'check_quorum': false, 'max_pending_reads': 1},"
+            " 'workload': {'operations': {'read': 1}},"
+            " 'faults': [{'at': '1s', 'isolate': 'leader', 'for': '20s'}]"),
         /* A leader keeps its followers while its disk hangs. */
         RUN(", 'faults': [{'at': '1s', 'disk': {'nodes': 'leader', 'hangs': "
             "true}, 'for': '20s'}]"),
