@@ -815,3 +815,31 @@ Test(operator, nothing_is_wished_for_after_the_end)
                      "the leader postpones it");
     rig_free(rig);
 }
+
+/* The ruler takes any change, so its members show what was proposed. */
+Test(operator, at_once_proposes_the_goal_first_to_nodes_that_check_changes)
+{
+    struct sim_node_type trusting = ruler_node_type;
+    trusting.features &= ~(uint32_t)SIM_FEATURE_CHECKS_CHANGES;
+    const struct {
+        const struct sim_node_type *type;
+        unsigned refusals, changes;
+    } cases[] = {
+        {&ruler_node_type, 0, 1},
+        {&ruler_node_type, 1, 4}, /* then as learners, and one by one */
+        {&trusting, 0, 3},
+    };
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        struct rig *rig =
+            rig_new(STAGE ", 'faults': [{'at': '10ms', 'add': [4, 5],"
+                          " 'joint': false, 'at_once': true}]}",
+                    1, cases[i].type);
+        struct ruler_node *ruler = rig_ruler(rig, 1);
+        ruler->refuses_changes = cases[i].refusals;
+        ruler->reason = SIM_NEVER_SO;
+        rig_run_until(rig, 200 * MS);
+        cr_expect_eq(ruler->n_changes, cases[i].changes, "case %zu", i);
+        expect_members(&ruler->members, "1 2 4 5", "in the end");
+        rig_free(rig);
+    }
+}

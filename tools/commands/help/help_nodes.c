@@ -80,8 +80,8 @@ static const struct help_line declares[] = {
      "cannot do without it: snapshots, members, witnesses, transfer, reads, "
      "leases, priorities, joint_consensus, back_pressure. It is 'optional' if "
      "the scenario would only use it: pre_vote, check_quorum, and whatever "
-     "nemeses do. For the others (sessions, disk_errors, applies_durable), see "
-     "sim/node.h."},
+     "nemeses do. For the others (sessions, disk_errors, applies_durable, "
+     "checks_changes), see sim/node.h."},
     {"assumes",
      "What the library assumes; the simulator then guarantees it: links that "
      "keep the order of messages (see /network/fifo), a term and a vote that "
