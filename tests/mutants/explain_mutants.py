@@ -31,6 +31,8 @@ SCENARIOS = [
     "scenarios/swarm-minority.json",
     "scenarios/swarm-followers.json",
     "scenarios/swarm-transfers.json",
+    "scenarios/swarm-load.json",
+    "scenarios/swarm-timing.json",
 ]
 FOLDERS = [TOP / "scenarios", TOP / "tests/mutants"]
 SEEDS = "1..12000"  # of each scenario, at most
