@@ -14,7 +14,7 @@
 ## It refuses wrong options
 
   $ refused raftsim hunt
-  raftsim: hunt needs --mutants DIR and --build DIR
+  raftsim: hunt needs --mutants DIR or --draw N, and --build DIR
   $ refused loud_hunt s.json
   raftsim: hunt takes options only; scenarios are given with --scenario FILE
   $ refused loud_hunt

@@ -12,6 +12,7 @@
 #include "tools/cli/self.h"
 #include "tools/cli/shipped.h"
 #include "tools/commands/hunt/hunt.h"
+#include "tools/commands/hunt/mechanical.h"
 #include "tools/process/jobs_option.h"
 
 static const char *const usual_scenarios[] = {
@@ -19,8 +20,9 @@ static const char *const usual_scenarios[] = {
 
 struct command {
     struct hunt_options hunt;
-    const char *mutants, *build, *only, *output;
-    uint64_t starts, share_ppm;
+    const char *mutants, *build, *only, *output, *json;
+    uint64_t starts, share_ppm, draw, runs;
+    struct option_number seed;
     struct arguments scenarios; /* as typed */
 };
 
@@ -32,7 +34,25 @@ static const struct option_row options[] = {
      .offset = offsetof(struct command, mutants),
      .hint = HINT_DIRECTORY,
      .help = "Directory of the mutants: a patch NAME.patch for each, with a "
-             "header that describes the defect. Required."},
+             "header that describes the defect."},
+    {.name = "draw",
+     .value = "N",
+     .type = &option_count,
+     .offset = offsetof(struct command, draw),
+     .help = "Instead of --mutants: draw N mechanical mutants, and build them. "
+             "See MECHANICAL MUTANTS."},
+    {.name = "seed",
+     .value = "N",
+     .type = &option_number,
+     .offset = offsetof(struct command, seed),
+     .help = "Seed of the draw (default: 1)."},
+    {.name = "runs",
+     .value = "N",
+     .type = &option_count,
+     .offset = offsetof(struct command, runs),
+     .preset = "600",
+     .max = MECHANICAL_MAX_RUNS,
+     .help = "Runs for each mechanical mutant."},
     {.name = "build",
      .letter = 'b',
      .value = "DIR",
@@ -40,7 +60,7 @@ static const struct option_row options[] = {
      .offset = offsetof(struct command, build),
      .hint = HINT_DIRECTORY,
      .help = "Directory in which they were built, each as the command "
-             "raftsim-NAME. Required."},
+             "raftsim-NAME; or in which to build mechanical ones. Required."},
     {.name = "scenario",
      .letter = 's',
      .value = "FILE",
@@ -49,7 +69,8 @@ static const struct option_row options[] = {
      .hint = HINT_FILE,
      .help = "Scenario to hunt all mutants with; may be given several times "
              "(default: those that a mutant's header names, or else "
-             "scenarios/swarm.json and scenarios/swarm-leases.json)."},
+             "scenarios/swarm.json and scenarios/swarm-leases.json; for "
+             "mechanical mutants, all swarms)."},
     {.group = jobs_option, .offset = offsetof(struct command, hunt.workers)},
     {.name = "budget",
      .value = "TIME",
@@ -82,7 +103,8 @@ static const struct option_row options[] = {
      .value = "NAME,...",
      .type = &option_text,
      .offset = offsetof(struct command, only),
-     .help = "Hunt only these mutants."},
+     .help = "Hunt only these mutants. Without --mutants, they are mechanical "
+             "ones."},
     {.name = "control",
      .value = "FILE",
      .type = &option_text,
@@ -96,8 +118,52 @@ static const struct option_row options[] = {
      .offset = offsetof(struct command, output),
      .hint = HINT_FILE,
      .help = "Also write the tables to FILE, as Markdown."},
+    {.name = "json",
+     .value = "FILE",
+     .type = &option_text,
+     .offset = offsetof(struct command, json),
+     .hint = HINT_FILE,
+     .help = "Also write the results of mechanical mutants to FILE, as JSON."},
     {0},
 };
+
+/* Whether the number in this field is not its option's default. */
+static bool is_changed(const struct command *command, const uint64_t *field)
+{
+    const struct option_row *row = options;
+    uint64_t preset = 0;
+    while ((const char *)command + row->offset != (const char *)field) {
+        row++;
+    }
+    row->type->read(row, row->preset, &preset);
+    return *field != preset;
+}
+
+/* Each kind of mutants has options that the other cannot obey. */
+static const char *problem_of_kind(const struct command *command)
+{
+    const struct hunt_options *hunt = &command->hunt;
+    if (command->mutants != NULL &&
+        (command->draw > 0 || command->json != NULL ||
+         is_changed(command, &command->runs))) {
+        return "--draw, --runs and --json are for mechanical mutants; leave "
+               "out "
+               "--mutants";
+    }
+    if (command->seed.given && command->draw == 0) {
+        return "--seed is that of a draw; add --draw N";
+    }
+    if (command->mutants == NULL &&
+        (hunt->once || hunt->control != NULL || hunt->request.guided ||
+         is_changed(command, &hunt->budget_us) ||
+         is_changed(command, &command->starts) ||
+         is_changed(command, &command->share_ppm))) {
+        return "--budget, --starts, --share, --once, --guided and --control "
+               "need --mutants DIR; a mechanical mutant has one trial of "
+               "--runs N";
+    }
+    return NULL;
+}
 
 /* Why the command line cannot be done; NULL if it can. */
 static const char *problem_of(const struct command_line *line)
@@ -113,16 +179,40 @@ static const char *problem_of(const struct command_line *line)
         return "hunt takes options only; scenarios are given with --scenario "
                "FILE";
     }
-    if (command->mutants == NULL || command->build == NULL) {
-        return "hunt needs --mutants DIR and --build DIR";
+    if (command->build == NULL ||
+        (command->mutants == NULL && command->draw == 0 &&
+         command->only == NULL)) {
+        return "hunt needs --mutants DIR or --draw N, and --build DIR";
     }
-    return NULL;
+    return problem_of_kind(command);
+}
+
+static void add_swarm(const char *name, void *paths)
+{
+    if (strncmp(name, "swarm", strlen("swarm")) == 0) {
+        char *folder = shipped_folder();
+        arguments_add(paths, "%s/%s.json", folder, name);
+        free(folder);
+    }
+}
+
+static int compare_paths(const void *a, const void *b)
+{
+    return strcmp(*(const char *const *)a, *(const char *const *)b);
 }
 
 /* The paths of the general scenarios; to be freed. */
-static struct arguments find_scenarios(const struct arguments *given)
+static struct arguments find_scenarios(const struct command *command)
 {
+    const struct arguments *given = &command->scenarios;
     struct arguments paths = {0};
+    if (given->count == 0 && command->mutants == NULL) {
+        shipped_each_name(add_swarm, &paths);
+    }
+    if (paths.count > 0) {
+        qsort(paths.argv, paths.count, sizeof(const char *), compare_paths);
+        return paths;
+    }
     const char *const *name = given->count > 0 ? given->argv : usual_scenarios;
     for (; *name != NULL; name++) {
         char *path = shipped_find(*name);
@@ -139,14 +229,8 @@ static uint32_t enough_starts(const struct command *command)
     return enough < 1 || command->hunt.once ? 1 : (uint32_t)enough;
 }
 
-static enum exit_code judge(const struct hunt *hunt, uint32_t enough)
+static bool is_as_expected(const struct hunt *hunt, uint32_t enough)
 {
-    if (hunt->end == DRIVER_INTERRUPTED) {
-        return EXIT_INTERRUPTED;
-    }
-    if (hunt->end == DRIVER_GIVEN_UP) {
-        return EXIT_BAD_INPUT;
-    }
     bool good = hunt_false_alarms(hunt) == 0;
     for (size_t m = 0; m < hunt->corpus->count; m++) {
         good = good && (hunt->corpus->mutants[m].escapes != NULL ||
@@ -155,12 +239,30 @@ static enum exit_code judge(const struct hunt *hunt, uint32_t enough)
     for (uint32_t k = 0; k < hunt->n_controls; k++) {
         good = good && hunt->controls[k].over == hunt->controls[k].begun;
     }
-    return good ? EXIT_AS_EXPECTED : EXIT_UNEXPECTED;
+    return good;
+}
+
+/* The results of either kind of hunt. */
+struct results {
+    enum driver_end end;
+    const struct hunt *hunt; /* or else: */
+    const struct mechanical *mechanical;
+};
+
+static void print_results(const struct command *command,
+                          const struct results *results, bool markdown,
+                          FILE *out)
+{
+    if (results->hunt != NULL) {
+        hunt_print(results->hunt, enough_starts(command), markdown, out);
+    } else {
+        mechanical_print(results->mechanical, markdown, out);
+    }
 }
 
 /* The file can be made again, and compared: nothing in it tells when. */
-static bool write_file(const struct command *command, const struct hunt *hunt,
-                       char **words)
+static bool write_page(const struct command *command,
+                       const struct results *results, char **words)
 {
     char *text = NULL;
     size_t size = 0;
@@ -172,10 +274,10 @@ static bool write_file(const struct command *command, const struct hunt *hunt,
             fprintf(file, " %s", *words);
         }
         fprintf(file, "\n\nraftsim %s%s\n\n", RAFTSIM_VERSION,
-                hunt->end == DRIVER_INTERRUPTED ? ", interrupted: incomplete"
-                : hunt->end == DRIVER_GIVEN_UP  ? ", given up: incomplete"
-                                                : "");
-        hunt_print(hunt, enough_starts(command), true, file);
+                results->end == DRIVER_INTERRUPTED ? ", interrupted: incomplete"
+                : results->end == DRIVER_GIVEN_UP  ? ", given up: incomplete"
+                                                   : "");
+        print_results(command, results, true, file);
         good = fclose(file) == 0;
     }
     if (!good) {
@@ -186,33 +288,90 @@ static bool write_file(const struct command *command, const struct hunt *hunt,
     return good;
 }
 
-/* A hunt may take hours, so that its table has a place to go is seen before. */
-static bool can_write(const struct command *command)
+static bool write_json(const char *path, const struct mechanical *hunt)
 {
-    return command->output == NULL ||
-           (output_may_replace("--output", command->output, FILE_HUNT) &&
-            atomic_file_probe(command->output));
+    struct sim_text text = {0};
+    char *json = mechanical_json(hunt);
+    sim_text_add(&text, "%s\n", json);
+    bool good = atomic_file_write(path, text.bytes, text.size);
+    free(text.bytes);
+    free(json);
+    return good;
 }
 
-static enum exit_code go_hunting(struct command *command,
-                                 const struct corpus *corpus, char **words)
+/* Prints and writes the results. `is_good`: they are as they should be. */
+static enum exit_code finish(const struct command_line *line,
+                             const struct results *results, bool is_good)
 {
-    struct hunt hunt;
-    enum exit_code code = EXIT_BAD_INPUT;
-    if (hunt_init(&hunt, &command->hunt, corpus) && can_write(command)) {
-        hunt_run(&hunt);
-        code = judge(&hunt, enough_starts(command));
-        if (hunt.end != DRIVER_DONE) {
-            printf("%s: these are the results so far\n\n",
-                   hunt.end == DRIVER_INTERRUPTED ? "INTERRUPTED" : "GIVEN UP");
-        }
-        hunt_print(&hunt, enough_starts(command), false, stdout);
-        if (command->output != NULL && !write_file(command, &hunt, words) &&
-            code < EXIT_BAD_INPUT) {
-            code = EXIT_BAD_INPUT;
-        }
+    const struct command *command = line->values;
+    if (results->end != DRIVER_DONE) {
+        printf("%s: these are the results so far\n\n",
+               results->end == DRIVER_INTERRUPTED ? "INTERRUPTED" : "GIVEN UP");
     }
-    hunt_free(&hunt);
+    print_results(command, results, false, stdout);
+    bool has_page =
+        command->output == NULL || write_page(command, results, line->words);
+    bool has_json =
+        command->json == NULL || write_json(command->json, results->mechanical);
+    if (results->end == DRIVER_INTERRUPTED) {
+        return EXIT_INTERRUPTED;
+    }
+    if (results->end == DRIVER_GIVEN_UP || !has_page || !has_json) {
+        return EXIT_BAD_INPUT;
+    }
+    return is_good ? EXIT_AS_EXPECTED : EXIT_UNEXPECTED;
+}
+
+/* A hunt may take hours, so that its table has a place to go is seen before. */
+static bool can_write(const char *option, const char *path)
+{
+    return path == NULL || (output_may_replace(option, path, FILE_HUNT) &&
+                            atomic_file_probe(path));
+}
+
+static enum exit_code hunt_corpus(const struct command_line *line)
+{
+    const struct command *command = line->values;
+    struct corpus corpus = {0};
+    enum exit_code code = EXIT_BAD_INPUT;
+    if (corpus_load(&corpus, command->mutants, command->build, command->only)) {
+        struct hunt hunt;
+        if (hunt_init(&hunt, &command->hunt, &corpus) &&
+            can_write("--output", command->output)) {
+            hunt_run(&hunt);
+            code = finish(line, &(struct results){hunt.end, &hunt, NULL},
+                          is_as_expected(&hunt, enough_starts(command)));
+        }
+        hunt_free(&hunt);
+    }
+    corpus_free(&corpus);
+    return code;
+}
+
+static enum exit_code hunt_mechanical(const struct command_line *line)
+{
+    const struct command *command = line->values;
+    const struct mechanical_options wanted = {
+        .build = command->build,
+        .count = command->draw,
+        .seed = command->seed.given ? command->seed.value : 1,
+        .only = command->only,
+        .runs = command->runs,
+        .executable = command->hunt.control,
+        .scenarios = command->hunt.scenarios,
+        .n_scenarios = command->hunt.n_scenarios,
+        .workers = command->hunt.workers,
+        .request = command->hunt.request,
+    };
+    struct mechanical hunt = {0};
+    enum exit_code code = EXIT_BAD_INPUT;
+    if (can_write("--output", command->output) &&
+        can_write("--json", command->json) && mechanical_init(&hunt, &wanted)) {
+        mechanical_run(&hunt);
+        code = finish(line, &(struct results){hunt.end, NULL, &hunt},
+                      hunt.control.result == MECHANICAL_NO_EFFECT);
+    }
+    mechanical_free(&hunt);
     return code;
 }
 
@@ -220,13 +379,11 @@ static enum exit_code cmd_hunt(const struct command_line *line)
 {
     struct command *command = line->values;
     struct hunt_options *hunt = &command->hunt;
-    struct corpus corpus = {0};
-    enum exit_code code = EXIT_BAD_INPUT;
     if (problem_of(line) != NULL) {
         options_complain("hunt", problem_of(line));
-        return code;
+        return EXIT_BAD_INPUT;
     }
-    struct arguments scenarios = find_scenarios(&command->scenarios);
+    struct arguments scenarios = find_scenarios(command);
     char *self = self_path(line->program);
     hunt->scenarios = scenarios.argv;
     hunt->n_scenarios = (uint32_t)scenarios.count;
@@ -235,10 +392,8 @@ static enum exit_code cmd_hunt(const struct command_line *line)
     if (hunt->control == NULL) {
         hunt->control = self != NULL ? self : line->program;
     }
-    if (corpus_load(&corpus, command->mutants, command->build, command->only)) {
-        code = go_hunting(command, &corpus, line->words);
-    }
-    corpus_free(&corpus);
+    enum exit_code code =
+        command->mutants != NULL ? hunt_corpus(line) : hunt_mechanical(line);
     free(self);
     arguments_free(&scenarios);
     return code;
@@ -251,7 +406,7 @@ const struct help_topic help_hunt = {
     .chapter = '1',
     .purpose = "measure how fast raftsim finds known defects (mutants)",
     .run = cmd_hunt,
-    .usage = "--mutants DIR --build DIR",
+    .usage = "--mutants DIR | --draw N --build DIR",
     .options = options,
     .size = sizeof(struct command),
     .sections = hunt_page,

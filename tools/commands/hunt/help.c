@@ -74,6 +74,40 @@ static const struct help_line output[] = {
     {NULL, NULL},
 };
 
+static const struct help_line mechanical[] = {
+    {NULL,
+     "Scenarios and checks can be tuned to known defects. A mechanical mutant "
+     "is one of some thousand changes of raft/, drawn by a seed: an operator "
+     "becomes its neighbour or opposite, 'true' and 'false' are swapped, the "
+     "condition of an 'if' holds always or never, or a statement or a '!' is "
+     "dropped. Assertions are not changed, and stay on. The same sources and "
+     "seed give the same draw on every machine."},
+    {NULL,
+     "Its name is FILE-LINE-COLUMN-CHANGE. It is built into the directory of "
+     "--build as NAME.so, for --node, with the change in NAME.patch. That "
+     "takes the checkout that this command was built from, Python and a C "
+     "compiler: cc, or what CC and CFLAGS say."},
+    {NULL,
+     "The control, control.so, has no change, and has to pass all runs first. "
+     "Then each mutant makes the same runs, from seed 1 on, until one fails:"},
+    {"found by a check",
+     "A run failed. The table names the check and the run."},
+    {"crashed or hung",
+     "It is found too, but by an assertion, a signal, or a run that took 20 "
+     "times as long as the longest of the control, and at least 5 s."},
+    {"changed runs unnoticed",
+     "All runs passed, but some had another hash than with the control; the "
+     "table names the first. The change is harmless, or a check is missing."},
+    {"changed nothing",
+     "All runs had the control's hashes. The change has no effect, or no "
+     "scenario reaches it."},
+    {"did not build", "The changed file does not compile."},
+    {NULL,
+     "This is a measurement: mutants that are not found do not change the "
+     "exit status."},
+    {NULL, NULL},
+};
+
 static const struct help_line exit_status[] = {
     {"0", "Every mutant was found in its share of trials, except those with "
           "'escapes:' in their header, and the control is clean."},
@@ -95,15 +129,16 @@ static const struct help_line examples[] = {
     {NULL, "Hunt two of them, in a few seconds:"},
     {"raftsim hunt -m tests/mutants -b build/tests/mutants \\", NULL},
     {"    --only vote-twice,no-step-down --starts 3 --budget 5s", NULL},
+    {NULL, "Measure a draw of mechanical mutants, then build and hunt one of "
+           "them alone:"},
+    {"raftsim hunt --draw 200 --seed 7 --rules --build build/drawn", NULL},
+    {"raftsim hunt --only NAME --rules --build build/drawn", NULL},
     {NULL, NULL},
 };
 
 const struct help_section hunt_page[] = {
-    {"DESCRIPTION", description},
-    {"MUTANTS", mutants},
-    {"OUTPUT", output},
-    {"EXIT STATUS", exit_status},
-    {"ENVIRONMENT", help_environment},
-    {"IN A CHECKOUT", examples},
-    {NULL, NULL},
+    {"DESCRIPTION", description}, {"MUTANTS", mutants},
+    {"OUTPUT", output},           {"MECHANICAL MUTANTS", mechanical},
+    {"EXIT STATUS", exit_status}, {"ENVIRONMENT", help_environment},
+    {"IN A CHECKOUT", examples},  {NULL, NULL},
 };

@@ -8,6 +8,8 @@ command_sources += files(
   'help.c',
   'hunt.c',
   'jobs.c',
+  'mechanical.c',
+  'mechanical_report.c',
   'scenarios.c',
   'summary.c',
   'table.c',

@@ -1,0 +1,159 @@
+"""The mechanical changes of a C file: one operator, condition or statement each.
+
+Only the bodies of functions change, and no assertion. The file is read as tokens,
+not parsed. That is enough for the layout of this project, in which a binary operator
+has a space on both sides and each branch has braces."""
+
+import hashlib
+import re
+from collections.abc import Iterator
+from dataclasses import dataclass
+
+TOKEN = re.compile(
+    r"""(?P<skipped> /\*.*?\*/ | //[^\n]* | ^[ \t]*\#(?:\\\n|[^\n])* )
+      | "(?:\\.|[^"\\])*" | '(?:\\.|[^'\\])*' | \w+
+      | -> | \+\+ | -- | && | \|\| | <<=? | >>=? | [-+*/%&|^<>=!]= | \S""",
+    re.VERBOSE | re.DOTALL | re.MULTILINE,
+)
+
+# A token, what it becomes, and the word for that in the name of the mutant.
+BINARY = {
+    "<": ("<=", "le"),
+    "<=": ("<", "lt"),
+    ">": (">=", "ge"),
+    ">=": (">", "gt"),
+    "==": ("!=", "ne"),
+    "!=": ("==", "eq"),
+    "&&": ("||", "or"),
+    "||": ("&&", "and"),
+    "+": ("-", "minus"),
+    "-": ("+", "plus"),
+    "+=": ("-=", "minus"),
+    "-=": ("+=", "plus"),
+    "*": ("/", "divide"),
+    "/": ("*", "times"),
+    "&": ("|", "or"),
+    "|": ("&", "and"),
+}
+ANYWHERE = {
+    "++": ("--", "minus"),
+    "--": ("++", "plus"),
+    "!": ("", "drop"),
+    "true": ("false", "false"),
+    "false": ("true", "true"),
+}
+ASSERTIONS = {"assert", "_Static_assert", "static_assert"}
+JUMPS = {"return", "break", "continue"}
+KEYWORDS = JUMPS | {"if", "else", "for", "while", "do", "switch", "case", "default"}
+CLOSING = {"(": ")", "[": "]", "{": "}"}
+
+
+@dataclass(frozen=True)
+class Change:
+    file: str  # "election.c"
+    function: str
+    line: int
+    column: int
+    start: int  # of the characters that are replaced
+    old: str
+    new: str
+    word: str
+
+    @property
+    def name(self) -> str:
+        return f"{self.file}-{self.line}-{self.column}-{self.word}"
+
+    def apply(self, text: str) -> str:
+        """All lines keep their numbers."""
+        new = self.new + "\n" * self.old.count("\n")
+        return text[:self.start] + new + text[self.start + len(self.old):]
+
+
+class Source:
+    def __init__(self, file: str, text: str) -> None:
+        self.file = file
+        self.text = text
+        self.tokens = [m for m in TOKEN.finditer(text) if not m["skipped"]]
+        self.words = [m[0] for m in self.tokens]
+
+    def changes(self) -> Iterator[Change]:
+        at = 0
+        function = ""
+        while at < len(self.words):
+            if self.words[at] == "(":
+                function = self.words[at - 1]
+                at = self.partner(at)
+            elif self.words[at] == "{" and self.words[at - 1] == ")":
+                end = self.partner(at)
+                yield from self.in_body(function, at + 1, end)
+                at = end
+            at += 1
+
+    def in_body(self, function: str, at: int, end: int) -> Iterator[Change]:
+        while at < end:
+            if self.words[at] in ASSERTIONS:
+                at = self.partner(at + 1)
+            for first, last, new, word in self.edits(at):
+                start, stop = self.tokens[first].start(), self.tokens[last].end()
+                line = self.text.count("\n", 0, start) + 1
+                column = start - self.text.rfind("\n", 0, start)
+                old = self.text[start:stop]
+                yield Change(self.file, function, line, column, start, old, new, word)
+            at += 1
+
+    def edits(self, at: int) -> Iterator[tuple[int, int, str, str]]:
+        """At a token: the first and last one to replace, by what, and the word."""
+        word = self.words[at]
+        token = self.tokens[at]
+        if word in ANYWHERE:
+            yield (at, at, *ANYWHERE[word])
+        elif word in BINARY:
+            if (self.text[token.start() - 1] + self.text[token.end()]).isspace():
+                yield (at, at, *BINARY[word])
+        elif word == "if":
+            last = self.partner(at + 1) - 1
+            yield at + 2, last, "1", "always"
+            yield at + 2, last, "0", "never"
+        semicolon = self.end_of_statement(at)
+        if semicolon is not None:
+            yield at, semicolon - 1, "", "drop"
+
+    def end_of_statement(self, at: int) -> int | None:
+        """Of one that begins here, and without which the function is still C: a
+        call, an assignment, or a jump without a value."""
+        word, following = self.words[at], self.words[at + 1]
+        start = self.tokens[at].start()
+        begins_line = self.text[self.text.rfind("\n", 0, start):start].isspace()
+        if not begins_line or self.words[at - 1] not in (";", "{", "}", ":"):
+            return None
+        if word in JUMPS and following == ";":
+            return at + 1
+        declares = word.isidentifier() and (following.isidentifier() or following == "*")
+        if word in KEYWORDS or declares or not (word.isidentifier() or word in "*("):
+            return None
+        acts = following == "("
+        while self.words[at] != ";":
+            if self.words[at] in CLOSING.values():
+                return None  # it was a part of an initializer, or of the head of a loop
+            acts = acts or bool(re.fullmatch(r"([-+*/%&|^]|<<|>>)?=|\+\+|--",
+                                             self.words[at]))
+            at = (self.partner(at) if self.words[at] in CLOSING else at) + 1
+        return at if acts else None
+
+    def partner(self, at: int) -> int:
+        """The bracket that closes this one."""
+        opening, depth = self.words[at], 1
+        while depth > 0:
+            at += 1
+            depth += {opening: 1, CLOSING[opening]: -1}.get(self.words[at], 0)
+        return at
+
+
+def draw(changes: list[Change], count: int, seed: int) -> list[Change]:
+    """In their order. The same on every machine and with every Python; a larger
+    draw of a seed contains the smaller ones."""
+    def rank(change: Change) -> bytes:
+        return hashlib.sha256(f"{seed} {change.name}".encode()).digest()
+
+    drawn = set(sorted(changes, key=rank)[:count])
+    return [change for change in changes if change in drawn]
