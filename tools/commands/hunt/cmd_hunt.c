@@ -187,18 +187,19 @@ static const char *problem_of(const struct command_line *line)
     return problem_of_kind(command);
 }
 
-static void add_swarm(const char *name, void *paths)
+static void add_swarms(struct arguments *paths)
 {
-    if (strncmp(name, "swarm", strlen("swarm")) == 0) {
-        char *folder = shipped_folder();
-        arguments_add(paths, "%s/%s.json", folder, name);
-        free(folder);
+    struct arguments names = shipped_names();
+    for (size_t i = 0; i < names.count; i++) {
+        if (strncmp(names.argv[i], "swarm", strlen("swarm")) == 0) {
+            char *operand = sim_format("scenarios/%s.json", names.argv[i]);
+            char *path = shipped_find(operand);
+            arguments_add(paths, "%s", path);
+            free(path);
+            free(operand);
+        }
     }
-}
-
-static int compare_paths(const void *a, const void *b)
-{
-    return strcmp(*(const char *const *)a, *(const char *const *)b);
+    arguments_free(&names);
 }
 
 /* The paths of the general scenarios; to be freed. */
@@ -207,10 +208,9 @@ static struct arguments find_scenarios(const struct command *command)
     const struct arguments *given = &command->scenarios;
     struct arguments paths = {0};
     if (given->count == 0 && command->mutants == NULL) {
-        shipped_each_name(add_swarm, &paths);
+        add_swarms(&paths);
     }
     if (paths.count > 0) {
-        qsort(paths.argv, paths.count, sizeof(const char *), compare_paths);
         return paths;
     }
     const char *const *name = given->count > 0 ? given->argv : usual_scenarios;
@@ -290,11 +290,10 @@ static bool write_page(const struct command *command,
 
 static bool write_json(const char *path, const struct mechanical *hunt)
 {
-    struct sim_text text = {0};
     char *json = mechanical_json(hunt);
-    sim_text_add(&text, "%s\n", json);
-    bool good = atomic_file_write(path, text.bytes, text.size);
-    free(text.bytes);
+    char *line = sim_format("%s\n", json);
+    bool good = atomic_file_write(path, line, strlen(line));
+    free(line);
     free(json);
     return good;
 }

@@ -9,7 +9,6 @@
 
 #include "sim/base/memory.h"
 #include "tools/cli/self.h"
-#include "tools/cli/shipped.h"
 #include "tools/cli/wall_clock.h"
 #include "tools/commands/hunt/internal.h"
 
@@ -24,11 +23,12 @@
 static struct arguments builder_words(const struct mechanical_options *options)
 {
     struct arguments words = {0};
-    char *scenarios = shipped_folder();
+    char *script =
+        self_beside("raftsim-scenarios/../tools/commands/hunt/build.py");
     char *archive = self_beside("../sim/libraftsim.a");
     arguments_add(&words, "python3");
     arguments_add(&words, "-B"); /* leaves nothing in the checkout */
-    arguments_add(&words, "%s/../tools/commands/hunt/build.py", scenarios);
+    arguments_add(&words, "%s", script);
     arguments_add(&words, "--jobs=%" PRIu32, options->workers);
     if (options->count > 0) {
         arguments_add(&words, "--draw=%" PRIu64, options->count);
@@ -41,7 +41,7 @@ static struct arguments builder_words(const struct mechanical_options *options)
     arguments_add(&words, "%s", archive);
     arguments_add(&words, "%s", options->build);
     free(archive);
-    free(scenarios);
+    free(script);
     return words;
 }
 
@@ -74,12 +74,11 @@ static cJSON *call_builder(const struct arguments *words)
 static void init_mutant(struct mechanical_mutant *mutant,
                         struct mechanical *hunt, const cJSON *change)
 {
-    struct sim_text path = {0};
-    sim_text_add(&path, "%s/%s.so", hunt->options.build,
-                 change != NULL ? json_text_or_empty(change, "name")
-                                : "control");
+    char *path = sim_format("%s/%s.so", hunt->options.build,
+                            change != NULL ? json_text_or_empty(change, "name")
+                                           : "control");
     *mutant = (struct mechanical_mutant){
-        .hunt = hunt, .change = change, .path = path.bytes};
+        .hunt = hunt, .change = change, .path = path};
     if (cJSON_IsFalse(json_member(change, "built"))) {
         mutant->result = MECHANICAL_NOT_BUILT;
     }
