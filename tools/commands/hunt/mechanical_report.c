@@ -40,36 +40,41 @@ static char *command_of(const struct mechanical_mutant *mutant)
 
 /* --- for people ----------------------------------------------------------- */
 
+static void add_change(struct grid *grid, const cJSON *change, bool markdown)
+{
+    const char *old = json_text_or_empty(change, "old");
+    const char *new = json_text_or_empty(change, "new");
+    const char *rest = strlen(old) > CODE_WIDTH ? "..." : "";
+    const char *quote = markdown ? "`" : "";
+    if (new[0] == '\0') {
+        grid_add(grid, "without %s%.*s%s%s", quote, CODE_WIDTH, old, rest,
+                 quote);
+    } else {
+        grid_add(grid, "%s%.*s%s%s becomes %s%s%s", quote, CODE_WIDTH, old,
+                 rest, quote, quote, new, quote);
+    }
+}
+
 static void add_row(struct grid *grid, const struct mechanical_mutant *mutant,
                     bool markdown)
 {
-    const char *old = json_text_or_empty(mutant->change, "old");
-    const char *new = json_text_or_empty(mutant->change, "new");
-    const char *quote = markdown ? "`" : "";
-    char cell[256];
-    grid_add(grid, json_text_or_empty(mutant->change, "name"));
-    snprintf(cell, sizeof cell, "%s%s%.*s%s%s%s%s%s%s",
-             new[0] == '\0' ? "without " : "", quote, CODE_WIDTH, old,
-             strlen(old) > CODE_WIDTH ? "..." : "", quote,
-             new[0] == '\0' ? "" : " becomes ", new[0] == '\0' ? "" : quote,
-             new, new[0] == '\0' ? "" : quote);
-    grid_add(grid, cell);
+    grid_add(grid, "%s", json_text_or_empty(mutant->change, "name"));
+    add_change(grid, mutant->change, markdown);
     if (mutant->result == MECHANICAL_UNNOTICED) {
-        snprintf(cell, sizeof cell, "unnoticed: changed %" PRIu64 " run%s",
+        grid_add(grid, "unnoticed: changed %" PRIu64 " run%s",
                  mutant->n_changed, mutant->n_changed == 1 ? "" : "s");
     } else if (mutant->found_by[0] != '\0') {
-        snprintf(cell, sizeof cell, "found: %s", mutant->found_by);
+        grid_add(grid, "found: %s", mutant->found_by);
     } else {
-        snprintf(cell, sizeof cell, "%s", results[mutant->result].words);
+        grid_add(grid, "%s", results[mutant->result].words);
     }
-    grid_add(grid, cell);
-    cell[0] = '\0';
-    if (mutant->scenario != NULL) {
-        const char *slash = strrchr(mutant->scenario, '/');
-        snprintf(cell, sizeof cell, "%s, seed %" PRIu64,
-                 slash != NULL ? slash + 1 : mutant->scenario, mutant->seed);
+    if (mutant->scenario == NULL) {
+        grid_add(grid, "%s", "");
+        return;
     }
-    grid_add(grid, cell);
+    const char *slash = strrchr(mutant->scenario, '/');
+    grid_add(grid, "%s, seed %" PRIu64,
+             slash != NULL ? slash + 1 : mutant->scenario, mutant->seed);
 }
 
 static void print_totals(const struct mechanical *hunt, bool markdown,
@@ -78,11 +83,9 @@ static void print_totals(const struct mechanical *hunt, bool markdown,
     static const char *const heads[] = {"result", ">mutants"};
     struct grid *grid = grid_new(heads, sizeof heads / sizeof heads[0]);
     for (size_t result = 0; result < MECHANICAL_RESULTS; result++) {
-        char cell[32];
         if (result != MECHANICAL_UNDECIDED || count(hunt, result) > 0) {
-            snprintf(cell, sizeof cell, "%zu", count(hunt, result));
-            grid_add(grid, results[result].words);
-            grid_add(grid, cell);
+            grid_add(grid, "%s", results[result].words);
+            grid_add(grid, "%zu", count(hunt, result));
         }
     }
     grid_finish(grid, markdown, out);
