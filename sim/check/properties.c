@@ -81,6 +81,7 @@ static const struct {
                  const struct sim_observation *);
     uint32_t
         outputs; /* only steps with one of these (sim_output_bit()); 0: all */
+    bool is_promise;
 } properties[] = {
     [SIM_ELECTION_SAFETY] =
         {"election_safety", "Election Safety (paper, Figure 3)",
@@ -174,8 +175,13 @@ static const struct {
         {"progress", "Progress when all is well (paper, 5.6)",
          "When no fault is active, a leader is elected, a new entry is "
          "committed and all members apply it, and no change of members stays "
-         "unfinished, within the stated time.",
+         "unfinished, within the stated time. With \"keeps_promises\", every "
+         "request is answered and every feature works, too.",
          .hidden = NULL},
+    {"settings_obeyed", "Settings Obeyed (with \"keeps_promises\")",
+     "A server obeys each setting that its implementation promises to obey, "
+     "such as pre-vote, catch-up and the limits on messages.",
+     .is_promise = true},
 };
 
 #define COUNT (sizeof properties / sizeof *properties)
@@ -203,6 +209,12 @@ const char *sim_property_text(enum sim_property property)
 {
     assert((unsigned)property < COUNT);
     return properties[property].text;
+}
+
+bool sim_property_is_promise(enum sim_property property)
+{
+    assert((unsigned)property < COUNT);
+    return properties[property].is_promise;
 }
 
 const char *sim_property_hidden(enum sim_property property,

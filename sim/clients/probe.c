@@ -3,6 +3,7 @@
 #include <assert.h>
 
 #include "sim/clients/internal.h"
+#include "sim/clients/probe.h"
 #include "sim/model/kv.h"
 
 static struct client *probe_of(const struct sim_clients *clients)
@@ -10,9 +11,10 @@ static struct client *probe_of(const struct sim_clients *clients)
     return &clients->items[clients->workload.clients];
 }
 
-void sim_clients_probe_ask(struct sim_clients *clients, uint64_t now_us,
-                           enum sim_probe_request request,
-                           struct sim_client_action *action)
+/* `node`: that is asked first; SIM_NONE: as usual. */
+static void ask(struct sim_clients *clients, uint64_t now_us,
+                enum sim_probe_request request, uint32_t node,
+                struct sim_client_action *action)
 {
     static const enum sim_operation operations[] = {
         [SIM_PROBE_WRITE] = SIM_OPERATION_SET,
@@ -29,7 +31,31 @@ void sim_clients_probe_ask(struct sim_clients *clients, uint64_t now_us,
         clients__begin(clients, number, now_us, operations[request],
                        SIM_PROBE_KEY, "");
     }
+    if (node != SIM_NONE) {
+        probe_of(clients)->node = node;
+    }
     clients__ask_first(clients, probe_of(clients), now_us, action);
+}
+
+void sim_clients_probe_ask(struct sim_clients *clients, uint64_t now_us,
+                           enum sim_probe_request request,
+                           struct sim_client_action *action)
+{
+    ask(clients, now_us, request, SIM_NONE, action);
+}
+
+void sim_clients_probe_once(struct sim_clients *clients, uint64_t now_us,
+                            enum sim_probe_request request, uint32_t node,
+                            struct sim_client_action *action)
+{
+    probe_of(clients)->asks_once = true;
+    probe_of(clients)->was_refused = false;
+    ask(clients, now_us, request, node, action);
+}
+
+bool sim_clients_probe_was_refused(const struct sim_clients *clients)
+{
+    return probe_of(clients)->was_refused;
 }
 
 bool sim_clients_probe_has_session(const struct sim_clients *clients)

@@ -5,11 +5,9 @@
 #include <stdio.h>
 
 struct sim_last_requests sim_last_requests_new(struct sim_cluster *cluster,
-                                               struct sim_clients *clients,
-                                               const struct sim_faults *faults)
+                                               struct sim_clients *clients)
 {
-    return (struct sim_last_requests){
-        .cluster = cluster, .clients = clients, .faults = faults};
+    return (struct sim_last_requests){.cluster = cluster, .clients = clients};
 }
 
 static bool is_offered(const struct sim_cluster *cluster,
@@ -67,25 +65,12 @@ static void ask(struct sim_last_requests *last, enum sim_probe_request request)
 
 void sim_last_requests_begin(struct sim_last_requests *last)
 {
-    struct sim_cluster *cluster = last->cluster;
-    if (cluster->checker == NULL ||
-        cluster->scenario->expect.progress_within_us == SIM_UNLIMITED ||
-        !sim_faults_is_calm(last->faults)) {
-        return;
-    }
-    sim_cluster_report_node(cluster, SIM_WORLD_LAST_REQUESTS, SIM_NONE);
-    sim_clients_fall_silent(last->clients);
     ask(last, SIM_PROBE_SESSION);
 }
 
 void sim_last_requests_look(struct sim_last_requests *last)
 {
-    if (!last->go_on) {
-        return;
-    }
-    if (!sim_faults_is_calm(last->faults)) {
-        last->go_on = false; /* a node found its disk corrupted */
-    } else if (sim_clients_probe_done(last->clients)) {
+    if (last->go_on && sim_clients_probe_done(last->clients)) {
         /* Sessions that clients had asked for can close the probe's. */
         bool lost = sim_cluster_can(last->cluster, SIM_FEATURE_SESSIONS) &&
                     !sim_clients_probe_has_session(last->clients);

@@ -1,12 +1,10 @@
 /* The last requests of a run: does every kind of request get its answer?
  *
- * When the run is over and nothing is broken, the clients fall silent, and the
- * probe asks for one thing after the other: a session, a write and a read in
- * it, and the other reads that the nodes offer. Each has to be answered within
- * the scenario's progress_within. While older entries are still being
- * committed, a request waits behind them, and its time begins anew.
- *
- * What the run did is counted, and its hash taken, before that.
+ * In the audit (audit.h), the probe asks for one thing after the other: a
+ * session, a write and a read in it, and the other reads that the nodes offer.
+ * Each has to be answered within the scenario's progress_within. While older
+ * entries are still being committed, a request waits behind them, and its time
+ * begins anew.
  */
 #ifndef SIM_LAST_REQUESTS_H
 #define SIM_LAST_REQUESTS_H
@@ -20,7 +18,6 @@
 struct sim_last_requests {
     struct sim_cluster *cluster;
     struct sim_clients *clients;
-    const struct sim_faults *faults;
     bool go_on; /* the probe waits for an answer */
     enum sim_probe_request request;
     uint64_t asked_us;
@@ -30,13 +27,11 @@ struct sim_last_requests {
         missed; /* about the request that got no answer; all zero: none */
 };
 
-/* Nothing is asked for yet. All three outlive it. */
+/* Nothing is asked for yet. Both outlive it. */
 struct sim_last_requests sim_last_requests_new(struct sim_cluster *cluster,
-                                               struct sim_clients *clients,
-                                               const struct sim_faults *faults);
+                                               struct sim_clients *clients);
 
-/* The run is over. Does nothing if there are no checks, if the scenario expects
- * no progress, or if something is still broken. */
+/* The clients are silent. */
 void sim_last_requests_begin(struct sim_last_requests *last);
 
 /* After each event: goes on to the next request when one is answered. */

@@ -3,6 +3,9 @@
 /* How often a part may have to be waited for, in half of a wait. */
 #define PARTS 4u
 
+/* No message with a small command has more. */
+#define SMALL_BYTES 256u
+
 /* One part of the way. */
 struct part {
     enum sim_wait_reason reason;
@@ -85,6 +88,32 @@ static uint64_t length_of_write(const struct sim_cluster *cluster,
 {
     struct sim_disk_of_node disk = sim_scenario_disk(cluster->scenario, node);
     return length_of(disk.write, at_most) + length_of(disk.fsync, at_most);
+}
+
+uint64_t sim_pace_round_us(const struct sim_cluster *cluster)
+{
+    uint64_t link_us = 0;
+    uint64_t disk_us = 0;
+    for (uint32_t from = 1; from <= cluster->n; from++) {
+        uint64_t write_us = length_of_write(cluster, from, false);
+        disk_us = write_us > disk_us ? write_us : disk_us;
+        for (uint32_t to = 1; to <= cluster->n; to++) {
+            if (to == from) {
+                continue;
+            }
+            uint64_t bandwidth =
+                sim_network_bandwidth(cluster->network, from, to);
+            uint64_t us =
+                length_of(sim_network_usual_delay(cluster->network, from, to),
+                          false) +
+                (bandwidth > 0 ? SMALL_BYTES * UINT64_C(1000000) / bandwidth + 1
+                               : 0);
+            link_us = us > link_us ? us : link_us;
+        }
+    }
+    return 2 * (length_of(&cluster->scenario->workload.delay, false) +
+                link_us) +
+           disk_us + 1;
 }
 
 static struct part of_disks(const struct sim_cluster *cluster,

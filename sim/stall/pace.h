@@ -23,4 +23,8 @@ bool sim_pace_explains(const struct sim_cluster *cluster,
 /* What about half of all draws stay below. */
 uint64_t sim_pace_usual_us(const struct sim_distribution *distribution);
 
+/* What a small command takes in about half of all cases, from a client and
+ * back, over the slowest link and with the slowest disk. */
+uint64_t sim_pace_round_us(const struct sim_cluster *cluster);
+
 #endif

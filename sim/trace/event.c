@@ -238,6 +238,8 @@ static void add_words(struct sim_text *text,
                      "not committed yet, and commands from before its own came "
                      "first",
                      number);
+    } else if (kind == SIM_WORLD_TRIAL) {
+        sim_text_add(text, "audit: node %u has to %s", node, event->words);
     } else if (node != SIM_NONE) {
         sim_text_add(text, "%s%u%s", plain[kind].before, node,
                      plain[kind].after);

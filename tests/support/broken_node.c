@@ -21,7 +21,12 @@ struct sim_node *broken__create(const struct broken_type *type,
     struct broken_node *self = sim_calloc(1, sizeof *self);
     struct sim_image altered = *image;
     bool creates = type->image == NULL || type->image(self, &altered);
-    self->inner = creates ? sim_raft_node_type.create(options, &altered) : NULL;
+    struct sim_node_options settings = *options;
+    if (type->options != NULL) {
+        type->options(&settings);
+    }
+    self->inner =
+        creates ? sim_raft_node_type.create(&settings, &altered) : NULL;
     if (self->inner == NULL) {
         free(self->bytes);
         free(self);

@@ -1,9 +1,10 @@
 /* Raft nodes with one defect each, to see that the simulator finds it.
  *
- * A broken node is the node of sim/builtin/raft_node.h with something between it and
- * the simulator: what it is created from, what it is told, what it answers, or
- * what it shows of itself is not what it should be. Raft's own code is the one
- * that everybody runs. A cluster of a broken type has the defect at every node.
+ * A broken node is the node of sim/builtin/raft_node.h with something between
+ * it and the simulator: what it is created from, what it is told, what it
+ * answers, or what it shows of itself is not what it should be. Raft's own code
+ * is the one that everybody runs. A cluster of a broken type has the defect at
+ * every node.
  *
  * Each is like a mistake that people make. The comment says which, and so which
  * promise of Raft, or of a node to the simulator, is broken.
@@ -18,6 +19,8 @@ struct broken_node;
 /* What is done to a node; NULL where nothing is. */
 struct broken_type {
     struct sim_node_type base;
+    /* Alters its settings. */
+    void (*options)(struct sim_node_options *options);
     /* Alters what the node is created from; false: create() gives NULL. */
     bool (*image)(struct broken_node *self, struct sim_image *image);
     /* Alters an input; false: the node never gets it. */
@@ -201,6 +204,11 @@ extern const struct broken_type broken_leads_in_an_old_term;
 
 /* Hears nothing any more once it has committed a hundred entries. */
 extern const struct broken_type broken_goes_deaf;
+
+/* --- Settings Obeyed ------------------------------------------------------ */
+
+/* Campaigns at once, whatever "pre_vote" says. */
+extern const struct broken_type broken_skips_pre_vote;
 
 /* Does not hear that a write failed, and waits for it for ever. */
 extern const struct broken_type broken_ignores_failed_writes;

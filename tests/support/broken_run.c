@@ -10,10 +10,11 @@ struct sim_result broken_run(const char *body, const char *violation,
 {
     struct harness_options options = {.type = type, .max_steps = 5000000};
     char text[4096];
-    int size = snprintf(text, sizeof text,
-                        "{'description': 'For a test.', %s, "
-                        "'expect': {'violation': '%s'}}",
-                        body, violation);
+    int size =
+        snprintf(text, sizeof text,
+                 "{'description': 'For a test.', %s, "
+                 "'expect': {'violation': '%s', 'keeps_promises': true}}",
+                 body, violation);
     cr_assert(size > 0 && (size_t)size < sizeof text);
     return harness_run(text, seed, &options);
 }

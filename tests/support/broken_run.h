@@ -51,7 +51,8 @@
                  "{'after': '100ms', 'heal': 'network'}]"
 
 /* `body` is a scenario without its braces, "description" and "expect", where
- * `violation` is expected: a property's name, or "none". */
+ * `violation` is expected: a property's name, or "none". Promises have to be
+ * kept. */
 struct sim_result broken_run(const char *body, const char *violation,
                              const struct sim_node_type *type, uint64_t seed);
 

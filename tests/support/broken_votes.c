@@ -174,3 +174,12 @@ static bool hear_that_it_is_written(struct broken_node *self,
 BROKEN_TYPE(goes_on_when_a_write_fails, .input = hear_that_it_is_written);
 
 BROKEN_TYPE(ignores_failed_writes, .deaf_to = 1u << SIM_INPUT_FAILED);
+
+/* --- Settings Obeyed ------------------------------------------------------ */
+
+static void skip_pre_vote(struct sim_node_options *options)
+{
+    options->pre_vote = false;
+}
+
+BROKEN_TYPE(skips_pre_vote, .options = skip_pre_vote);

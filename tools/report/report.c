@@ -78,6 +78,13 @@ static void print_property(FILE *out, const struct report *report,
     fputc('\n', out);
 }
 
+bool report_has_property(const struct report *report,
+                         enum sim_property property)
+{
+    return !sim_property_is_promise(property) ||
+           report->scenario->expect.keeps_promises;
+}
+
 static void print_properties(FILE *out, const struct report *report)
 {
     if (!report->options->simulation.checks) {
@@ -89,7 +96,9 @@ static void print_properties(FILE *out, const struct report *report)
     }
     fprintf(out, "\n  %-62s%16s\n", "property", "times evaluated");
     for (unsigned i = 0; i < sim_property_count(); i++) {
-        print_property(out, report, (enum sim_property)i);
+        if (report_has_property(report, (enum sim_property)i)) {
+            print_property(out, report, (enum sim_property)i);
+        }
     }
 }
 

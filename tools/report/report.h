@@ -20,13 +20,14 @@ struct report {
     bool twice;        /* it was run twice, and compared */
     bool differs;      /* a second run did not end as the first did */
     const struct sim_difference *difference; /* how; or NULL: not known */
-    const char *repeat;          /* the command that repeats the run */
-    const char *explain;         /* the command that explains a violation */
-    bool reads_stream; /* they read a stream, such as standard input */
-    const char *kept;            /* the file that keeps it, or NULL */
+    const char *repeat;  /* the command that repeats the run */
+    const char *explain; /* the command that explains a violation */
+    bool reads_stream;   /* they read a stream, such as standard input */
+    const char *kept;    /* the file that keeps it, or NULL */
     const struct replay *replay; /* of a failure, or NULL */
-    const struct sim_remarks *remarks; /* what it did not test; NULL: not known */
-    bool strict; /* for which it fails */
+    const struct sim_remarks
+        *remarks; /* what it did not test; NULL: not known */
+    bool strict;  /* for which it fails */
 };
 
 enum exit_code report_exit_code(const struct report *report);
@@ -37,13 +38,17 @@ bool report_is_too_idle(const struct report *report);
 /* The summary, for people. */
 void report_print(const struct report *report, FILE *out);
 
+/* Whether the scenario asks for the property; the others are not listed. */
+bool report_has_property(const struct report *report,
+                         enum sim_property property);
+
 /* A part of it: the outcome's obstacle of this number; nothing if it is
  * empty. */
 void report_print_obstacle(const struct runner_outcome *outcome,
                            uint32_t number, FILE *out);
 
-/* The same of what was missed, at that place of an order; short where it is that
- * of the one before. */
+/* The same of what was missed, at that place of an order; short where it is
+ * that of the one before. */
 void report_print_next_obstacle(const struct runner_outcome *outcome,
                                 const uint32_t *order, uint32_t place,
                                 FILE *out);

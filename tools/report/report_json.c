@@ -158,10 +158,14 @@ static void put_lacks(struct sim_json_writer *json, const struct report *report)
 }
 
 static void put_properties(struct sim_json_writer *json,
+                           const struct report *report,
                            const struct sim_result *result)
 {
     sim_json_open_list(json, "properties");
     for (unsigned i = 0; i < sim_property_count(); i++) {
+        if (!report_has_property(report, (enum sim_property)i)) {
+            continue;
+        }
         sim_json_open_object(json, NULL);
         sim_json_put_text(json, "name",
                           sim_property_name((enum sim_property)i));
@@ -336,7 +340,7 @@ void report_print_json(const struct report *report, FILE *out)
     put_figures(json, report->outcome);
     put_waits(json, result, report->scenario->nodes);
     sim_json_put_bool(json, "checks", report->options->simulation.checks);
-    put_properties(json, result);
+    put_properties(json, report, result);
     put_situations(json, result);
     put_end(json, report);
     print_line(json, report->repeat, out);

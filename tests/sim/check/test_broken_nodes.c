@@ -12,6 +12,9 @@
 
 #define N_SEEDS 8u
 
+/* Properties after the released ones have no enumerator. */
+#define SETTINGS_OBEYED ((enum sim_property)SIM_PROPERTY_COUNT)
+
 /* --- scenarios ------------------------------------------------------------ */
 
 static const char election[] = BROKEN_ELECTION;
@@ -261,6 +264,7 @@ static const struct defect {
     {&broken_refuses_clients, SIM_PROGRESS, 0, election},
     {&broken_followers_never_apply, SIM_PROGRESS, 0, election},
     {&broken_goes_deaf, SIM_PROGRESS, 0, busy},
+    {&broken_skips_pre_vote, SETTINGS_OBEYED, 1, busy},
 };
 
 #define N_DEFECTS (sizeof defects / sizeof defects[0])
@@ -384,8 +388,10 @@ static void expect_story(const struct defect *defect, const struct told *told)
 Test(broken_nodes, each_defect_has_a_story)
 {
     for (size_t i = 0; i < N_DEFECTS; i++) {
-        struct told told =
-            why_told(defects[i].body, &defects[i].type->base, 1, 24);
+        char body[4096];
+        snprintf(body, sizeof body, "%s, 'expect': {'keeps_promises': true}",
+                 defects[i].body);
+        struct told told = why_told(body, &defects[i].type->base, 1, 24);
         expect_story(&defects[i], &told);
         sim_why_story_free(&told.story);
     }

@@ -1,0 +1,517 @@
+#include "sim/check/settings.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+
+#include "sim/base/memory.h"
+#include "sim/check/internal.h"
+
+/* What a leader has exchanged with another node in its term. */
+struct peer {
+    uint64_t sent_us;  /* the last message, or else when it became a member */
+    bool has_answered; /* since it became one, by acknowledging entries; */
+    uint64_t answered_us, match_index;
+    uint64_t joined_index; /* the end of the leader's log then */
+    /* Requests with entries that follow on each other, since its last answer:
+     */
+    uint64_t messages, bytes, next_index;
+};
+
+struct node {
+    const struct sim_node_options *options;
+    struct sim_configuration members;
+    bool saw_priorities; /* in this life */
+    sim_tip tip;
+    uint64_t now_us;
+    uint64_t pending_reads;
+
+    uint64_t heard_leader_us;
+    struct sim_set pre_votes; /* since it last campaigned */
+    bool may_campaign;        /* by those, or because a leader told it to */
+    uint64_t campaign_term;
+
+    /* As a leader: */
+    uint64_t timer_us;    /* its last timer, */
+    uint64_t beat_us;     /* and the last at which it sent something */
+    struct sim_set heard; /* since it last heard from a majority, */
+    uint64_t unheard_us;  /* and for how long its timers have run since */
+    struct peer *peers;   /* by node */
+};
+
+struct sim_settings {
+    struct sim_checker *checker;
+    const struct sim_node_type *type;
+    enum sim_property property;
+    uint32_t largest_command; /* in bytes, so far */
+    struct node *nodes;       /* by node */
+};
+
+struct sim_settings *sim_settings_new(struct sim_checker *checker,
+                                      const struct sim_node_type *type)
+{
+    struct sim_settings *settings = sim_calloc(1, sizeof *settings);
+    settings->checker = checker;
+    settings->type = type;
+    settings->property = sim_check_property(SIM_CHECK_PRE_VOTE_IGNORED);
+    settings->nodes =
+        sim_calloc((size_t)checker->n_nodes + 1, sizeof *settings->nodes);
+    for (uint32_t id = 1; id <= checker->n_nodes; id++) {
+        settings->nodes[id].peers =
+            sim_calloc((size_t)checker->n_nodes + 1, sizeof(struct peer));
+    }
+    return settings;
+}
+
+void sim_settings_free(struct sim_settings *settings)
+{
+    if (settings == NULL) {
+        return;
+    }
+    for (uint32_t id = 1; id <= settings->checker->n_nodes; id++) {
+        free(settings->nodes[id].peers);
+    }
+    free(settings->nodes);
+    free(settings);
+}
+
+static void take_members(const struct sim_settings *settings, struct node *node,
+                         const struct sim_configuration *members)
+{
+    node->members = *members;
+    for (uint32_t i = 0; i < settings->checker->n_nodes; i++) {
+        node->saw_priorities =
+            node->saw_priorities || members->priorities[i] > 0;
+    }
+}
+
+void sim_settings_boot(struct sim_settings *settings, uint32_t node,
+                       const struct sim_node_options *options,
+                       const struct sim_view *view,
+                       const struct sim_configuration *members)
+{
+    settings->nodes[node] =
+        (struct node){.options = options,
+                      .campaign_term = view->hard_state.term,
+                      .peers = settings->nodes[node].peers};
+    take_members(settings, &settings->nodes[node], members);
+}
+
+static bool promises(const struct sim_settings *settings, uint32_t what)
+{
+    return (settings->type->promises & what) != 0;
+}
+
+static bool has(const struct sim_settings *settings, uint32_t feature)
+{
+    return (settings->type->features & feature) != 0;
+}
+
+/* Counts an evaluation; true if it is the first violation of the run. */
+static bool fails(struct sim_settings *settings, bool is_wrong)
+{
+    checker__count(settings->checker, settings->property);
+    return is_wrong && !settings->checker->violated;
+}
+
+static void hold_to_limit(struct sim_settings *settings, enum sim_check check,
+                          uint32_t id, const char *what, uint64_t number,
+                          const char *key, uint64_t limit)
+{
+    if (fails(settings, number > limit)) {
+        checker__violate(settings->checker, check, id, SIM_NONE,
+                         "node %" PRIu32 " has %" PRIu64
+                         " %s, but \"%s\" is %" PRIu64 ".",
+                         id, number, what, key, limit);
+    }
+}
+
+/* The payload of the commands from `first` to `last` in the node's log. */
+static uint64_t payload_of(const struct sim_settings *settings,
+                           const struct node *node, uint64_t first,
+                           uint64_t last)
+{
+    const struct sim_log_tree *tree = settings->checker->tree;
+    uint64_t bytes = 0;
+    sim_tip tip = sim_log_tree_ancestor(tree, node->tip, last);
+    for (uint64_t index = last; index >= first && tip != SIM_NO_TIP; index--) {
+        struct sim_entry entry = sim_log_tree_entry(tree, tip);
+        bytes += entry.kind == SIM_ENTRY_COMMAND ? entry.size : 0;
+        tip = index > first ? sim_log_tree_parent(tree, tip) : SIM_NO_TIP;
+    }
+    return bytes;
+}
+
+/* --- time ----------------------------------------------------------------- */
+
+/* A node of lower priority may wait for two of the shortest timeouts more. */
+static void check_deadline(struct sim_settings *settings,
+                           const struct sim_observation *seen,
+                           uint64_t deadline_us)
+{
+    const struct node *node = &settings->nodes[seen->node];
+    const struct sim_node_options *options = node->options;
+    bool leads = seen->after->role == SIM_LEADER;
+    uint64_t most_us = leads ? options->heartbeat_interval_us
+                             : options->election_timeout_max_us;
+    if (!sim_configuration_is_voter(&node->members, seen->node)) {
+        return;
+    }
+    if (!leads && node->saw_priorities) {
+        most_us += 2 * options->election_timeout_min_us;
+    }
+    if (fails(settings, deadline_us > node->now_us + most_us)) {
+        checker__violate(
+            settings->checker,
+            leads ? SIM_CHECK_HEARTBEAT_LATE : SIM_CHECK_TIMEOUT_TOO_LONG,
+            seen->node, SIM_NONE,
+            "node %" PRIu32
+            " sets its timer %s ahead, but \"%s\" allows for %s.",
+            seen->node, sim_duration(deadline_us - node->now_us).text,
+            leads ? "heartbeat_interval" : "election_timeout",
+            sim_duration(most_us).text);
+    }
+}
+
+static void check_patience(struct sim_settings *settings,
+                           const struct sim_observation *seen)
+{
+    const struct node *node = &settings->nodes[seen->node];
+    uint64_t waited_us = node->now_us - node->heard_leader_us;
+    if (seen->before->leader != SIM_NONE && seen->after->role != SIM_FOLLOWER &&
+        fails(settings, waited_us < node->options->election_timeout_min_us)) {
+        checker__violate(
+            settings->checker, SIM_CHECK_TIMEOUT_TOO_SHORT, seen->node,
+            SIM_NONE,
+            "node %" PRIu32 " campaigns %s after it heard from its leader, but "
+            "\"election_timeout\" begins at %s.",
+            seen->node, sim_duration(waited_us).text,
+            sim_duration(node->options->election_timeout_min_us).text);
+    }
+}
+
+/* By its last timer, the leader had sent each member something within the
+ * interval. Without memory it may drop messages. */
+static void check_heartbeats(struct sim_settings *settings, uint32_t id)
+{
+    const struct node *node = &settings->nodes[id];
+    struct sim_set members = sim_configuration_members(&node->members);
+    uint64_t interval_us = node->options->heartbeat_interval_us;
+    for (uint32_t to = sim_set_next(&members, SIM_NONE);
+         to != SIM_NONE && node->options->failed_allocations_ppm == 0;
+         to = sim_set_next(&members, to)) {
+        if (to != id && fails(settings, node->peers[to].sent_us + interval_us <
+                                            node->timer_us)) {
+            checker__violate(
+                settings->checker, SIM_CHECK_HEARTBEAT_LATE, id, to,
+                "leader %" PRIu32 " sent node %" PRIu32
+                " nothing for %s, but \"heartbeat_interval\" is %s.",
+                id, to,
+                sim_duration(node->timer_us - node->peers[to].sent_us).text,
+                sim_duration(interval_us).text);
+        }
+    }
+}
+
+/* Time counts only as far as heartbeats keep coming, so neither a pause nor a
+ * role that is shown late is a reproach. A leader may look once an election
+ * timeout, and just have missed the last answers. */
+static void check_quorum(struct sim_settings *settings, uint32_t id)
+{
+    struct node *node = &settings->nodes[id];
+    const struct sim_node_options *options = node->options;
+    uint64_t passed_us = node->now_us - node->beat_us;
+    node->beat_us = node->now_us;
+    node->unheard_us += passed_us < options->heartbeat_interval_us
+                            ? passed_us
+                            : options->heartbeat_interval_us;
+    sim_set_add(&node->heard, id);
+    if (sim_configuration_is_quorum(&node->members, &node->heard)) {
+        node->heard = (struct sim_set){{0}};
+        node->unheard_us = 0;
+    }
+    if (fails(settings,
+              node->unheard_us > 3 * options->election_timeout_max_us)) {
+        checker__violate(
+            settings->checker, SIM_CHECK_QUORUM_NOT_CHECKED, id, SIM_NONE,
+            "node %" PRIu32 " still leads after it has not heard from a "
+            "majority for %s, although \"check_quorum\" is on.",
+            id, sim_duration(node->unheard_us).text);
+    }
+}
+
+static void take_timer(struct sim_settings *settings,
+                       const struct sim_observation *seen)
+{
+    struct node *node = &settings->nodes[seen->node];
+    bool leads_on =
+        seen->before->role == SIM_LEADER && seen->after->role == SIM_LEADER;
+    if (promises(settings, SIM_PROMISES_TIMEOUTS)) {
+        if (leads_on) {
+            check_heartbeats(settings, seen->node);
+        } else if (seen->before->role == SIM_FOLLOWER) {
+            check_patience(settings, seen);
+        }
+    }
+    if (leads_on && has(settings, SIM_FEATURE_CHECK_QUORUM) &&
+        node->options->check_quorum &&
+        (seen->kinds & sim_output_bit(SIM_OUTPUT_SEND)) != 0) {
+        check_quorum(settings, seen->node);
+    }
+    node->timer_us = node->now_us;
+}
+
+/* --- what it takes -------------------------------------------------------- */
+
+static void check_command(struct sim_settings *settings,
+                          const struct sim_observation *seen)
+{
+    const struct node *node = &settings->nodes[seen->node];
+    uint32_t size = seen->input->proposal.size;
+    uint64_t limit = node->options->max_uncommitted_bytes;
+    uint64_t first = seen->before->commit_index + 1;
+    uint64_t last = seen->before->last.index;
+    settings->largest_command =
+        size > settings->largest_command ? size : settings->largest_command;
+    if (first <= last &&
+        (last - first + 2) * settings->largest_command > limit) {
+        uint64_t bytes = payload_of(settings, node, first, last);
+        hold_to_limit(settings, SIM_CHECK_TOO_MUCH_UNCOMMITTED, seen->node,
+                      "bytes of commands that are not committed",
+                      bytes > 0 ? bytes + size : 0, "max_uncommitted_bytes",
+                      limit);
+    }
+}
+
+/* A learner has caught up if it has lately acknowledged at least what there was
+ * when the leader began with it (dissertation, 4.2.1). */
+static void check_new_voters(struct sim_settings *settings,
+                             const struct sim_observation *seen)
+{
+    const struct node *node = &settings->nodes[seen->node];
+    const struct sim_configuration *next = seen->input->change.members;
+    struct sim_set added =
+        sim_set_without(&next->voters, &node->members.voters);
+    added = sim_set_without(&added, &next->witnesses);
+    for (uint32_t id = sim_set_next(&added, SIM_NONE); id != SIM_NONE;
+         id = sim_set_next(&added, id)) {
+        const struct peer *peer = &node->peers[id];
+        bool caught_up = sim_set_has(&node->members.learners, id) &&
+                         peer->has_answered &&
+                         peer->match_index >= peer->joined_index &&
+                         node->now_us - peer->answered_us <=
+                             2 * node->options->election_timeout_max_us;
+        if (fails(settings, !caught_up)) {
+            checker__violate(settings->checker, SIM_CHECK_VOTER_NOT_CAUGHT_UP,
+                             seen->node, id,
+                             "leader %" PRIu32 " makes node %" PRIu32
+                             " a voter, which has not caught up as a learner, "
+                             "although \"catch_up\" is on.",
+                             seen->node, id);
+        }
+    }
+}
+
+static void take_accepted(struct sim_settings *settings,
+                          const struct sim_observation *seen,
+                          struct sim_position position)
+{
+    const struct node *node = &settings->nodes[seen->node];
+    const struct sim_log_tree *tree = settings->checker->tree;
+    enum sim_input_kind input = seen->input->kind;
+    if (input == SIM_INPUT_PROPOSAL &&
+        promises(settings, SIM_PROMISES_UNCOMMITTED_LIMIT)) {
+        check_command(settings, seen);
+    } else if (input == SIM_INPUT_CHANGE && node->options->catch_up &&
+               promises(settings, SIM_PROMISES_CATCH_UP)) {
+        check_new_voters(settings, seen);
+    } else if (input == SIM_INPUT_SESSION &&
+               promises(settings, SIM_PROMISES_SESSION_LIMIT)) {
+        sim_tip entry = sim_log_tree_ancestor(tree, node->tip, position.index);
+        uint64_t kept =
+            entry != SIM_NO_TIP ? sim_log_tree_entry(tree, entry).sequence : 0;
+        hold_to_limit(settings, SIM_CHECK_TOO_MANY_SESSIONS, seen->node,
+                      "sessions kept", kept, "max_sessions",
+                      node->options->max_sessions);
+    }
+}
+
+static void take_outputs(struct sim_settings *settings,
+                         const struct sim_observation *seen)
+{
+    struct node *node = &settings->nodes[seen->node];
+    bool is_read = seen->input->kind == SIM_INPUT_READ;
+    uint64_t asked = 0;
+    bool asks = !is_read && sim_input_asks(seen->input, &asked);
+    node->pending_reads += is_read;
+    for (size_t i = 0; i < seen->outputs->count; i++) {
+        const struct sim_output *output = &seen->outputs->items[i];
+        if (output->kind == SIM_OUTPUT_READY ||
+            (output->kind == SIM_OUTPUT_REJECTED &&
+             (!asks || output->rejected.tag != asked))) {
+            node->pending_reads--;
+        } else if (output->kind == SIM_OUTPUT_ACCEPTED) {
+            take_accepted(settings, seen, output->accepted.position);
+        }
+    }
+    if (is_read && promises(settings, SIM_PROMISES_READ_LIMIT)) {
+        hold_to_limit(settings, SIM_CHECK_TOO_MANY_READS, seen->node,
+                      "reads waiting", node->pending_reads, "max_pending_reads",
+                      node->options->max_pending_reads);
+    }
+}
+
+/* --- a step --------------------------------------------------------------- */
+
+static void take_message(struct node *node, const struct sim_observation *seen)
+{
+    const struct sim_message *message = seen->message;
+    uint32_t from = seen->input->message.from;
+    struct peer *peer = &node->peers[from];
+    sim_set_add(&node->heard, from);
+    peer->messages = 0;
+    if (message->kind == SIM_MESSAGE_PRE_VOTE_RESPONSE && message->granted) {
+        sim_set_add(&node->pre_votes, from);
+    } else if (message->kind == SIM_MESSAGE_TIMEOUT_NOW) {
+        node->may_campaign = true;
+    } else if (from == seen->after->leader &&
+               message->term == seen->after->hard_state.term &&
+               (message->kind == SIM_MESSAGE_APPEND_REQUEST ||
+                message->kind == SIM_MESSAGE_INSTALL_REQUEST)) {
+        node->heard_leader_us = node->now_us;
+    } else if (message->granted &&
+               (message->kind == SIM_MESSAGE_APPEND_RESPONSE ||
+                message->kind == SIM_MESSAGE_INSTALL_RESPONSE)) {
+        peer->has_answered = true;
+        peer->answered_us = node->now_us;
+        peer->match_index = message->match_index > peer->match_index
+                                ? message->match_index
+                                : peer->match_index;
+    }
+}
+
+/* A leader begins anew with these nodes. */
+static void begin_with(const struct sim_settings *settings, struct node *node,
+                       const struct sim_set *nodes,
+                       const struct sim_view *before)
+{
+    for (uint32_t id = 1; id <= settings->checker->n_nodes; id++) {
+        if (sim_set_has(nodes, id)) {
+            node->peers[id] = (struct peer){.sent_us = node->now_us,
+                                            .joined_index = before->last.index};
+        }
+    }
+    node->unheard_us = 0;
+}
+
+void sim_settings_step(struct sim_settings *settings,
+                       const struct sim_observation *seen)
+{
+    struct node *node = &settings->nodes[seen->node];
+    node->now_us = seen->input->now_us;
+    node->tip = seen->tip_after;
+    if (seen->message != NULL) {
+        take_message(node, seen);
+    } else if (seen->input->kind == SIM_INPUT_TIMER) {
+        take_timer(settings, seen);
+    }
+    take_outputs(settings, seen);
+    if (seen->members != NULL) {
+        struct sim_set had = sim_configuration_members(&node->members);
+        struct sim_set added = sim_configuration_members(seen->members);
+        added = sim_set_without(&added, &had);
+        begin_with(settings, node, &added, seen->before);
+        take_members(settings, node, seen->members);
+    }
+    if (seen->after->role == SIM_LEADER && seen->before->role != SIM_LEADER) {
+        struct sim_set all = sim_configuration_members(&node->members);
+        begin_with(settings, node, &all, seen->before);
+        node->timer_us = node->now_us;
+    }
+    for (size_t i = 0;
+         i < seen->outputs->count && promises(settings, SIM_PROMISES_TIMEOUTS);
+         i++) {
+        if (seen->outputs->items[i].kind == SIM_OUTPUT_TIMER) {
+            check_deadline(settings, seen,
+                           seen->outputs->items[i].timer.deadline_us);
+        }
+    }
+}
+
+/* --- what it sends -------------------------------------------------------- */
+
+static void check_campaign(struct sim_settings *settings, uint32_t id,
+                           uint64_t term)
+{
+    struct node *node = &settings->nodes[id];
+    sim_set_add(&node->pre_votes, id);
+    bool may = node->may_campaign || !node->options->pre_vote ||
+               sim_configuration_is_quorum(&node->members, &node->pre_votes);
+    if (fails(settings, !may)) {
+        checker__violate(settings->checker, SIM_CHECK_PRE_VOTE_IGNORED, id,
+                         SIM_NONE,
+                         "node %" PRIu32 " campaigns in term %" PRIu64
+                         " without the pre-votes of a majority, although "
+                         "\"pre_vote\" is on.",
+                         id, term);
+    }
+    node->campaign_term = term;
+    node->pre_votes = (struct sim_set){{0}};
+    node->may_campaign = false;
+}
+
+/* A single entry, and a single message, may exceed any number of bytes. */
+static void check_append(struct sim_settings *settings, uint32_t id,
+                         struct peer *peer, const struct sim_message *message)
+{
+    const struct node *node = &settings->nodes[id];
+    const struct sim_node_options *options = node->options;
+    uint64_t first = message->place.index + 1;
+    uint64_t bytes =
+        payload_of(settings, node, first, first + message->n_entries - 1);
+    bool follows = peer->messages > 0 && peer->next_index == first;
+    peer->messages = follows ? peer->messages + 1 : 1;
+    peer->bytes = follows ? peer->bytes + bytes : bytes;
+    peer->next_index = first + message->n_entries;
+    if (promises(settings, SIM_PROMISES_MESSAGE_LIMITS)) {
+        hold_to_limit(settings, SIM_CHECK_MESSAGE_TOO_LARGE, id,
+                      "entries in a message", message->n_entries,
+                      "max_entries_per_message",
+                      options->max_entries_per_message);
+        hold_to_limit(settings, SIM_CHECK_MESSAGE_TOO_LARGE, id,
+                      "bytes of entries in a message",
+                      message->n_entries > 1 ? bytes : 0,
+                      "max_bytes_per_message", options->max_bytes_per_message);
+    }
+    if (promises(settings, SIM_PROMISES_INFLIGHT_LIMITS) && follows) {
+        hold_to_limit(settings, SIM_CHECK_TOO_MUCH_IN_FLIGHT, id,
+                      "messages in flight to one follower", peer->messages,
+                      "max_inflight_messages", options->max_inflight_messages);
+        hold_to_limit(settings, SIM_CHECK_TOO_MUCH_IN_FLIGHT, id,
+                      "bytes in flight to one follower",
+                      bytes > 0 ? peer->bytes : 0, "max_inflight_bytes",
+                      options->max_inflight_bytes);
+    }
+}
+
+void sim_settings_send(struct sim_settings *settings, uint32_t from,
+                       uint32_t to, const struct sim_message *message)
+{
+    struct node *node = &settings->nodes[from];
+    node->peers[to].sent_us = node->now_us;
+    if (message->kind == SIM_MESSAGE_VOTE_REQUEST &&
+        message->term > node->campaign_term &&
+        has(settings, SIM_FEATURE_PRE_VOTE)) {
+        check_campaign(settings, from, message->term);
+    } else if (message->kind == SIM_MESSAGE_APPEND_REQUEST &&
+               message->n_entries > 0 &&
+               promises(settings, SIM_PROMISES_MESSAGE_LIMITS |
+                                      SIM_PROMISES_INFLIGHT_LIMITS)) {
+        check_append(settings, from, &node->peers[to], message);
+    } else if (message->kind == SIM_MESSAGE_INSTALL_REQUEST &&
+               promises(settings, SIM_PROMISES_MESSAGE_LIMITS)) {
+        hold_to_limit(settings, SIM_CHECK_MESSAGE_TOO_LARGE, from,
+                      "bytes of a snapshot in a message", message->chunk_size,
+                      "max_bytes_per_message",
+                      node->options->max_bytes_per_message);
+    }
+}

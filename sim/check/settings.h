@@ -1,0 +1,32 @@
+/* Checks that nodes obey the settings that their type promises to obey
+ * (SIM_PROMISES_... and some SIM_FEATURE_... of sim/node.h).
+ *
+ * Each check asks for no more than can be seen from outside, and allows for any
+ * way of counting that the setting's words allow. Times are by the node's
+ * clock.
+ */
+#ifndef SIM_CHECK_SETTINGS_H
+#define SIM_CHECK_SETTINGS_H
+
+#include "sim/check/checker.h"
+
+struct sim_settings;
+
+/* Violations go to `checker`. It and `type` outlive the result. */
+struct sim_settings *sim_settings_new(struct sim_checker *checker,
+                                      const struct sim_node_type *type);
+void sim_settings_free(struct sim_settings *settings);
+
+/* A node starts, with settings that are valid until its next start. */
+void sim_settings_boot(struct sim_settings *settings, uint32_t node,
+                       const struct sim_node_options *options,
+                       const struct sim_view *view,
+                       const struct sim_configuration *members);
+
+/* A step, after the checker has seen it; then each message that it made. */
+void sim_settings_step(struct sim_settings *settings,
+                       const struct sim_observation *seen);
+void sim_settings_send(struct sim_settings *settings, uint32_t from,
+                       uint32_t to, const struct sim_message *message);
+
+#endif

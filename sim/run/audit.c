@@ -1,0 +1,212 @@
+/* Takes the trials of the audit in turn, and attempts each until it is passed
+ * or its time is over. */
+#include "sim/run/audit.h"
+
+#include <inttypes.h>
+
+#include "sim/base/text.h"
+#include "sim/run/trials.h"
+
+/* The trials themselves cause up to five. */
+#define MAX_ELECTIONS 12u
+
+struct sim_audit sim_audit_new(struct sim_cluster *cluster,
+                               struct sim_clients *clients,
+                               const struct sim_faults *faults,
+                               struct sim_operator *op)
+{
+    return (struct sim_audit){.cluster = cluster,
+                              .clients = clients,
+                              .faults = faults,
+                              .op = op,
+                              .last_requests =
+                                  sim_last_requests_new(cluster, clients)};
+}
+
+void audit__wake(struct sim_audit *audit, uint64_t time_us)
+{
+    sim_event_queue_push(audit->cluster->queue, time_us, SIM_QUEUE_DEADLINE,
+                         SIM_DEADLINE_OF_TRIAL, 0);
+}
+
+static void set_deadline(struct sim_audit *audit, const struct trial *trial)
+{
+    const struct sim_scenario *scenario = audit->cluster->scenario;
+    uint64_t within_us = scenario->expect.progress_within_us;
+    for (uint32_t node = 1; node <= audit->cluster->n; node++) {
+        uint64_t needs_us =
+            trial->timeouts *
+            sim_scenario_raft(scenario, node)->election_timeout_max_us;
+        within_us = needs_us > within_us ? needs_us : within_us;
+    }
+    audit->seen = audit->cluster->elections;
+    audit->turn = sim_turn_take(audit->cluster);
+    audit->deadline_us = SIM_NEVER;
+    if (trial->state != NULL && !trial->in_every_run) {
+        audit->deadline_us = audit->cluster->now_us + within_us;
+        audit__wake(audit, audit->deadline_us);
+    }
+}
+
+/* Finds the next node that the trial is for. */
+static bool find_node(struct sim_audit *audit, const struct trial *trial)
+{
+    if (trial->is_for == NULL) {
+        bool is_first = audit->node == SIM_NONE;
+        audit->node =
+            audit->cluster->led[0] != SIM_NONE ? audit->cluster->led[0] : 1;
+        return is_first && (trial->applies == NULL || trial->applies(audit));
+    }
+    while (++audit->node <= audit->cluster->n) {
+        if (trial->is_for(audit, audit->node)) {
+            return trial->applies == NULL || trial->applies(audit);
+        }
+    }
+    return false;
+}
+
+/* Goes on to the next node of the trial, or else to the next trial. */
+static void go_on(struct sim_audit *audit)
+{
+    const struct sim_cluster *cluster = audit->cluster;
+    const struct trial *trial = &audit__trials[audit->trial];
+    while (
+        trial->state != NULL &&
+        !((trial->in_every_run || cluster->scenario->expect.keeps_promises) &&
+          find_node(audit, trial))) {
+        audit->node = SIM_NONE;
+        trial = &audit__trials[++audit->trial];
+    }
+    audit->goes_on = trial->state != NULL;
+    audit->began_us = cluster->now_us;
+    audit->attempt_us = cluster->now_us;
+    audit->attempts = 0;
+    audit->is_open = false;
+    set_deadline(audit, trial);
+}
+
+static void fail(struct sim_audit *audit, const struct trial *trial)
+{
+    struct sim_cluster *cluster = audit->cluster;
+    char words[256];
+    struct sim_text text = sim_text_in(words, sizeof words);
+    sim_text_add(&text,
+                 "after the run, with nothing broken, node %" PRIu32
+                 " did not %s, from %s to %s",
+                 audit->node, trial->what, sim_seconds(audit->began_us).text,
+                 sim_seconds(cluster->now_us).text);
+    if (audit->attempts > 1) {
+        sim_text_add(&text, ", in %" PRIu32 " attempts", audit->attempts);
+    }
+    sim_text_put(&text, ".");
+    audit->goes_on = false;
+    audit->missed =
+        (struct sim_question){.topic = trial->topic,
+                              .time = {audit->began_us, cluster->now_us},
+                              .count = 1};
+    sim_checker_unserved(cluster->checker, trial->check, words);
+}
+
+static void attempt(struct sim_audit *audit, const struct trial *trial)
+{
+    struct sim_cluster *cluster = audit->cluster;
+    if (trial->is_for == NULL && cluster->leader != SIM_NONE) {
+        audit->node = cluster->leader;
+    }
+    audit->is_open = true;
+    audit->attempts++;
+    audit->attempt_us = cluster->now_us;
+    audit->attempt_elections = cluster->elections;
+    audit->was_taken = false;
+    if (audit->attempts == 1 && !trial->in_every_run) {
+        sim_cluster_report(cluster,
+                           &(struct sim_world_event){.kind = SIM_WORLD_TRIAL,
+                                                     .node = audit->node,
+                                                     .words = trial->what});
+    }
+    if (trial->attempt != NULL) {
+        trial->attempt(audit);
+    }
+}
+
+static void close_attempt(struct sim_audit *audit, const struct trial *trial)
+{
+    const struct sim_cluster *cluster = audit->cluster;
+    audit->is_open = false;
+    if (audit->attempts == trial->max_attempts && trial->give_up == NULL) {
+        fail(audit, trial);
+    } else if (audit->attempts == trial->max_attempts) {
+        trial->give_up(audit);
+        go_on(audit);
+    } else {
+        audit->attempt_us =
+            cluster->now_us + cluster->scenario->raft.heartbeat_interval_us;
+        audit__wake(audit, audit->attempt_us);
+    }
+}
+
+/* Another leader, or entries that came first, give the trial its time anew. */
+static void pass_deadline(struct sim_audit *audit, const struct trial *trial)
+{
+    const struct sim_cluster *cluster = audit->cluster;
+    if (cluster->elections != audit->seen ||
+        sim_turn_is_awaited(&audit->turn, cluster) ||
+        (trial->max_attempts > 0 && audit->attempt_us > audit->began_us)) {
+        audit->began_us = cluster->now_us;
+        set_deadline(audit, trial);
+    } else {
+        fail(audit, trial);
+    }
+}
+
+/* One move; false if there is none to make now. */
+static bool move(struct sim_audit *audit)
+{
+    const struct sim_cluster *cluster = audit->cluster;
+    const struct trial *trial = &audit__trials[audit->trial];
+    enum trial_state state = audit->is_open ? trial->state(audit) : TRIAL_WAITS;
+    if (state == TRIAL_PASSED) {
+        go_on(audit);
+    } else if (state == TRIAL_AGAIN ||
+               (audit->is_open && !trial->outlasts_leader &&
+                cluster->elections != audit->attempt_elections)) {
+        close_attempt(audit, trial);
+    } else if (cluster->now_us >= audit->deadline_us) {
+        pass_deadline(audit, trial);
+    } else if (!audit->is_open && cluster->now_us >= audit->attempt_us &&
+               (cluster->leader != SIM_NONE || trial->outlasts_leader)) {
+        attempt(audit, trial);
+    } else {
+        return false;
+    }
+    return true;
+}
+
+void sim_audit_look(struct sim_audit *audit)
+{
+    const struct sim_cluster *cluster = audit->cluster;
+    do {
+        /* A node may have found its disk corrupted. */
+        audit->goes_on =
+            audit->goes_on && sim_faults_is_calm(audit->faults) &&
+            cluster->contract[0] == '\0' &&
+            sim_checker_violation(cluster->checker) == NULL &&
+            (audit__trials[audit->trial].in_every_run ||
+             cluster->elections - audit->elections <= MAX_ELECTIONS);
+    } while (audit->goes_on && move(audit));
+}
+
+void sim_audit_begin(struct sim_audit *audit)
+{
+    struct sim_cluster *cluster = audit->cluster;
+    if (cluster->checker == NULL ||
+        cluster->scenario->expect.progress_within_us == SIM_UNLIMITED ||
+        !sim_faults_is_calm(audit->faults)) {
+        return;
+    }
+    sim_cluster_report_node(cluster, SIM_WORLD_LAST_REQUESTS, SIM_NONE);
+    sim_clients_fall_silent(audit->clients);
+    audit->elections = cluster->elections;
+    go_on(audit);
+    sim_audit_look(audit);
+}

@@ -1,0 +1,474 @@
+#include "sim/run/trials.h"
+
+#include "sim/clients/probe.h"
+#include "sim/stall/pace.h"
+
+/* Chance alone makes an attempt slow in fewer than three of four cases, so it
+ * does not explain so many in a row. */
+#define QUICK_ATTEMPTS 80u
+
+/* Commands at once, and how often the pace is measured by them. */
+#define BURST 8u
+#define BURSTS 16u
+
+/* Beyond this loss, how long an answer takes says nothing of the nodes. */
+#define MAX_DROP_PPM 100000u
+
+/* Beyond this drift, a lease may end before it can be used. */
+#define MAX_DRIFT_PPM 100000u
+
+static bool promises(const struct sim_audit *audit, uint32_t what)
+{
+    return (audit->cluster->type->promises & what) != 0;
+}
+
+static const struct sim_machine *machine_of(const struct sim_audit *audit)
+{
+    return &audit->cluster->machines[audit->node];
+}
+
+static const struct sim_node_options *options_of(const struct sim_audit *audit)
+{
+    return sim_scenario_raft(audit->cluster->scenario, audit->node);
+}
+
+static bool is_member(const struct sim_audit *audit, uint32_t node)
+{
+    struct sim_set members =
+        sim_configuration_members(sim_cluster_members(audit->cluster));
+    return sim_set_has(&members, node) &&
+           sim_cluster_runs(audit->cluster, node);
+}
+
+static bool has_state(const struct sim_audit *audit, uint32_t node)
+{
+    return is_member(audit, node) &&
+           !sim_set_has(&audit->cluster->witnesses, node);
+}
+
+/* The next full voter after the trial's node, in a circle; SIM_NONE. */
+static uint32_t find_other_voter(const struct sim_audit *audit)
+{
+    const struct sim_cluster *cluster = audit->cluster;
+    for (uint32_t node = audit->node % cluster->n + 1; node != audit->node;
+         node = node % cluster->n + 1) {
+        if (has_state(audit, node) &&
+            sim_set_has(&sim_cluster_members(cluster)->voters, node)) {
+            return node;
+        }
+    }
+    return SIM_NONE;
+}
+
+/* Whether the leader's log is committed, and every member has it. */
+static bool is_settled(const struct sim_audit *audit)
+{
+    const struct sim_cluster *cluster = audit->cluster;
+    if (cluster->leader == SIM_NONE) {
+        return false;
+    }
+    uint64_t last = cluster->machines[cluster->leader].view.last.index;
+    for (uint32_t node = 1; node <= cluster->n; node++) {
+        if (is_member(audit, node) &&
+            cluster->machines[node].view.last.index < last) {
+            return false;
+        }
+    }
+    return cluster->committed >= last;
+}
+
+/* --- every request is answered -------------------------------------------- */
+
+/* A command of a former leader waits for an entry at its index, which may never
+ * come. One of an older term waits for one of the leader's (paper, 5.4.2). */
+static enum trial_state all_are_answered(struct sim_audit *audit)
+{
+    const struct sim_machine *machine = machine_of(audit);
+    bool commands_wait =
+        audit->node == audit->cluster->leader && machine->commands_count > 0 &&
+        machine->view.last.term == machine->view.hard_state.term &&
+        machine->last_applied < machine->view.last.index;
+    return machine->reads_count == 0 && !commands_wait ? TRIAL_PASSED
+                                                       : TRIAL_WAITS;
+}
+
+static void begin_last_requests(struct sim_audit *audit)
+{
+    sim_last_requests_begin(&audit->last_requests);
+}
+
+static enum trial_state last_requests_are_answered(struct sim_audit *audit)
+{
+    sim_last_requests_look(&audit->last_requests);
+    audit->elections = audit->cluster->elections;
+    return audit->last_requests.go_on ? TRIAL_WAITS : TRIAL_PASSED;
+}
+
+/* --- single requests, without a retry ------------------------------------- */
+
+static void ask(struct sim_audit *audit, enum sim_probe_request request)
+{
+    struct sim_client_action action;
+    sim_clients_probe_once(audit->clients, audit->cluster->now_us, request,
+                           audit->node, &action);
+    sim_cluster_carry_out(audit->cluster, &action);
+}
+
+static void write_once(struct sim_audit *audit)
+{
+    ask(audit, SIM_PROBE_WRITE);
+}
+
+static void read_once(struct sim_audit *audit)
+{
+    ask(audit, SIM_PROBE_READ);
+}
+
+static void read_by_lease(struct sim_audit *audit)
+{
+    audit->mark = audit->cluster->read_counts.by_way[SIM_WAY_LEASE];
+    ask(audit, SIM_PROBE_READ_LEASE);
+}
+
+static enum trial_state is_served(struct sim_audit *audit)
+{
+    if (!sim_clients_probe_done(audit->clients)) {
+        return TRIAL_WAITS;
+    }
+    return sim_clients_probe_was_refused(audit->clients) ? TRIAL_AGAIN
+                                                         : TRIAL_PASSED;
+}
+
+static bool has_reads(struct sim_audit *audit)
+{
+    return sim_cluster_can(audit->cluster, SIM_FEATURE_READS);
+}
+
+/* A follower may send its clients to the leader, but not keep them waiting for
+ * nothing. */
+static enum trial_state read_is_served(struct sim_audit *audit)
+{
+    enum trial_state state = is_served(audit);
+    audit->was_taken = audit->was_taken || machine_of(audit)->reads_count > 0;
+    bool may_refuse = !audit->was_taken &&
+                      audit->node != audit->cluster->leader &&
+                      !promises(audit, SIM_PROMISES_FOLLOWER_READS);
+    return state == TRIAL_AGAIN && may_refuse ? TRIAL_PASSED : state;
+}
+
+/* --- no request waits for a timer ----------------------------------------- */
+
+/* Twice what a request takes in half of all cases, if nothing waits for a
+ * timer. */
+static uint64_t quick_us(const struct sim_audit *audit)
+{
+    bool has_witnesses = !sim_set_is_empty(&audit->cluster->witnesses);
+    return sim_pace_round_us(audit->cluster) * (has_witnesses ? 4 : 2);
+}
+
+static bool can_be_quick(struct sim_audit *audit)
+{
+    const struct sim_scenario *scenario = audit->cluster->scenario;
+    return promises(audit, SIM_PROMISES_NO_WAITING) && scenario->n_rules == 0 &&
+           scenario->n_links == 0 &&
+           scenario->network.drop_ppm <= MAX_DROP_PPM &&
+           quick_us(audit) < options_of(audit)->heartbeat_interval_us;
+}
+
+static bool can_read_quickly(struct sim_audit *audit)
+{
+    return has_reads(audit) && can_be_quick(audit);
+}
+
+static enum trial_state is_served_quickly(struct sim_audit *audit)
+{
+    enum trial_state state = is_served(audit);
+    uint64_t rounds = audit->node == audit->cluster->leader ? 1 : 2;
+    bool is_quick =
+        audit->cluster->now_us - audit->attempt_us <= rounds * quick_us(audit);
+    return state == TRIAL_PASSED && !is_quick ? TRIAL_AGAIN : state;
+}
+
+static bool serves_reads(const struct sim_audit *audit, uint32_t node)
+{
+    return node == audit->cluster->leader ||
+           (has_state(audit, node) &&
+            promises(audit, SIM_PROMISES_FOLLOWER_READS));
+}
+
+/* --- leadership ----------------------------------------------------------- */
+
+static bool is_outranked(const struct sim_audit *audit, uint32_t leader)
+{
+    const struct sim_configuration *members =
+        sim_cluster_members(audit->cluster);
+    bool outranked = false;
+    for (uint32_t node = 1; node <= audit->cluster->n; node++) {
+        outranked =
+            outranked ||
+            (has_state(audit, node) && sim_set_has(&members->voters, node) &&
+             members->priorities[node - 1] > members->priorities[leader - 1]);
+    }
+    return outranked && sim_scenario_raft(audit->cluster->scenario, leader)
+                            ->priority_takeover;
+}
+
+static bool has_takeover(struct sim_audit *audit)
+{
+    return promises(audit, SIM_PROMISES_TAKEOVER);
+}
+
+static enum trial_state has_given_way(struct sim_audit *audit)
+{
+    uint32_t leader = audit->cluster->leader;
+    return leader == SIM_NONE || is_outranked(audit, leader) ? TRIAL_WAITS
+                                                             : TRIAL_PASSED;
+}
+
+static bool can_transfer(struct sim_audit *audit)
+{
+    return sim_cluster_can(audit->cluster, SIM_FEATURE_TRANSFER) &&
+           find_other_voter(audit) != SIM_NONE;
+}
+
+static uint64_t transfer_ends_us(const struct sim_audit *audit)
+{
+    return audit->attempt_us + 2 * options_of(audit)->election_timeout_max_us;
+}
+
+/* Clients' tags and the operator's stay below. */
+#define TAG (UINT64_C(3) << 62)
+
+static void transfer(struct sim_audit *audit)
+{
+    struct sim_input input = {.kind = SIM_INPUT_TRANSFER};
+    input.transfer.tag = TAG + audit->attempts;
+    input.transfer.to = find_other_voter(audit);
+    audit->mark = input.transfer.to;
+    sim_cluster_order(audit->cluster, audit->node, &input);
+    audit__wake(audit, transfer_ends_us(audit));
+}
+
+static enum trial_state is_transferred(struct sim_audit *audit)
+{
+    if (audit->cluster->leader == audit->mark) {
+        return TRIAL_PASSED;
+    }
+    return audit->cluster->now_us >= transfer_ends_us(audit) ? TRIAL_AGAIN
+                                                             : TRIAL_WAITS;
+}
+
+/* A transfer may have ended the leases of a term, so the leader has to be new.
+ */
+static bool can_hold_lease(struct sim_audit *audit)
+{
+    const struct sim_node_options *options = options_of(audit);
+    return sim_cluster_can(audit->cluster, SIM_FEATURE_LEASES) &&
+           options->lease_reads && options->clock_drift_ppm <= MAX_DRIFT_PPM &&
+           can_read_quickly(audit) &&
+           audit->cluster->elections > audit->elections &&
+           !is_outranked(audit, audit->node);
+}
+
+static enum trial_state is_served_by_lease(struct sim_audit *audit)
+{
+    enum trial_state state = is_served(audit);
+    bool by_lease =
+        audit->cluster->read_counts.by_way[SIM_WAY_LEASE] > audit->mark;
+    return state == TRIAL_PASSED && !by_lease ? TRIAL_AGAIN : state;
+}
+
+/* --- members: a voter becomes a learner, leaves, and comes back ----------- */
+
+/* With nodes that are down for good, the others may all be needed. A change
+ * names the scenario's witnesses, whether the nodes know of any or not. */
+static bool can_change(struct sim_audit *audit)
+{
+    const struct sim_cluster *cluster = audit->cluster;
+    if (sim_cluster_can(cluster, SIM_FEATURE_MEMBERS) &&
+        cluster->n_refused == 0 &&
+        (sim_set_is_empty(&cluster->witnesses) ||
+         sim_cluster_can(cluster, SIM_FEATURE_WITNESSES))) {
+        audit->subject = find_other_voter(audit);
+    }
+    return audit->subject != SIM_NONE;
+}
+
+static bool has_subject(struct sim_audit *audit)
+{
+    return audit->subject != SIM_NONE;
+}
+
+static void request(struct sim_audit *audit, enum sim_action_kind kind)
+{
+    /* Half of all runs try each way. */
+    bool joint = sim_cluster_can(audit->cluster, SIM_FEATURE_JOINT) &&
+                 audit->began_us % 2 == 0;
+    struct sim_reach reach = {.nodes = {{audit->subject}, 1}};
+    audit->request = (struct sim_action){
+        .kind = kind, .joint = joint ? SIM_JOINT_ALWAYS : SIM_JOINT_NEVER};
+    audit->mark = sim_operator_wish(audit->op, &audit->request, &reach, false);
+}
+
+static void demote(struct sim_audit *audit)
+{
+    request(audit, SIM_ACTION_DEMOTE);
+}
+
+static void remove_subject(struct sim_audit *audit)
+{
+    request(audit, SIM_ACTION_REMOVE);
+}
+
+static void add_subject(struct sim_audit *audit)
+{
+    struct sim_cluster *cluster = audit->cluster;
+    if (cluster->leader != SIM_NONE &&
+        sim_cluster_can(cluster, SIM_FEATURE_SNAPSHOTS)) {
+        sim_cluster_compact(cluster, cluster->leader,
+                            0); /* so it needs a snapshot */
+    }
+    request(audit, SIM_ACTION_ADD);
+}
+
+/* An election may undo a change that was not committed; then it is asked for
+ * again. */
+static enum trial_state is_changed(struct sim_audit *audit)
+{
+    enum sim_wish_state state = sim_operator_state(audit->op, audit->mark);
+    if (state == SIM_WISH_UNDER_WAY) {
+        return TRIAL_WAITS;
+    }
+    if (state != SIM_WISH_TRUE ||
+        audit->cluster->elections != audit->attempt_elections) {
+        return TRIAL_AGAIN;
+    }
+    return is_settled(audit) ? TRIAL_PASSED : TRIAL_WAITS;
+}
+
+/* --- the pace ------------------------------------------------------------- */
+
+static void burst(struct sim_audit *audit)
+{
+    for (uint32_t i = 0; i < BURST; i++) {
+        struct sim_client_action action;
+        sim_clients_propose(audit->clients, audit->cluster->now_us, audit->node,
+                            SIM_PROBE_KEY, "pace", &action);
+        sim_cluster_carry_out(audit->cluster, &action);
+    }
+}
+
+/* 0: it is not over. */
+static uint64_t burst_us(const struct sim_audit *audit)
+{
+    bool is_over =
+        sim_clients_outstanding(audit->clients) == 0 && is_settled(audit);
+    return is_over ? audit->cluster->now_us - audit->attempt_us + 1 : 0;
+}
+
+static bool knows_leaders(struct sim_audit *audit)
+{
+    return audit->cluster->leader != SIM_NONE;
+}
+
+/* What links and disks explain needs no comparison. */
+static enum trial_state measure_healed(struct sim_audit *audit)
+{
+    uint64_t took_us = burst_us(audit);
+    if (took_us == 0) {
+        return TRIAL_WAITS;
+    }
+    if (took_us <= 2 * quick_us(audit)) {
+        audit->healed_us = 0;
+        return TRIAL_PASSED;
+    }
+    if (audit->healed_us == 0 || took_us < audit->healed_us) {
+        audit->healed_us = took_us;
+        audit->paced_by = audit->node;
+    }
+    return TRIAL_AGAIN;
+}
+
+static void restart_all(struct sim_audit *audit)
+{
+    struct sim_cluster *cluster = audit->cluster;
+    for (uint32_t node = 1; node <= cluster->n && audit->healed_us > 0;
+         node++) {
+        if (sim_cluster_stop(cluster, node)) {
+            sim_cluster_start(cluster, node);
+        }
+    }
+    if (audit->healed_us > 0 && sim_cluster_runs(cluster, audit->paced_by)) {
+        sim_cluster_expire_timer(cluster, audit->paced_by);
+    }
+}
+
+static bool was_slow(struct sim_audit *audit)
+{
+    return audit->healed_us > 0;
+}
+
+/* The first burst meets a leader that has only just begun. */
+static enum trial_state measure_fresh(struct sim_audit *audit)
+{
+    uint64_t took_us = burst_us(audit);
+    if (took_us == 0) {
+        return TRIAL_WAITS;
+    }
+    bool is_alike = audit->attempts > 1 && 2 * took_us >= audit->healed_us;
+    return is_alike || audit->node != audit->paced_by ? TRIAL_PASSED
+                                                      : TRIAL_AGAIN;
+}
+
+/* -------------------------------------------------------------------------- */
+
+const struct trial audit__trials[] = {
+    {"answer all requests that it had taken", .is_for = is_member,
+     .state = all_are_answered, .check = SIM_CHECK_REQUEST_NOT_ANSWERED,
+     .outlasts_leader = true},
+    {.attempt = begin_last_requests,
+     .state = last_requests_are_answered,
+     .outlasts_leader = true,
+     .in_every_run = true},
+    {"commit a single command", .applies = knows_leaders, .attempt = write_once,
+     .state = is_served, .check = SIM_CHECK_REQUEST_NOT_ANSWERED,
+     .topic = SIM_TOPIC_FEW_COMMITS},
+    {"serve a read", .is_for = has_state, .applies = has_reads,
+     .attempt = read_once, .state = read_is_served,
+     .check = SIM_CHECK_READS_DO_NOT_WORK},
+    {"commit a command without waiting for a timer", .applies = can_be_quick,
+     .attempt = write_once, .state = is_served_quickly,
+     .check = SIM_CHECK_WAITS_FOR_TIMER, .max_attempts = QUICK_ATTEMPTS},
+    {"serve a read without waiting for a timer", .is_for = serves_reads,
+     .applies = can_read_quickly, .attempt = read_once,
+     .state = is_served_quickly, .check = SIM_CHECK_WAITS_FOR_TIMER,
+     .max_attempts = QUICK_ATTEMPTS},
+    {"commit commands", .applies = knows_leaders, .attempt = burst,
+     .state = measure_healed, .give_up = restart_all,
+     .check = SIM_CHECK_REQUEST_NOT_ANSWERED, .topic = SIM_TOPIC_FEW_COMMITS,
+     .max_attempts = BURSTS},
+    {"commit commands half as fast as after a restart of all nodes",
+     .applies = was_slow, .attempt = burst, .state = measure_fresh,
+     .check = SIM_CHECK_SLOW_AFTER_FAULTS, .max_attempts = BURSTS},
+    /* A takeover that has failed may pause for long. */
+    {"leave its leadership to a voter of higher priority",
+     .applies = has_takeover, .state = has_given_way,
+     .check = SIM_CHECK_NO_TAKEOVER, .timeouts = 400, .outlasts_leader = true},
+    {"transfer its leadership", .applies = can_transfer, .attempt = transfer,
+     .state = is_transferred, .check = SIM_CHECK_TRANSFER_DOES_NOT_WORK,
+     .timeouts = 40},
+    {"serve a read by lease", .applies = can_hold_lease,
+     .attempt = read_by_lease, .state = is_served_by_lease,
+     .check = SIM_CHECK_LEASES_DO_NOT_WORK},
+    {"make a voter a learner", .applies = can_change, .attempt = demote,
+     .state = is_changed, .check = SIM_CHECK_CHANGE_DOES_NOT_WORK,
+     .topic = SIM_TOPIC_MEMBERS, .outlasts_leader = true},
+    {"remove a learner", .applies = has_subject, .attempt = remove_subject,
+     .state = is_changed, .check = SIM_CHECK_CHANGE_DOES_NOT_WORK,
+     .topic = SIM_TOPIC_MEMBERS, .outlasts_leader = true},
+    {"add a voter and bring it up to date", .applies = has_subject,
+     .attempt = add_subject, .state = is_changed,
+     .check = SIM_CHECK_CHANGE_DOES_NOT_WORK, .topic = SIM_TOPIC_MEMBERS,
+     .outlasts_leader = true},
+    {NULL},
+};

@@ -1,0 +1,269 @@
+/* "keeps_promises": each of its checks sees a node that breaks it, and raft/
+ * passes the same runs, with the same hashes as without it. */
+#include <criterion/criterion.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "sim/check/checks.h"
+#include "tests/support/broken_internal.h"
+#include "tests/support/sim_harness.h"
+
+#define N_SEEDS 4u
+
+/* --- nodes that go by other settings than they were given ----------------- */
+
+#define IGNORES(name, change)                                                  \
+    static void alter_##name(struct sim_node_options *options)                 \
+    {                                                                          \
+        change;                                                                \
+    }                                                                          \
+    static const struct broken_type name = {.options = alter_##name}
+
+IGNORES(early, options->election_timeout_min_us /= 2;
+        options->election_timeout_max_us /= 2);
+IGNORES(late, options->election_timeout_max_us *= 3);
+IGNORES(rare_heartbeats, options->heartbeat_interval_us *= 2);
+IGNORES(no_pre_vote, options->pre_vote = false);
+IGNORES(no_check_quorum, options->check_quorum = false);
+IGNORES(no_catch_up, options->catch_up = false);
+IGNORES(no_takeover, options->priority_takeover = false);
+IGNORES(no_leases, options->lease_reads = false);
+IGNORES(more_entries, options->max_entries_per_message++);
+IGNORES(more_bytes, options->max_bytes_per_message *= 4);
+IGNORES(more_in_flight, options->max_inflight_messages++);
+IGNORES(more_bytes_in_flight, options->max_inflight_bytes *= 4);
+IGNORES(more_uncommitted, options->max_uncommitted_bytes *= 8);
+IGNORES(more_reads, options->max_pending_reads++);
+IGNORES(more_sessions, options->max_sessions++);
+
+/* --- nodes with a feature that does not work ------------------------------ */
+
+static bool hears(const struct sim_input *input, enum sim_message_kind kind)
+{
+    struct sim_message message = {.kind = SIM_MESSAGE_OTHER};
+    if (input->kind == SIM_INPUT_MESSAGE) {
+        broken__classify(input->message.bytes, input->message.size, &message);
+    }
+    return message.kind == kind;
+}
+
+static bool ignore_forwarded_reads(struct broken_node *self,
+                                   struct sim_input *input)
+{
+    (void)self;
+    return !hears(input, SIM_MESSAGE_READ_REQUEST);
+}
+
+static bool ignore_orders(struct broken_node *self, struct sim_input *input)
+{
+    (void)self;
+    return !hears(input, SIM_MESSAGE_TIMEOUT_NOW);
+}
+
+static void refuse_changes(struct broken_node *self,
+                           const struct sim_input *input)
+{
+    if (input->kind == SIM_INPUT_CHANGE) {
+        struct sim_output *output = broken__add(self, SIM_OUTPUT_REJECTED);
+        output->rejected.tag = input->change.tag;
+        output->rejected.reason = SIM_LATER;
+        output->rejected.leader = SIM_NONE;
+    }
+}
+
+/* A follower keeps quiet about the reads that it gives up. */
+static void drop_rejections(struct broken_node *self,
+                            const struct sim_input *input)
+{
+    struct sim_output *output;
+    while (
+        (input->kind == SIM_INPUT_TIMER || input->kind == SIM_INPUT_MESSAGE) &&
+        (output = broken__output(self, SIM_OUTPUT_REJECTED)) != NULL) {
+        broken__drop(self, output);
+    }
+}
+
+/* The first message with an entry is not sent: a heartbeat has to show that it
+ * is missing. */
+static void wait_for_heartbeat(struct broken_node *self,
+                               const struct sim_input *input)
+{
+    struct sim_output *output;
+    while (input->kind == SIM_INPUT_PROPOSAL &&
+           (output = broken__output(self, SIM_OUTPUT_SEND)) != NULL) {
+        broken__drop(self, output);
+    }
+}
+
+/* Only in a life in which it has followed another leader. */
+static void wait_once_it_followed(struct broken_node *self,
+                                  const struct sim_input *input)
+{
+    self->holds_on = self->holds_on || (self->after.leader != SIM_NONE &&
+                                        self->after.leader != self->id);
+    if (self->holds_on) {
+        wait_for_heartbeat(self, input);
+    }
+}
+
+static const struct broken_type never_forwarded = {.input =
+                                                       ignore_forwarded_reads};
+static const struct broken_type never_transfers = {.input = ignore_orders};
+static const struct broken_type never_changes = {
+    .outputs = refuse_changes, .deaf_to = 1u << SIM_INPUT_CHANGE};
+static const struct broken_type never_gives_up = {.outputs = drop_rejections};
+static const struct broken_type waits = {.outputs = wait_for_heartbeat};
+static const struct broken_type stays_slow = {.outputs = wait_once_it_followed};
+
+/* --- the table ------------------------------------------------------------ */
+
+#define CALM "'nodes': 3, 'duration': '2s', 'network': {'delay': '1ms'}"
+#define QUIET CALM ", 'workload': {'clients': 0}"
+#define BUSY                                                                   \
+    CALM ", 'workload': {'clients': 16, 'rate': 'max', 'value_bytes': 100}"
+#define READING                                                                \
+    CALM ", 'workload': {'clients': 8, 'rate': '2000/s', 'operations': "       \
+         "{'set': 1, 'read': 9}}"
+#define LEADER_CRASHES                                                         \
+    ", 'faults': [{'at': '1s', 'crash': 'leader', 'for': '600ms'}]"
+#define FALLS_BEHIND                                                           \
+    ", 'faults': [{'at': '1s', 'isolate': 'a follower', 'for': '100ms'}]"
+
+static const struct row {
+    const struct broken_type *defect;
+    enum sim_check check;
+    const char *body;
+    uint32_t not_promised;
+} rows[] = {
+    {&early, SIM_CHECK_TIMEOUT_TOO_SHORT, QUIET LEADER_CRASHES, 0},
+    {&late, SIM_CHECK_TIMEOUT_TOO_LONG, QUIET, 0},
+    {&rare_heartbeats, SIM_CHECK_HEARTBEAT_LATE, QUIET, 0},
+    {&no_pre_vote, SIM_CHECK_PRE_VOTE_IGNORED, QUIET, 0},
+    {&no_check_quorum, SIM_CHECK_QUORUM_NOT_CHECKED,
+     QUIET
+     ", 'faults': [{'at': '700ms', 'isolate': 'leader', 'for': '1200ms'}]",
+     0},
+    {&no_catch_up, SIM_CHECK_VOTER_NOT_CAUGHT_UP,
+     QUIET ", 'members': [1, 2], 'faults': [{'at': '0s', 'isolate': 3, 'for': "
+           "'1200ms'}, {'at': '1s', 'add': 3}]",
+     0},
+    {&more_entries, SIM_CHECK_MESSAGE_TOO_LARGE,
+     BUSY ", 'raft': {'max_entries_per_message': 2}" FALLS_BEHIND, 0},
+    {&more_bytes, SIM_CHECK_MESSAGE_TOO_LARGE,
+     BUSY ", 'raft': {'max_bytes_per_message': 300}" FALLS_BEHIND, 0},
+    {&more_in_flight, SIM_CHECK_TOO_MUCH_IN_FLIGHT,
+     BUSY ", 'raft': {'max_inflight_messages': 2}" FALLS_BEHIND, 0},
+    {&more_bytes_in_flight, SIM_CHECK_TOO_MUCH_IN_FLIGHT,
+     BUSY ", 'raft': {'max_inflight_bytes': 300}" FALLS_BEHIND, 0},
+    {&more_uncommitted, SIM_CHECK_TOO_MUCH_UNCOMMITTED,
+     BUSY ", 'raft': {'max_uncommitted_bytes': 400}", 0},
+    {&more_reads, SIM_CHECK_TOO_MANY_READS,
+     READING ", 'raft': {'max_pending_reads': 1}", 0},
+    {&more_sessions, SIM_CHECK_TOO_MANY_SESSIONS,
+     READING ", 'raft': {'max_sessions': 20}", 0},
+    {&no_takeover, SIM_CHECK_NO_TAKEOVER,
+     QUIET ", 'members': [1, 2, {'node': 3, 'priority': 9}], 'faults': [{'at': "
+           "'0s', 'isolate': 3, 'for': '1s'}]",
+     0},
+    {&no_leases, SIM_CHECK_LEASES_DO_NOT_WORK,
+     QUIET ", 'raft': {'lease_reads': true}", 0},
+    {&never_forwarded, SIM_CHECK_READS_DO_NOT_WORK, QUIET, SIM_PROMISES_ALL},
+    {&never_transfers, SIM_CHECK_TRANSFER_DOES_NOT_WORK, QUIET,
+     SIM_PROMISES_ALL},
+    {&never_changes, SIM_CHECK_CHANGE_DOES_NOT_WORK, QUIET, SIM_PROMISES_ALL},
+    {&never_gives_up, SIM_CHECK_REQUEST_NOT_ANSWERED,
+     READING ", 'faults': [{'at': '1s', 'link': {'from': 'all', 'to': 'all', "
+             "'messages': 'read_response', 'drop': '100%'}, 'for': '100ms'}]",
+     SIM_PROMISES_ALL},
+    {&waits, SIM_CHECK_WAITS_FOR_TIMER, QUIET, 0},
+    {&stays_slow, SIM_CHECK_SLOW_AFTER_FAULTS, QUIET LEADER_CRASHES,
+     SIM_PROMISES_ALL},
+};
+
+#define N_ROWS (sizeof rows / sizeof *rows)
+
+static struct broken_type type_under_test;
+
+static struct sim_node *create(const struct sim_node_options *options,
+                               const struct sim_image *image)
+{
+    return broken__create(&type_under_test, options, image);
+}
+
+static const struct sim_node_type *type_of(const struct row *row,
+                                           uint32_t promises)
+{
+    type_under_test = *row->defect;
+    type_under_test.base = broken_skips_pre_vote.base;
+    type_under_test.base.size = sizeof type_under_test.base;
+    type_under_test.base.create = create;
+    type_under_test.base.promises = promises;
+    return &type_under_test.base;
+}
+
+static struct sim_result run(const struct row *row,
+                             const struct sim_node_type *type,
+                             bool keeps_promises, uint64_t seed)
+{
+    struct harness_options options = {.type = type, .max_steps = 5000000};
+    char text[1024];
+    snprintf(
+        text, sizeof text,
+        "{'description': 'For a test.', %s, 'expect': {'keeps_promises': %s}}",
+        row->body, keeps_promises ? "true" : "false");
+    return harness_run(text, seed, &options);
+}
+
+Test(promises, each_check_sees_its_defect)
+{
+    for (size_t i = 0; i < N_ROWS; i++) {
+        for (uint64_t seed = 1; seed <= N_SEEDS; seed++) {
+            const struct row *row = &rows[i];
+            struct sim_result result =
+                run(row, type_of(row, SIM_PROMISES_ALL & ~row->not_promised),
+                    true, seed);
+            cr_expect(result.violated &&
+                          strcmp(result.check, sim_check_name(row->check)) == 0,
+                      "row %zu, seed %" PRIu64 ": %s%s", i, seed,
+                      result.contract, result.violation.text);
+        }
+    }
+}
+
+Test(promises, nothing_else_sees_those_defects)
+{
+    for (size_t i = 0; i < N_ROWS; i++) {
+        struct sim_result result =
+            run(&rows[i], type_of(&rows[i], SIM_PROMISES_ALL), false, 1);
+        cr_expect_eq(result.verdict, SIM_VERDICT_AS_EXPECTED, "row %zu: %s%s",
+                     i, result.contract, result.violation.text);
+    }
+}
+
+/* Pre-vote and check quorum are features, and so is all that the audit tries.
+ */
+Test(promises, a_node_is_held_only_to_what_it_declares)
+{
+    for (size_t i = 0; i < N_ROWS; i++) {
+        const struct row *row = &rows[i];
+        bool is_feature = row->not_promised != 0 ||
+                          row->check == SIM_CHECK_PRE_VOTE_IGNORED ||
+                          row->check == SIM_CHECK_QUORUM_NOT_CHECKED;
+        struct sim_result result = run(row, type_of(row, 0), true, 1);
+        cr_expect_eq(result.violated, is_feature, "row %zu: %s", i,
+                     result.violation.text);
+    }
+}
+
+Test(promises, a_correct_node_keeps_them_and_its_hash)
+{
+    for (size_t i = 0; i < N_ROWS; i++) {
+        struct sim_result with = run(&rows[i], NULL, true, 1);
+        struct sim_result without = run(&rows[i], NULL, false, 1);
+        cr_expect_eq(with.verdict, SIM_VERDICT_AS_EXPECTED, "row %zu: %s", i,
+                     with.violation.text);
+        cr_expect_eq(with.hash, without.hash, "row %zu", i);
+        cr_expect_eq(with.steps, without.steps, "row %zu", i);
+    }
+}
