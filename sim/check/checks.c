@@ -15,8 +15,6 @@ static const struct {
          "node _ became leader of term _, in which node _ was elected at _."},
     [SIM_CHECK_LEADER_WITHOUT_MAJORITY] =
         {"election_safety.leader_without_majority", NULL},
-    [SIM_CHECK_LEADER_IS_NOT_VOTER] = {"election_safety.leader_is_not_voter",
-                                       NULL},
     [SIM_CHECK_LOG_OVERWRITTEN] =
         {"leader_append_only.log_overwritten",
          "node _, leader of term _, overwrote or deleted its log from index _ "

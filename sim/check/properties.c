@@ -85,7 +85,7 @@ static const struct {
 } properties[] = {
     [SIM_ELECTION_SAFETY] =
         {"election_safety", "Election Safety (paper, Figure 3)",
-         "At most one leader is ever elected in a given term: a voter, with "
+         "At most one leader is ever elected in a given term, with "
          "the votes of a majority by its log.",
          .hidden = hides_leaders},
     [SIM_LEADER_APPEND_ONLY] = {"leader_append_only",

@@ -197,6 +197,26 @@ static bool miscounts_votes(const struct rule_step *s)
     return true;
 }
 
+static bool leads_as_stranger(const struct rule_step *s)
+{
+    if (s->after->role != SIM_LEADER || s->before->role == SIM_LEADER) {
+        return false;
+    }
+    const struct sim_log_tree *tree = s->rec->tree;
+    const struct sim_configuration *members =
+        rec__members_before(s->rec, s->record);
+    uint64_t index = sim_log_tree_position(
+                         tree, sim_log_tree_configuration(tree, s->tip_before))
+                         .index;
+    return members != NULL &&
+           !sim_configuration_is_voter(members, s->r->node) &&
+           index <= s->before->commit_index &&
+           rules__say(
+               s->how,
+               ", though it knows that it is not a voter since entry %" PRIu64,
+               index);
+}
+
 static bool stays_pre_candidate(const struct rule_step *s)
 {
     const struct sim_recorder *rec = s->rec;
@@ -252,6 +272,10 @@ static const struct sim_rule rules[] = {
      "the voters (paper, 5.2), and during joint consensus also from a majority "
      "of the old voters (dissertation, 4.3).",
      .step = miscounts_votes, .hidden_by = SIM_ASSUMES_LATE_MESSAGES},
+    {"voters_lead", SIM_AVAILABILITY, REC_OF_ROLE,
+     "A server that is not a voter campaigns only as long as it does not know "
+     "that the change which says so is committed (dissertation, 4.2.2).",
+     .step = leads_as_stranger, .hidden_by = SIM_ASSUMES_LATE_MESSAGES},
     {"pre_votes_suffice", SIM_AVAILABILITY, REC_OF_BREACH,
      "A server that has the pre-votes of a majority of the voters campaigns "
      "(dissertation, 9.6).",

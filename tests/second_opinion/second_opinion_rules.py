@@ -140,11 +140,6 @@ class Rules(Applied):
                  for members in deciders), "election_safety",
              f"node {node.number} leads term {term} with the votes of "
              f"{sorted(votes)} only")
-        hold(any(members is None or
-                 node.number in members.voters | members.old_voters
-                 for _, members in world.in_force(log, node.commit, len(log))),
-             "election_safety",
-             f"node {node.number} leads term {term} and is no voter")
 
     def leader(self, node, before):
         term = node.view["term"]

@@ -124,14 +124,11 @@ BROKEN_TYPE(keeps_truncated_members, .outputs = keep_truncated_members,
 /* As many as the snapshot tells, but those with the first numbers. In its meta
  * the members follow a head that ends with their number: see raft/snapshot.c.
  */
-static bool come_back_with_the_first(struct broken_node *self,
-                                     struct sim_image *image)
+static bool begin_with_the_first(struct broken_node *self,
+                                 struct sim_image *image)
 {
     struct raft_member first[RAFT_MAX_MEMBERS];
     struct sim_snapshot *snapshot = &image->snapshot;
-    if (snapshot->position.index == 0) {
-        return true;
-    }
     uint8_t *meta = broken__bytes(self, snapshot->meta, snapshot->meta_size, 0);
     uint32_t n = (uint32_t)raft__get64(meta + 32);
     for (uint32_t i = 0; i < n; i++) {
@@ -143,7 +140,25 @@ static bool come_back_with_the_first(struct broken_node *self,
     return true;
 }
 
+static bool come_back_with_the_first(struct broken_node *self,
+                                     struct sim_image *image)
+{
+    return image->snapshot.position.index == 0 ||
+           begin_with_the_first(self, image);
+}
+
 BROKEN_TYPE(comes_back_with_others, .image = come_back_with_the_first);
+
+static bool take_learners_for_voters(struct broken_node *self,
+                                     struct sim_image *image)
+{
+    self->holds_on = broken__snapshot_configuration(
+        image->snapshot.meta, image->snapshot.meta_size, &self->members);
+    return begin_with_the_first(self, image);
+}
+
+BROKEN_TYPE(learner_campaigns, .image = take_learners_for_voters,
+            .members = show_held_members);
 
 /* --- who counts ----------------------------------------------------------- */
 

@@ -142,6 +142,10 @@ extern const struct broken_type broken_keeps_truncated_members;
 /* Restarts with other members than its snapshot tells: the first numbers. */
 extern const struct broken_type broken_comes_back_with_others;
 
+/* Takes the learners of a new cluster for voters, but shows them as learners.
+ */
+extern const struct broken_type broken_learner_campaigns;
+
 /* --- Snapshot of Committed Entries ---------------------------------------- */
 
 /* Says that the snapshot stands for its whole log. */

@@ -282,8 +282,9 @@ Test(checker_requests, a_leader_has_the_votes_of_a_majority)
 }
 
 /* A learner that is elected, and a voter that does not know yet whether it was
- * removed (dissertation, 4.2.2). */
-Test(checker_requests, a_leader_is_a_voter)
+ * removed (dissertation, 4.2.2): a majority's votes make either the only
+ * leader. */
+Test(checker_requests, a_leader_need_not_be_a_voter)
 {
     for (int removed = 0; removed <= 1; removed++) {
         struct sim_configuration first = sim_configuration_of(3);
@@ -306,6 +307,6 @@ Test(checker_requests, a_leader_is_a_voter)
             paper_store(c, voter);
         }
         paper_become(c, id, SIM_LEADER, 2, id);
-        paper_finish(c, removed ? HOLDS : SIM_ELECTION_SAFETY);
+        paper_finish(c, HOLDS);
     }
 }

@@ -10,6 +10,7 @@
 #include "tests/support/broken_node.h"
 #include "tests/support/broken_run.h"
 #include "tests/support/sim_harness.h"
+#include "tests/support/why_harness.h"
 
 /* --- the table ------------------------------------------------------------ */
 
@@ -95,6 +96,19 @@ Test(rules, a_broken_rule_fails_under_its_name)
                    ", 'faults': [{'at': '10ms', 'expire_timer': 1},"
                    "{'at': '1s', 'crash': 2, 'for': '10ms'}]",
                    &broken_forgets_its_vote, "one_vote");
+}
+
+/* That breaks no safety property: it has the votes of a majority. */
+Test(rules, a_learner_that_leads_is_named_as_the_cause)
+{
+    struct told told = why_told("'nodes': 2, 'members': [1, {'node': 2, 'as': "
+                                "'learner'}], 'duration': '1s',"
+                                "'faults': [{'at': '0s', 'expire_timer': 2}]",
+                                &broken_learner_campaigns.base, 1, 24);
+    cr_assert_eq(told.result.violation.property, SIM_PROGRESS);
+    cr_assert(told.story.has_breach);
+    cr_expect_str_eq(told.story.rule, rule_named("voters_lead")->text);
+    sim_why_story_free(&told.story);
 }
 
 /* --- sound runs ----------------------------------------------------------- */
