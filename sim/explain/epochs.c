@@ -130,6 +130,8 @@ static const struct {
     {SIM_STATE_REFUSING, "refuses to start from its corrupted disk",
      "refuse to start from their corrupted disks"},
     {SIM_STATE_DOWN, "is down", "are down"},
+    {SIM_STATE_BUSY, "waits for its state machine",
+     "wait for their state machines"},
     {SIM_STATE_PAUSED, "is paused", "are paused"},
     {SIM_STATE_DISK_HUNG, "has a disk that hangs", "have disks that hang"},
     {SIM_STATE_DISK_FAULTY, "has a disk that is slow or fails",

@@ -161,6 +161,8 @@ const char *const why__cause_words[SIM_CAUSE_KIND_COUNT] = {
         "; no read was answered by lease: with \"clock_drift\" at {0%}, a "
         "lease ends {1d} after a leader asked for it, and answers take {2d}, "
         "so each read asks a majority",
+    [SIM_CAUSE_LATE_HOST] =
+        "; the host of node {node} was late by up to {0s} in this run",
     [SIM_CAUSE_LATE_ANSWERS] = "; why they all waited: {waits}",
 
     [SIM_CAUSE_MESSAGES_LOST] = "; {0}% of the messages {way} were lost",

@@ -15,8 +15,8 @@ void sim_handover_begin(struct sim_handover *handover,
         .to = to,
         .term = term,
         .until_us =
-            cluster->now_us + 2 * sim_scenario_raft(cluster->scenario, from)
-                                      ->election_timeout_max_us,
+            cluster->now_us +
+            2 * cluster->machines[from].options->election_timeout_max_us,
     };
 }
 

@@ -196,6 +196,11 @@ static bool take_effect(struct sim_injector *injector,
     bool effect = false;
     for (uint32_t i = 0; i < fault->event->n_nodes; i++) {
         uint32_t node = fault->event->nodes[i];
+        const struct sim_node_options *other =
+            sim_action_raft(fault->action, node);
+        if (other != NULL) {
+            injector->cluster->machines[node].next_options = other;
+        }
         effect = handler->apply_at(injector, fault->action, node) || effect;
     }
     return effect;

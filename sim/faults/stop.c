@@ -31,7 +31,7 @@ bool injector__stop(struct sim_injector *injector,
         return sim_cluster_stop(cluster, node);
     }
     uint64_t limit_us =
-        sim_scenario_raft(cluster->scenario, node)->election_timeout_max_us;
+        cluster->machines[node].options->election_timeout_max_us;
     injector->leaving[node] = cluster->now_us + limit_us;
     injector->n_leaving++;
     /* An event of its own, so that the limit is kept to the microsecond. */

@@ -43,9 +43,9 @@ enum sim_command_op {
 
 #define SIM_COMMAND_HEADER_SIZE 32u
 
-/* A command's key and values together are at most this, so that its size is a
- * 32-bit number that any node takes. */
-#define SIM_COMMAND_MAX_BYTES (1u << 20)
+/* A command's key and values together are at most this, so that it takes at
+ * most 16 MiB. */
+#define SIM_COMMAND_MAX_BYTES ((16u << 20) - SIM_COMMAND_HEADER_SIZE)
 
 struct sim_command {
     enum sim_command_op op;

@@ -135,3 +135,22 @@ uint64_t sim_distribution_draw(const struct sim_distribution *distribution,
     prng->state = numbers.state;
     return sim_track_decide(prng->track, drawn_us, 0, SIM_MAX_DURATION_US);
 }
+
+/* An exponential distribution gives more than so many means once in 10^8. */
+#define MEANS 18u
+
+uint64_t
+sim_distribution_longest_us(const struct sim_distribution *distribution)
+{
+    switch (distribution->kind) {
+    case SIM_FIXED:
+        break;
+    case SIM_UNIFORM:
+        return distribution->high_us;
+    case SIM_EXPONENTIAL:
+        return distribution->low_us + MEANS * distribution->high_us;
+    case SIM_PERCENTILES:
+        return distribution->points[distribution->n_points - 1].value_us;
+    }
+    return distribution->low_us;
+}

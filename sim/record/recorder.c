@@ -25,6 +25,7 @@ static struct rec_record *add(struct sim_recorder *rec, enum rec_kind kind,
         .stored = rec->stored[node],
         .step = rec->step,
         .time_us = rec->time_us,
+        .options = rec->machines[node].options,
         .received = REC_NONE,
     };
     if (kind == REC_START || kind == REC_CRASH || kind == REC_STEP) {
@@ -258,6 +259,9 @@ static void note_output(struct sim_recorder *rec, struct rec_record *record,
 {
     switch (output->kind) {
     case SIM_OUTPUT_WRITE:
+        if (output->write.has_hard_state) {
+            record->unreported = output->write.id;
+        }
         if (output->write.has_snapshot) {
             record->snapshot = output->write.snapshot.position;
         }
@@ -304,6 +308,13 @@ void sim_recorder_step(struct sim_recorder *rec,
     record->deadline_us = record->before == REC_NONE
                               ? SIM_NEVER
                               : rec->records[record->before].deadline_us;
+    record->unreported = record->before == REC_NONE
+                             ? 0
+                             : rec->records[record->before].unreported;
+    if (seen->input->kind == SIM_INPUT_WRITTEN &&
+        seen->input->written.write_id >= record->unreported) {
+        record->unreported = 0;
+    }
     record->in_session = seen->input->kind == SIM_INPUT_PROPOSAL &&
                          seen->input->proposal.session != 0;
     record->transfer_to = seen->input->kind == SIM_INPUT_TRANSFER

@@ -39,6 +39,8 @@ struct rec_record {
     uint32_t stored; /* the last START or DURABLE of the node before it */
     uint64_t step;
     uint64_t time_us;
+    const struct sim_node_options *options; /* of the node in this life; NULL:
+                                               nothing is known */
     struct sim_view view;
     sim_tip tip;
     struct sim_hard_state disk;    /* DURABLE; START: what it begins with */
@@ -57,6 +59,8 @@ struct rec_record {
     bool in_session;           /* PROPOSAL */
     uint32_t transfer_to;      /* TRANSFER; SIM_NONE: the best suited */
     uint64_t deadline_us;      /* its timer after it; SIM_NEVER */
+    uint64_t unreported;       /* the write of its latest hard state, until it
+                                  is told that this is durable; else 0 */
     struct sim_position place; /* there */
     struct sim_position snapshot;        /* that it wrote; {0, 0}: none */
     struct sim_position restored;        /* that it took; {0, 0}: none */
@@ -69,7 +73,7 @@ struct rec_record {
                               struct sim_recorder's `tags` */
 };
 
-/* What is known of a node from the start. */
+/* What is known of a node in its latest life. */
 struct rec_machine {
     const struct sim_node_type *type;
     const struct sim_node_options *options; /* NULL: nothing is known */
@@ -141,7 +145,8 @@ struct sim_recorder *sim_recorder_new(const struct sim_log_tree *tree,
                                       uint32_t n_nodes, bool leases);
 void sim_recorder_free(struct sim_recorder *rec);
 
-/* What the node can do, and its settings. Both outlive the recorder. */
+/* What the node can do, and its settings from now on. Both outlive the
+ * recorder. */
 void sim_recorder_set_node(struct sim_recorder *rec, uint32_t node,
                            const struct sim_node_type *type,
                            const struct sim_node_options *options);

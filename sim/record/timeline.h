@@ -53,6 +53,9 @@ enum sim_state {
     SIM_STATE_OUT_OF_REACH = 1 << 14,   /* one can, but clients reach no node
                                            that is connected to a majority */
 
+    /* Of a node again: */
+    SIM_STATE_BUSY = 1 << 15, /* paused: by its state machine, which works */
+
     /* A node works unless it has one of these. */
     SIM_STATES_NOT_WORKING =
         SIM_STATE_DOWN | SIM_STATE_PAUSED | SIM_STATE_DISK_HUNG,

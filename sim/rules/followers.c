@@ -31,7 +31,7 @@ static bool was_told(const struct sim_recorder *rec, uint32_t node,
  * leases count on it, also after a crash (dissertation, 6.4.1). */
 static bool is_bound(const struct rule_step *s)
 {
-    const struct sim_node_options *options = s->machine->options;
+    const struct sim_node_options *options = s->r->options;
     return options->lease_reads ||
            (s->before->leader != SIM_NONE &&
             (rules__receives(s, SIM_MESSAGE_PRE_VOTE_REQUEST) ||
@@ -67,7 +67,7 @@ static bool is_repeated(const struct rule_step *s)
 
 static bool ignores_leader(const struct rule_step *s)
 {
-    const struct sim_node_options *options = s->machine->options;
+    const struct sim_node_options *options = s->r->options;
     if (!is_asked_for_vote(s) || options == NULL ||
         (s->machine->type->features & SIM_FEATURE_CHECK_QUORUM) == 0 ||
         !(rules__grants(s, SIM_MESSAGE_VOTE_RESPONSE) ||

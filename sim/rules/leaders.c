@@ -9,12 +9,12 @@
 static bool leads_on(const struct rule_step *s, enum sim_input_kind input)
 {
     return s->r->input == input && s->after->role == SIM_LEADER &&
-           s->machine->options != NULL;
+           s->r->options != NULL;
 }
 
 static uint64_t limit_us(const struct rule_step *s)
 {
-    const struct sim_node_options *options = s->machine->options;
+    const struct sim_node_options *options = s->r->options;
     return options->election_timeout_max_us + options->heartbeat_interval_us;
 }
 
@@ -80,7 +80,7 @@ static uint64_t puts_off_for_us(const struct rule_step *s, bool *transfers)
  * it at once, but not many. */
 static bool puts_off_too_long(const struct rule_step *s, bool after_transfer)
 {
-    if (!puts_off(s->r) || s->machine->options == NULL) {
+    if (!puts_off(s->r) || s->r->options == NULL) {
         return false;
     }
     bool transfers;
@@ -147,7 +147,7 @@ static bool leads_unheard(const struct rule_step *s)
 {
     const struct sim_recorder *rec = s->rec;
     const struct rec_record *r = s->r;
-    if (!leads_on(s, SIM_INPUT_TIMER) || !s->machine->options->check_quorum ||
+    if (!leads_on(s, SIM_INPUT_TIMER) || !s->r->options->check_quorum ||
         (s->machine->type->features & SIM_FEATURE_CHECK_QUORUM) == 0) {
         return false;
     }

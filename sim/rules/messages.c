@@ -231,7 +231,7 @@ static bool repeats_in_vain(const struct rule_step *s, uint32_t number)
         }
         uint64_t since_us =
             s->r->local_us - rec__get(rec, sent->made)->local_us;
-        if (since_us <= 4 * s->machine->options->election_timeout_max_us) {
+        if (since_us <= 4 * s->r->options->election_timeout_max_us) {
             continue;
         }
         if (granted + rejected < ENOUGH_ANSWERS) {
@@ -252,7 +252,7 @@ static bool withholds_entries(const struct rule_step *s)
 {
     const struct sim_recorder *rec = s->rec;
     if (s->r->input != SIM_INPUT_TIMER || s->after->role != SIM_LEADER ||
-        s->machine->options == NULL) {
+        s->r->options == NULL) {
         return false;
     }
     for (uint32_t i = rec__sent_from(rec, s->record);

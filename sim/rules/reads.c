@@ -362,7 +362,7 @@ static bool was_possible(const struct sim_recorder *rec, uint32_t asked,
 /* Nothing came of the read, though the node went on for long. */
 static bool never_answers(const struct rule_step *s)
 {
-    const struct sim_node_options *options = s->machine->options;
+    const struct sim_node_options *options = s->r->options;
     if (s->r->input != SIM_INPUT_READ || s->r->answered || options == NULL) {
         return false;
     }

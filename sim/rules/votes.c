@@ -23,7 +23,7 @@ static bool term_falls(const struct rule_step *s)
  * (dissertation, 4.2.3), or may have made a promise that leases count on. */
 static bool may_ignore_candidates(const struct rule_step *s)
 {
-    const struct sim_node_options *options = s->machine->options;
+    const struct sim_node_options *options = s->r->options;
     bool never = options != NULL && !options->check_quorum &&
                  (s->machine->type->features & SIM_FEATURE_CHECK_QUORUM) != 0;
     return !never &&
@@ -159,16 +159,23 @@ static bool suffice(const struct rule_step *s, const struct sim_set *votes,
     return rules__say(s->how, ")");
 }
 
+/* Where votes can come before the report that its own vote is durable, it may
+ * wait for that. */
 static bool stays_candidate(const struct rule_step *s)
 {
-    if (!rules__receives(s, SIM_MESSAGE_VOTE_RESPONSE) ||
-        !s->input->message.granted ||
-        s->input->message.term != s->after->hard_state.term) {
+    bool may_wait =
+        (s->machine->type->permits & SIM_PERMITS_SEND_BEFORE_WRITTEN) != 0;
+    bool gets_vote = rules__receives(s, SIM_MESSAGE_VOTE_RESPONSE) &&
+                     s->input->message.granted &&
+                     s->input->message.term == s->after->hard_state.term;
+    bool gets_report = may_wait && s->r->input == SIM_INPUT_WRITTEN;
+    if (!(gets_vote || gets_report) || (may_wait && s->r->unreported > 0)) {
         return false;
     }
     struct sim_set stale;
     struct sim_set votes = rec__votes(s->rec, s->record, &stale);
-    return suffice(s, &votes,
+    return (gets_vote || sim_set_count(&votes) > 1) &&
+           suffice(s, &votes,
                    ", and does not become leader, though it has the votes of ");
 }
 

@@ -36,7 +36,7 @@ static void set_deadline(struct sim_audit *audit, const struct trial *trial)
     for (uint32_t node = 1; node <= audit->cluster->n; node++) {
         uint64_t needs_us =
             trial->timeouts *
-            sim_scenario_raft(scenario, node)->election_timeout_max_us;
+            audit->cluster->machines[node].options->election_timeout_max_us;
         within_us = needs_us > within_us ? needs_us : within_us;
     }
     audit->seen = audit->cluster->elections;

@@ -2,25 +2,7 @@
 
 #define PPM INT64_C(1000000)
 
-/* An exponential distribution gives more than so many means once in 10^8. */
-#define MEANS 18u
-
 /* --- by the scenario ------------------------------------------------------ */
-
-static uint64_t longest_us(const struct sim_distribution *distribution)
-{
-    switch (distribution->kind) {
-    case SIM_FIXED:
-        break;
-    case SIM_UNIFORM:
-        return distribution->high_us;
-    case SIM_EXPONENTIAL:
-        return distribution->low_us + MEANS * distribution->high_us;
-    case SIM_PERCENTILES:
-        return distribution->points[distribution->n_points - 1].value_us;
-    }
-    return distribution->low_us;
-}
 
 bool sim_majority_is_timely(const struct sim_cluster *cluster)
 {
@@ -31,7 +13,8 @@ bool sim_majority_is_timely(const struct sim_cluster *cluster)
     if (network->drop_ppm > 0 || network->bandwidth > 0 ||
         scenario->n_links > 0 || scenario->n_rules > 0 ||
         scenario->n_raft_by_node > 0 || scenario->n_disk_by_node > 0 ||
-        scenario->disk_fsync_error_ppm > 0) {
+        scenario->n_host_by_node > 0 || scenario->disk_fsync_error_ppm > 0 ||
+        sim_scenario_changes_settings(scenario)) {
         return false;
     }
     for (uint32_t i = 0; i < scenario->n_clocks; i++) {
@@ -40,8 +23,12 @@ bool sim_majority_is_timely(const struct sim_cluster *cluster)
         slowest_ppm = rate_ppm < slowest_ppm ? rate_ppm : slowest_ppm;
     }
     uint64_t round_us =
-        2 * (longest_us(&network->delay) + longest_us(&scenario->disk_write) +
-             longest_us(&scenario->disk_fsync));
+        2 * (sim_distribution_longest_us(&network->delay) +
+             sim_distribution_longest_us(&scenario->disk_write) +
+             sim_distribution_longest_us(&scenario->disk_fsync) +
+             sim_distribution_longest_us(&scenario->host.written) +
+             sim_distribution_longest_us(&scenario->host.send)) +
+        sim_distribution_longest_us(&scenario->host.timer);
     uint64_t heartbeat_us = scenario->raft.heartbeat_interval_us *
                             (uint64_t)PPM / (uint64_t)(PPM + slowest_ppm);
     return heartbeat_us + round_us < scenario->raft.election_timeout_min_us *

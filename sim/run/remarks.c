@@ -69,6 +69,31 @@ static void remark_chances(const struct sim_simulation *simulation,
     }
 }
 
+/* What the scenario asks of a host, and this implementation does not permit. */
+static void remark_host(const struct sim_cluster *cluster,
+                        struct sim_remarks *remarks)
+{
+    const struct sim_scenario *scenario = cluster->scenario;
+    if (sim_distribution_longest_us(&scenario->host.timer) > 0 &&
+        (cluster->type->assumes & SIM_ASSUMES_TICKS) != 0) {
+        sim_remarks_add(remarks, SIM_REMARK_NEVER_STRUCK, "/host/timer",
+                        "no timer was late, because the nodes count ticks");
+    }
+    if (sim_distribution_longest_us(&scenario->snapshot_save) > 0 &&
+        cluster->type->begin_snapshot == NULL) {
+        sim_remarks_add(remarks, SIM_REMARK_NEVER_STRUCK, "/snapshots/save",
+                        "no snapshot was late, because the adapter does not "
+                        "have begin_snapshot()");
+    }
+    if (scenario->raft.corrupt_messages_ppm > 0 &&
+        (cluster->type->permits & SIM_PERMITS_CORRUPT_MESSAGES) == 0) {
+        sim_remarks_add(remarks, SIM_REMARK_NEVER_STRUCK,
+                        "/raft/corrupt_messages",
+                        "no message was damaged, because the adapter does not "
+                        "permit that");
+    }
+}
+
 /* What its text shows, as far as a run does not show it better. */
 static void remark_text(const struct sim_scenario *scenario,
                         struct sim_remarks *remarks)
@@ -95,5 +120,6 @@ void sim_simulation_remark(struct sim_simulation *simulation,
         remark_clients(simulation, remarks);
         remark_script(simulation, remarks);
         remark_chances(simulation, remarks);
+        remark_host(simulation->cluster, remarks);
     }
 }

@@ -131,7 +131,8 @@ void sim_served_look(struct sim_served *served, bool undone)
     if (!served->on) {
         return;
     }
-    if (take_state(served) || undone) {
+    if (take_state(served) || undone ||
+        served->cluster->busy_until_us > served->since_us) {
         served->since_us = served->cluster->now_us;
         served->counts_elections = false;
     }

@@ -2,9 +2,9 @@
  *
  * This looks at the clients of the run, and changes nothing in it. Time counts
  * from the last moment at which anything was broken or mended, a node went down
- * or came up, or the operator was granted something. When a majority has worked
- * for progress_within since then (for 10 s if that is less), and the clients
- * had the time to ask every server twice,
+ * or came up, a state machine was busy, or the operator was granted something.
+ * When a majority has worked for progress_within since then (for 10 s if that
+ * is less), and the clients had the time to ask every server twice,
  *   - no client has waited for all that time while nobody was answered who
  * asked for the same;
  *   - no more leaders are elected than there are nodes.

@@ -29,7 +29,7 @@ static const struct sim_machine *machine_of(const struct sim_audit *audit)
 
 static const struct sim_node_options *options_of(const struct sim_audit *audit)
 {
-    return sim_scenario_raft(audit->cluster->scenario, audit->node);
+    return machine_of(audit)->options;
 }
 
 static bool is_member(const struct sim_audit *audit, uint32_t node)
@@ -209,8 +209,8 @@ static bool is_outranked(const struct sim_audit *audit, uint32_t leader)
             (has_state(audit, node) && sim_set_has(&members->voters, node) &&
              members->priorities[node - 1] > members->priorities[leader - 1]);
     }
-    return outranked && sim_scenario_raft(audit->cluster->scenario, leader)
-                            ->priority_takeover;
+    return outranked &&
+           audit->cluster->machines[leader].options->priority_takeover;
 }
 
 static bool has_takeover(struct sim_audit *audit)

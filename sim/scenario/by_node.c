@@ -50,6 +50,39 @@ struct sim_disk_of_node sim_scenario_disk(const struct sim_scenario *scenario,
     return disk;
 }
 
+const struct sim_host_settings *
+sim_scenario_host(const struct sim_scenario *scenario, uint32_t node)
+{
+    const struct sim_host_settings *host = &scenario->host;
+    for (uint32_t i = 0; i < scenario->n_host_by_node; i++) {
+        if (sim_targets_cover(&scenario->host_by_node[i].nodes, node)) {
+            host = &scenario->host_by_node[i].host;
+        }
+    }
+    return host;
+}
+
+const struct sim_node_options *sim_action_raft(const struct sim_action *action,
+                                               uint32_t node)
+{
+    return action->kind == SIM_ACTION_MESH || action->raft == NULL
+               ? NULL
+               : &action->raft[node];
+}
+
+bool sim_scenario_changes_settings(const struct sim_scenario *scenario)
+{
+    bool any = false;
+    for (uint32_t i = 0; i < scenario->n_faults; i++) {
+        any = any || sim_action_raft(&scenario->faults[i].action, 1) != NULL;
+    }
+    for (uint32_t i = 0; i < scenario->n_nemeses; i++) {
+        any = any || (scenario->nemeses[i].enabled &&
+                      sim_action_raft(&scenario->nemeses[i].action, 1) != NULL);
+    }
+    return any;
+}
+
 static bool loses(const struct sim_action *action)
 {
     return action->kind == SIM_ACTION_CRASH && action->lost_us > 0;

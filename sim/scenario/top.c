@@ -106,7 +106,7 @@ static void settle(struct scenario_reader *reader,
     scenario->disk_fsync_lie_ppm = whole->disk.fsync_lie_ppm;
     scenario->unfinished_writes = whole->disk.unfinished_writes;
     scenario->expect.whole.until_us = SIM_UNLIMITED;
-    scenario__settle_workload(scenario);
+    scenario__settle_workload(whole);
 }
 
 static const struct sim_key_type description = {SIM_FORM_TEXT,
@@ -143,13 +143,14 @@ static const struct sim_key top_keys[] = {
      .text =
          "The [members](#members) at the start, as node numbers or objects. At "
          "least one must be a full voter; all other nodes wait to be added."},
-    {"snapshots", &scenario__snapshots, AT(snapshots), .drawn = true,
-     .otherwise = "never",
+    {"snapshots", &scenario__snapshots, .drawn = true, .otherwise = "never",
      .text = "When nodes make [snapshots](#snapshots) and compact their logs."},
     {"network", &scenario__network, .drawn = true,
      .text = "Delay, loss and bandwidth of the [network](#network)."},
     {"disk", &scenario__disk, .drawn = true,
      .text = "Speed and errors of the [disks](#disk)."},
+    {"host", &scenario__host, .drawn = true, .otherwise = "never late",
+     .text = "How late the [hosts](#host) of the nodes are."},
     {"clocks", &scenario__clocks, .drawn = true,
      .text = "The [clocks](#clocks) that are wrong; the others are exact."},
     {"workload", &scenario__workload, AT(workload), .drawn = true,

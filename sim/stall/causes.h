@@ -94,6 +94,7 @@ enum sim_cause_kind {
     SIM_CAUSE_READS_THROUGH_LOG,
     SIM_CAUSE_SHORT_LEASES,
     SIM_CAUSE_LATE_ANSWERS,
+    SIM_CAUSE_LATE_HOST,
 
     /* Messages, from `other` to `node`; SIM_NONE: any. */
     SIM_CAUSE_MESSAGES_LOST,

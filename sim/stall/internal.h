@@ -12,6 +12,7 @@ struct stall {
     const struct sim_timeline *timeline;
     const struct sim_recorder *rec; /* NULL: only waits are judged */
     struct sim_diagnosis *diagnosis;
+    uint64_t until_us; /* the end of the time that the question is about */
 };
 
 /* --- stall.c -------------------------------------------------------------- */
@@ -45,7 +46,7 @@ const struct sim_epoch *stall__at_end(const struct stall *stall,
 uint32_t stall__main_leader(const struct stall *stall, struct sim_interval time,
                             struct sim_extent *led);
 
-/* The settings of a node; of SIM_NONE, those of the scenario. */
+/* The settings of a node at `until_us`; of SIM_NONE, those of the scenario. */
 const struct sim_node_options *stall__options(const struct stall *stall,
                                               uint32_t node);
 

@@ -1,6 +1,7 @@
 /* Which diagnosis answers which question; and the questions that the settings
  * and the counts of a run answer alone. */
 #include "sim/stall/internal.h"
+#include "sim/world/host.h"
 
 struct stall stall__begin(const struct sim_watch *watch,
                           struct sim_diagnosis *diagnosis)
@@ -91,8 +92,30 @@ uint32_t stall__main_leader(const struct stall *stall, struct sim_interval time,
 const struct sim_node_options *stall__options(const struct stall *stall,
                                               uint32_t node)
 {
-    return node == SIM_NONE ? &stall->scenario->raft
-                            : sim_scenario_raft(stall->scenario, node);
+    if (node == SIM_NONE) {
+        return &stall->scenario->raft;
+    }
+    const struct rec_record *r =
+        rec__last_before(stall->rec, node, stall->until_us);
+    return r != NULL ? r->options : sim_scenario_raft(stall->scenario, node);
+}
+
+/* Names the latest host, unless it was late by much less than a heartbeat. */
+static void late_host(struct stall *stall, struct sim_interval time)
+{
+    struct sim_cause cause = {
+        .figures = {stall->scenario->raft.heartbeat_interval_us / 10}};
+    for (uint32_t node = 1; node <= stall->cluster->n; node++) {
+        const struct sim_host *host = stall->cluster->machines[node].host;
+        if (host != NULL && host->late_until_us > time.from_us &&
+            host->longest_us > cause.figures[0]) {
+            cause.node = node;
+            cause.figures[0] = host->longest_us;
+        }
+    }
+    if (cause.node != SIM_NONE) {
+        stall__add(stall, SIM_CAUSE_LATE_HOST, cause);
+    }
 }
 
 /* --- what the scenario did not bring about -------------------------------- */
@@ -178,6 +201,7 @@ void sim_stall_diagnose(const struct sim_watch *watch,
     const struct sim_cluster *cluster = watch->cluster;
     struct sim_interval time = question->time;
     uint32_t node = question->node;
+    stall.until_us = time.until_us;
     if ((stall__at_end(&stall, time)->of[node].states & SIM_STATE_REFUSING) !=
         0) {
         stall__add(&stall, SIM_CAUSE_REFUSED_START,
@@ -189,9 +213,11 @@ void sim_stall_diagnose(const struct sim_watch *watch,
         break;
     case SIM_TOPIC_FEW_ELECTIONS:
         stall__few_elections(&stall, time);
+        late_host(&stall, time);
         break;
     case SIM_TOPIC_MANY_ELECTIONS:
         stall__many_elections(&stall, time);
+        late_host(&stall, time);
         break;
     case SIM_TOPIC_OTHER_LEADER:
         stall__other_leader(&stall, node, time);
@@ -200,12 +226,14 @@ void sim_stall_diagnose(const struct sim_watch *watch,
     case SIM_TOPIC_FEW_READS:
     case SIM_TOPIC_FEW_ANSWERS:
         stall__service(&stall, question);
+        late_host(&stall, time);
         break;
     case SIM_TOPIC_MANY_COMMITS:
         stall__many_commits(&stall, question);
         break;
     case SIM_TOPIC_SLOW_ANSWER:
         stall__slow_answer(&stall, question);
+        late_host(&stall, time);
         break;
     case SIM_TOPIC_MEMBERS:
         stall__other_members(&stall, time);
@@ -218,12 +246,14 @@ void sim_stall_diagnose(const struct sim_watch *watch,
         break;
     case SIM_TOPIC_STRAGGLER:
         stall__straggler(&stall, node, time);
+        late_host(&stall, time);
         break;
     case SIM_TOPIC_NO_MESSAGE:
         stall__no_message(&stall, question);
         break;
     case SIM_TOPIC_FEW_SNAPSHOTS:
         few_snapshots(&stall, time);
+        late_host(&stall, time);
         break;
     case SIM_TOPIC_FEW_INSTALLS:
         few_installs(&stall, time);
@@ -232,6 +262,7 @@ void sim_stall_diagnose(const struct sim_watch *watch,
         add_figures(&stall, SIM_CAUSE_SNAPSHOT_NEEDED, 0, 0);
         add_figures(&stall, SIM_CAUSE_ENTRIES_KEPT,
                     stall.scenario->snapshots.keep, 0);
+        late_host(&stall, time);
         break;
     case SIM_TOPIC_FEW_WRITE_ERRORS:
         add_figures(&stall, SIM_CAUSE_FEW_WRITE_ERRORS, cluster->write_errors,

@@ -2,6 +2,7 @@
 
 #include "sim/base/rare.h"
 #include "sim/stall/internal.h"
+#include "sim/world/host.h"
 
 static uint32_t when(bool is_so, enum sim_state state)
 {
@@ -17,11 +18,14 @@ static void note_machines(const struct sim_watch *watch,
     for (uint32_t node = 1; node <= epoch->n; node++) {
         const struct sim_machine *machine = &watch->cluster->machines[node];
         bool up = machine->node != NULL;
+        bool busy = machine->host != NULL && !machine->paused &&
+                    machine->host->life.stalled_until_us > epoch->from_us;
         epoch->of[node].rate_ppm = sim_clock_rate_ppm(&machine->clock);
         epoch->of[node].states =
             when(!up, SIM_STATE_DOWN) |
             when(machine->refused, SIM_STATE_REFUSING) |
-            when(up && machine->paused, SIM_STATE_PAUSED) |
+            when(up && (machine->paused || busy), SIM_STATE_PAUSED) |
+            when(busy, SIM_STATE_BUSY) |
             when(sim_set_has(&disks, node), SIM_STATE_DISK_FAULTY) |
             when(sim_disk_is_hung(machine->disk), SIM_STATE_DISK_HUNG) |
             when(sim_set_has(&clocks, node), SIM_STATE_CLOCK_FAULTY) |

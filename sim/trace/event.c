@@ -183,6 +183,7 @@ static const struct {
     [SIM_WORLD_STOP_PUT_OFF] = {"stop: node ",
                                 " transfers its leadership first"},
     [SIM_WORLD_RESTART] = {"restart: node ", ""},
+    [SIM_WORLD_OTHER_SETTINGS] = {"node ", " has other settings now"},
     [SIM_WORLD_PAUSE] = {"pause: node ", ""},
     [SIM_WORLD_RESUME] = {"resume: node ", ""},
     [SIM_WORLD_DOWN_BY_WRITE] = {"node ", " is down: a write failed"},
@@ -211,6 +212,11 @@ static void add_words(struct sim_text *text,
         add_fault(text, event, briefly);
     } else if (kind == SIM_WORLD_CRASH || kind == SIM_WORLD_STOP) {
         add_departure(text, kind == SIM_WORLD_CRASH ? "crash" : "stop", event);
+    } else if (kind == SIM_WORLD_SLOW_APPLY || kind == SIM_WORLD_SLOW_RESTORE) {
+        sim_text_add(text, "node %u takes %s to %s", node,
+                     sim_seconds(number).text,
+                     kind == SIM_WORLD_SLOW_APPLY ? "apply entries"
+                                                  : "restore a snapshot");
     } else if (kind == SIM_WORLD_WRITE_FAILED) {
         sim_text_add(text, "disk of node %u: write %llu failed", node, number);
     } else if (kind == SIM_WORLD_WRITES_LOST) {

@@ -16,6 +16,9 @@ enum sim_world_event_kind {
     SIM_WORLD_STOP,         /* role, term */
     SIM_WORLD_STOP_PUT_OFF, /* it transfers its leadership first */
     SIM_WORLD_RESTART,
+    SIM_WORLD_OTHER_SETTINGS, /* after its restart */
+    SIM_WORLD_SLOW_APPLY,     /* number: the microseconds that it takes */
+    SIM_WORLD_SLOW_RESTORE,   /* the same */
     SIM_WORLD_PAUSE,
     SIM_WORLD_RESUME,
     SIM_WORLD_WRITE_FAILED,      /* number: of the write */

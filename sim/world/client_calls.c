@@ -137,6 +137,10 @@ void cluster__reply(struct sim_cluster *cluster, uint32_t node,
         return;
     }
     uint64_t delay_us = client_delay_us(cluster, node);
+    const struct sim_host *host = cluster->machines[node].host;
+    if (host != NULL && host->life.busy_until_us > cluster->now_us) {
+        delay_us += host->life.busy_until_us - cluster->now_us;
+    }
     uint32_t slot = sim_mail_put_reply(cluster->mail, node, reply);
     sim_event_queue_push(cluster->queue, cluster->now_us + delay_us,
                          SIM_QUEUE_ANSWER, 0, slot);

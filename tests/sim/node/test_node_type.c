@@ -26,7 +26,7 @@ Test(node_type, names_what_is_wrong)
 {
     EXPECT((void)0, "none");
     EXPECT(type.abi = 2, "it was built for node interface 2, but this raftsim has 1");
-    EXPECT(type.size -= 16, "its function table has only 112 bytes");
+    EXPECT(type.size = 112, "its function table has only 112 bytes");
     EXPECT(type.size += 8, "none"); /* of a later one, with more functions */
     EXPECT(type.create = NULL, "create() is NULL");
     EXPECT(type.step = NULL, "step() is NULL");

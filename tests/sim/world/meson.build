@@ -10,6 +10,7 @@ units += {'sim_world': files(
   'test_host.c',
   'test_host_gate.c',
   'test_hosts.c',
+  'test_late_host.c',
   'test_mail.c',
   'test_network.c',
   'test_network_rules.c',

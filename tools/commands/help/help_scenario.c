@@ -88,6 +88,7 @@ static const struct table {
     {"disk", "disk", KEYS_ALL, "DISK", NULL},
     {"unfinished", "disk.unfinished_writes", KEYS_WORDS,
      "WHAT SURVIVES OF UNFINISHED WRITES", NULL},
+    {"host", "host", KEYS_ALL, "HOST", NULL},
     {"clocks", "clocks", KEYS_ALL, "CLOCKS", NULL},
     {"initial", "initial", KEYS_ALL, "INITIAL", NULL},
     {"workload", "workload", KEYS_ALL, "WORKLOAD", NULL},

@@ -40,6 +40,9 @@ cJSON *key_size(uint64_t bytes)
 {
     static const char *const units[] = {"KiB", "MiB", "GiB"};
     size_t n = 0;
+    if (bytes > 0 && bytes % 1000000 == 0) {
+        return with_unit(bytes / 1000000, "MB");
+    }
     for (; n < 3 && bytes > 0 && bytes % 1024 == 0; n++) {
         bytes /= 1024;
     }

@@ -95,6 +95,7 @@ void shrink_keep_nodes(cJSON *scenario, unsigned n)
     keep_items(network, "messages", n);
     keep_items(get(scenario, "raft"), "by_node", n);
     keep_items(get(scenario, "disk"), "by_node", n);
+    keep_items(get(scenario, "host"), "by_node", n);
 }
 
 void shrink_end_within(cJSON *scenario)

@@ -244,6 +244,7 @@ static void leave_out_steps(struct shrink *shrink)
          * asked for in its way is a read. */
         any = drop_keys(shrink, NULL, "for") || any;
         any = drop_keys(shrink, "read", "by") || any;
+        any = drop_keys(shrink, NULL, "raft") || any;
         any = shrink_duration(shrink) || any;
         any = shrink_wishes(shrink) || any;
         any = shrink_node_count(shrink) || any;

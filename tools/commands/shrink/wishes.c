@@ -23,6 +23,7 @@ struct wish {
 static const struct wish wishes[] = {
     {NULL, "workload", "{\"clients\":0}"},
     {NULL, "clocks", NULL},
+    {NULL, "host", NULL},
     {NULL, "snapshots", NULL},
     {NULL, "members", NULL},
     {NULL, "initial", NULL},
@@ -39,6 +40,9 @@ static const struct wish wishes[] = {
     {"snapshots", "every", "2"},
     {"snapshots", "every", "5"},
     {"snapshots", "keep", NULL},
+    {"snapshots", "save", NULL},
+    {"snapshots", "restore", NULL},
+    {"host", NULL, NULL},
     {"raft", "catch_up", "false"},
     {"raft", "election_timeout", NULL},
     {"raft", "heartbeat_interval", NULL},
@@ -235,6 +239,7 @@ bool shrink_wishes(struct shrink *shrink)
 /* The same of a nemesis, or of what stands under its key. */
 static const struct wish nemesis_wishes[] = {
     {NULL, "odds", NULL},
+    {NULL, "raft", NULL},
     {NULL, "after", NULL},
     {NULL, "after", "\"2ms\""},
     {NULL, "unfinished_writes", "\"lost\""},

@@ -192,9 +192,9 @@ static char *description(const struct shrink *shrink, const char *file,
 }
 
 static const char *const order[] = {
-    "description", "seed",      "nodes",   "members", "duration",
-    "raft",        "snapshots", "network", "disk",    "clocks",
-    "workload",    "initial",   "faults",  "nemeses", "expect"};
+    "description", "seed",    "nodes",   "members", "duration", "raft",
+    "snapshots",   "network", "disk",    "host",    "clocks",   "workload",
+    "initial",     "faults",  "nemeses", "expect"};
 
 static void put_in_order(cJSON *scenario)
 {

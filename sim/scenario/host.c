@@ -1,0 +1,61 @@
+/* /host: how late the program around a node is. */
+#include "sim/scenario/reader.h"
+
+#define AT(field) SIM_FIELD(struct sim_host_settings, field)
+
+static const struct sim_key settings[] = {
+    {"timer", &scenario__distribution, AT(timer),
+     .text = "How long after its deadline a timer fires."},
+    {"written", &scenario__distribution, AT(written),
+     .text = "How long after a write is durable the node is told. Writes that "
+             "finish meanwhile are reported with it, in one input."},
+    {"send", &scenario__distribution, AT(send),
+     .text = "How long a message waits before it leaves, after its write if it "
+             "depends on one."},
+    {"apply", &scenario__distribution, AT(apply),
+     .text = "The time that the state machine takes for each entry. The node's "
+             "inputs and its answers to clients wait meanwhile."},
+    {0},
+};
+
+#undef AT
+#define AT(field) SIM_FIELD(struct sim_host_exception, field)
+#define EXCEPTIONS_HINT                                                        \
+    "write the hosts that differ, such as [{\"nodes\": 3, \"timer\": "         \
+    "\"20ms\"}]"
+
+static const struct sim_key exception_keys[] = {
+    {NULL, NULL, AT(host), .with = settings, .changes = true},
+    {"nodes", &scenario__places, AT(nodes), .required = true,
+     .text = "The nodes with such a host."},
+    {.with = scenario__comment},
+    {0},
+};
+
+static void read_exception(struct scenario_reader *reader,
+                           const struct sim_json_value *value,
+                           const struct sim_key *key, void *out)
+{
+    struct sim_host_exception *exception = out;
+    exception->host = reader->scenario->host;
+    scenario__read_object(reader, value, key, out);
+}
+
+static const struct sim_key_type exception = {
+    SIM_FORM_OBJECT, .keys = exception_keys, .inherits = true,
+    .hint = EXCEPTIONS_HINT, .read = read_exception};
+
+static const struct sim_key_type exceptions = {
+    SIM_FORM_LIST, .item = &exception,
+    .array = SIM_ARRAY(struct sim_scenario, host_by_node),
+    .hint = EXCEPTIONS_HINT};
+
+static const struct sim_key host_keys[] = {
+    {NULL, NULL, SIM_FIELD(struct sim_scenario, host), .with = settings},
+    {"by_node", &exceptions,
+     .text = "[Hosts that differ](#settings-that-differ-between-nodes), each "
+             "with any of these keys. What it leaves out is as for all hosts."},
+    {0},
+};
+
+const struct sim_key_type scenario__host = {SIM_FORM_OBJECT, .keys = host_keys};

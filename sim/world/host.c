@@ -1,0 +1,280 @@
+#include "sim/world/host.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/memory.h"
+#include "sim/world/cluster_internal.h"
+
+/* What a SIM_QUEUE_HOST is for. Its `b` is this, plus TASKS times the life. */
+enum task {
+    TASK_REPORT,
+    TASK_SNAPSHOT,
+    TASK_INBOX, /* one is in the queue while the inbox is not empty */
+    TASK_UNSTALL,
+    TASKS
+};
+
+/* Lateness ends by then, so that sums of times stay in their range. */
+#define LATEST_US (2 * SIM_MAX_SCENARIO_US)
+
+static uint64_t later(uint64_t a_us, uint64_t b_us)
+{
+    return a_us > b_us ? a_us : b_us;
+}
+
+/* --- new and free --------------------------------------------------------- */
+
+struct sim_host *host__new(const struct sim_cluster *cluster, uint32_t node,
+                           uint64_t seed)
+{
+    const struct sim_scenario *scenario = cluster->scenario;
+    const struct sim_host_settings *settings =
+        sim_scenario_host(scenario, node);
+    const struct sim_distribution *all[] = {
+        &settings->timer, &settings->written,       &settings->send,
+        &settings->apply, &scenario->snapshot_save, &scenario->snapshot_restore,
+    };
+    for (size_t i = 0; i < sizeof all / sizeof all[0]; i++) {
+        if (sim_distribution_longest_us(all[i]) > 0) {
+            struct sim_host *host = sim_calloc(1, sizeof *host);
+            host->settings = settings;
+            host->luck = sim_recording_stream(cluster->recording, seed,
+                                              SIM_STREAM_HOST, node, 0);
+            return host;
+        }
+    }
+    return NULL;
+}
+
+void host__free(struct sim_host *host)
+{
+    if (host != NULL) {
+        free(host->inbox);
+        free(host->image);
+        free(host);
+    }
+}
+
+/* --- lateness ------------------------------------------------------------- */
+
+/* When something is over that begins at `from_us`, which is now or later. */
+static uint64_t draw_end(struct sim_cluster *cluster, struct sim_host *host,
+                         const struct sim_distribution *time, uint64_t from_us)
+{
+    uint64_t us =
+        cluster->errors_ended ? 0 : sim_distribution_draw(time, &host->luck);
+    if (us == 0) {
+        return from_us;
+    }
+    uint64_t end_us = from_us + us < LATEST_US ? from_us + us : LATEST_US;
+    host->longest_us = later(host->longest_us, end_us - cluster->now_us);
+    host->late_until_us = later(host->late_until_us, end_us);
+    cluster->late_until_us = later(cluster->late_until_us, end_us);
+    return end_us;
+}
+
+static void plan(struct sim_cluster *cluster, uint32_t node, enum task task,
+                 uint64_t time_us)
+{
+    sim_event_queue_push(cluster->queue, time_us, SIM_QUEUE_HOST, node,
+                         (uint64_t)cluster->machines[node].lives * TASKS +
+                             task);
+}
+
+/* A deadline that the node replaces while its timer is late does not make that
+ * later still. */
+uint64_t host__timer_us(struct sim_cluster *cluster, uint32_t node)
+{
+    const struct sim_machine *machine = &cluster->machines[node];
+    struct sim_host *host = machine->host;
+    struct sim_host_life *life = &host->life;
+    if (cluster->now_us > life->timer_us &&
+        machine->timer_local_us != life->timer_local_us &&
+        (cluster->type->assumes & SIM_ASSUMES_TICKS) == 0) {
+        life->timer_local_us = machine->timer_local_us;
+        life->timer_us =
+            draw_end(cluster, host, &host->settings->timer, cluster->now_us);
+    }
+    return later(life->timer_us, cluster->now_us);
+}
+
+void host__owe_report(struct sim_cluster *cluster, uint32_t node)
+{
+    struct sim_host *host = cluster->machines[node].host;
+    if (!host->life.owes_report) {
+        host->life.owes_report = true;
+        host->life.report_us =
+            draw_end(cluster, host, &host->settings->written, cluster->now_us);
+        plan(cluster, node, TASK_REPORT, host->life.report_us);
+    }
+}
+
+uint64_t host__departure_us(struct sim_cluster *cluster, uint32_t node,
+                            uint64_t after_write)
+{
+    struct sim_host *host = cluster->machines[node].host;
+    bool awaits_report =
+        after_write > host->life.reported_write_id &&
+        (cluster->type->permits & SIM_PERMITS_SEND_BEFORE_WRITTEN) == 0;
+    return draw_end(
+        cluster, host, &host->settings->send,
+        later(cluster->now_us, awaits_report ? host->life.report_us : 0));
+}
+
+bool host__saves(struct sim_cluster *cluster, uint32_t node,
+                 const struct sim_input *input)
+{
+    const struct sim_machine *machine = &cluster->machines[node];
+    struct sim_host *host = machine->host;
+    size_t size = input->snapshot.size;
+    if (cluster->type->begin_snapshot == NULL) {
+        return false;
+    }
+    uint64_t end_us = draw_end(cluster, host, &cluster->scenario->snapshot_save,
+                               cluster->now_us);
+    if (end_us == cluster->now_us) {
+        return false;
+    }
+    host->life.saves = true;
+    host->life.snapshot = *input;
+    if (size > 0) {
+        host->image = sim_grow(host->image, &host->image_capacity, size, 1);
+        memcpy(host->image, input->snapshot.image, size);
+        host->life.snapshot.snapshot.image = host->image;
+    }
+    cluster->calling = node;
+    cluster->type->begin_snapshot(machine->node, size);
+    cluster->calling = SIM_NONE;
+    plan(cluster, node, TASK_SNAPSHOT, end_us);
+    return true;
+}
+
+/* --- a state machine that takes time -------------------------------------- */
+
+void host__work(struct sim_cluster *cluster, uint32_t node,
+                const struct sim_output *output)
+{
+    const struct sim_machine *machine = &cluster->machines[node];
+    struct sim_host *host = machine->host;
+    bool restores = output->kind == SIM_OUTPUT_RESTORE;
+    const struct sim_distribution *time =
+        restores ? &cluster->scenario->snapshot_restore
+                 : &host->settings->apply;
+    uint32_t n = restores ? output->restore.size > 0 : output->apply.n_entries;
+    uint64_t from_us = later(cluster->now_us, host->life.busy_until_us);
+    uint64_t end_us = from_us;
+    for (uint32_t i = 0; i < n; i++) {
+        end_us = draw_end(cluster, host, time, end_us);
+    }
+    if (end_us == from_us) {
+        return;
+    }
+    host->life.busy_until_us = end_us;
+    cluster->busy_until_us = later(cluster->busy_until_us, end_us);
+    if (end_us - from_us > machine->options->heartbeat_interval_us) {
+        host->life.stalled_until_us = end_us;
+        cluster->roles++;
+        plan(cluster, node, TASK_UNSTALL, end_us);
+        sim_cluster_report(
+            cluster,
+            &(struct sim_world_event){.kind = restores ? SIM_WORLD_SLOW_RESTORE
+                                                       : SIM_WORLD_SLOW_APPLY,
+                                      .node = node,
+                                      .number = end_us - from_us});
+    }
+}
+
+bool host__keeps(struct sim_cluster *cluster, uint32_t node,
+                 const struct sim_event *event)
+{
+    struct sim_host *host = cluster->machines[node].host;
+    struct sim_host_life *life = &host->life;
+    if (life->serves ||
+        (life->inbox_count == 0 && life->busy_until_us <= cluster->now_us)) {
+        return false;
+    }
+    if (life->inbox_count == 0) {
+        plan(cluster, node, TASK_INBOX, life->busy_until_us);
+    }
+    host->inbox = cluster__grow_ring(host->inbox, &host->inbox_capacity,
+                                     life->inbox_first, life->inbox_count,
+                                     sizeof *host->inbox);
+    host->inbox[cluster__ring_at(life->inbox_first, life->inbox_count++,
+                                 host->inbox_capacity)] = *event;
+    return true;
+}
+
+static struct sim_event take_from_inbox(struct sim_host *host)
+{
+    struct sim_host_life *life = &host->life;
+    struct sim_event event = host->inbox[life->inbox_first];
+    life->inbox_first =
+        cluster__ring_at(life->inbox_first, 1, host->inbox_capacity);
+    life->inbox_count--;
+    return event;
+}
+
+/* One input an event, because the run looks at the cluster after each. */
+static void serve_inbox(struct sim_cluster *cluster, uint32_t node)
+{
+    struct sim_host *host = cluster->machines[node].host;
+    struct sim_host_life *life = &host->life;
+    if (life->busy_until_us <= cluster->now_us) {
+        struct sim_event event = take_from_inbox(host);
+        life->serves = true;
+        sim_cluster_handle(cluster, &event);
+        life->serves = false;
+    }
+    if (life->inbox_count > 0) {
+        plan(cluster, node, TASK_INBOX,
+             later(cluster->now_us, life->busy_until_us));
+    }
+}
+
+/* --- events --------------------------------------------------------------- */
+
+void host__end_life(struct sim_cluster *cluster, uint32_t node)
+{
+    struct sim_host *host = cluster->machines[node].host;
+    while (host->life.inbox_count > 0) {
+        struct sim_event event = take_from_inbox(host);
+        if (event.kind == SIM_QUEUE_RECEIPT) {
+            cluster__lose(cluster, (uint32_t)event.b);
+        }
+    }
+    host->life = (struct sim_host_life){0};
+}
+
+void host__event(struct sim_cluster *cluster, const struct sim_event *event)
+{
+    uint32_t node = event->a;
+    const struct sim_machine *machine = &cluster->machines[node];
+    struct sim_host_life *life = &machine->host->life;
+    if (machine->node == NULL || event->b / TASKS != machine->lives) {
+        return;
+    }
+    switch ((enum task)(event->b % TASKS)) {
+    case TASK_REPORT:
+        if (life->owes_report && !host__keeps(cluster, node, event)) {
+            life->owes_report = false;
+            life->reported_write_id = machine->durable_write_id;
+            cluster__report_written(cluster, node);
+        }
+        break;
+    case TASK_SNAPSHOT:
+        if (!host__keeps(cluster, node, event)) {
+            life->saves = false;
+            cluster__step(cluster, node, &life->snapshot);
+        }
+        break;
+    case TASK_INBOX:
+        serve_inbox(cluster, node);
+        break;
+    case TASK_UNSTALL:
+        cluster->roles++;
+        break;
+    case TASKS:
+        break;
+    }
+}

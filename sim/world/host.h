@@ -1,0 +1,90 @@
+/* A host that is late: the program between a node and its machine, wherever
+ * sim/node.h leaves it time. Only a machine whose scenario asks for lateness
+ * has one.
+ *
+ *   timers     fire after their deadline. Not those of a node that counts
+ *              ticks: for it, late ticks would be a slow clock.
+ *   writes     are reported after they became durable, with all that have
+ *              finished by then.
+ *   messages   leave after they may. They are judged when they may, which is
+ *              the stricter moment, and a crash does not take them back.
+ *   snapshots  are handed in after their image was taken, if the node has
+ *              begin_snapshot(); there is one at a time.
+ *   work       The state machine takes time to apply and to restore. Messages,
+ *              timers, reports and clients' requests wait for it, in their
+ *              order, and so do answers to clients. The disk goes on, and the
+ *              operator and a failed write do not wait.
+ *
+ * Nothing is drawn once the scenario's duration is over; what is late by then
+ * stays so.
+ */
+#ifndef SIM_HOST_H
+#define SIM_HOST_H
+
+#include "sim/world/cluster.h"
+
+struct sim_host {
+    const struct sim_host_settings *settings; /* the scenario's */
+    struct sim_prng luck;
+    uint64_t longest_us;    /* the most by which it was ever late */
+    uint64_t late_until_us; /* when the last of all that was over, or will be */
+    struct sim_event
+        *inbox; /* ring of inputs that wait for the state machine */
+    size_t inbox_capacity;
+    uint8_t *image; /* of `life.snapshot` */
+    size_t image_capacity;
+
+    struct sim_host_life {
+        uint64_t timer_us;       /* when the timer that is late fires, */
+        uint64_t timer_local_us; /* and its deadline, by the node's clock */
+        uint64_t reported_write_id;
+        bool owes_report;   /* of later writes, */
+        uint64_t report_us; /* which is due then */
+        bool saves;         /* `snapshot` is not handed in yet */
+        struct sim_input snapshot;
+        uint64_t busy_until_us;    /* the state machine works until then */
+        uint64_t stalled_until_us; /* the same, if that takes longer than from
+                                      one heartbeat to the next */
+        size_t inbox_first, inbox_count;
+        bool serves; /* an input from the inbox is being handled */
+    } life;          /* all zero while the machine is down */
+};
+
+/* NULL if the scenario never makes this node's host late. */
+struct sim_host *host__new(const struct sim_cluster *cluster, uint32_t node,
+                           uint64_t seed);
+void host__free(struct sim_host *host);
+
+/* The others are for machines that have a host. */
+
+/* The machine goes down: what waited is lost. */
+void host__end_life(struct sim_cluster *cluster, uint32_t node);
+
+/* SIM_QUEUE_HOST, at a machine that is not paused. */
+void host__event(struct sim_cluster *cluster, const struct sim_event *event);
+
+/* Whether the event, an input for the node, waits for the state machine; it is
+ * handled again afterwards. */
+bool host__keeps(struct sim_cluster *cluster, uint32_t node,
+                 const struct sim_event *event);
+
+/* When the node's timer, which is due, fires: now, or later. */
+uint64_t host__timer_us(struct sim_cluster *cluster, uint32_t node);
+
+/* A batch of the disk is complete: the node will be told. Before the messages
+ * that waited for it leave. */
+void host__owe_report(struct sim_cluster *cluster, uint32_t node);
+
+/* When a message leaves that may leave now, and that waited for this write. */
+uint64_t host__departure_us(struct sim_cluster *cluster, uint32_t node,
+                            uint64_t after_write);
+
+/* Whether this SNAPSHOT is handed in later; the host then keeps a copy. */
+bool host__saves(struct sim_cluster *cluster, uint32_t node,
+                 const struct sim_input *input);
+
+/* The state machine works on an APPLY or a RESTORE. */
+void host__work(struct sim_cluster *cluster, uint32_t node,
+                const struct sim_output *output);
+
+#endif
