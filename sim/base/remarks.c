@@ -28,6 +28,8 @@ const char *sim_remark_name(enum sim_remark_kind kind)
         return "left_out";
     case SIM_REMARK_OPTIONAL:
         return "optional";
+    case SIM_REMARK_ALLOWED:
+        return "allowed";
     case SIM_REMARK_KIND_COUNT:
         break;
     }

@@ -32,6 +32,8 @@ enum sim_remark_kind {
     /* Where the scenario says that it may be so: */
     SIM_REMARK_OPTIONAL, /* "optional": a step that never happened, or changed
                             nothing */
+    SIM_REMARK_ALLOWED,  /* "allowed": a check that failed and was waived, with
+                            its name in place of a pointer */
     SIM_REMARK_KIND_COUNT
 };
 

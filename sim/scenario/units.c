@@ -168,3 +168,15 @@ bool sim_read_share(const char *text, uint64_t max, uint64_t *ppm)
 {
     return scenario__quantity(text, SCENARIO_PART, max, ppm) == SCENARIO_FITS;
 }
+
+bool sim_read_frequency(const char *text, uint64_t max, uint64_t *times)
+{
+    return scenario__quantity(text, SCENARIO_FREQUENCY, max, times) ==
+           SCENARIO_FITS;
+}
+
+bool sim_read_bandwidth(const char *text, uint64_t max, uint64_t *bytes)
+{
+    return scenario__quantity(text, SCENARIO_BANDWIDTH, max, bytes) ==
+           SCENARIO_FITS;
+}

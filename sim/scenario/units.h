@@ -17,4 +17,10 @@ bool sim_read_size(const char *text, uint64_t max, uint64_t *bytes);
 /* "2.5%", "300ppm" */
 bool sim_read_share(const char *text, uint64_t max, uint64_t *ppm);
 
+/* "100/s", as times in 1000 seconds. */
+bool sim_read_frequency(const char *text, uint64_t max, uint64_t *times);
+
+/* "10MB/s", as bytes a second. */
+bool sim_read_bandwidth(const char *text, uint64_t max, uint64_t *bytes);
+
 #endif

@@ -1,6 +1,7 @@
 #include "tools/cli/arguments.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
@@ -16,6 +17,15 @@ void arguments_add(struct arguments *arguments, const char *format, ...)
                                arguments->count + 2, sizeof(char *));
     arguments->argv[arguments->count++] = word.bytes;
     arguments->argv[arguments->count] = NULL;
+}
+
+bool arguments_have(const struct arguments *arguments, const char *word)
+{
+    size_t i = 0;
+    while (i < arguments->count && strcmp(arguments->argv[i], word) != 0) {
+        i++;
+    }
+    return i < arguments->count;
 }
 
 void arguments_free(struct arguments *arguments)

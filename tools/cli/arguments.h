@@ -2,6 +2,7 @@
 #ifndef TOOLS_ARGUMENTS_H
 #define TOOLS_ARGUMENTS_H
 
+#include <stdbool.h>
 #include <stddef.h>
 
 /* All zero: none yet. It owns the words; NULL follows the last one. */
@@ -13,6 +14,8 @@ struct arguments {
 /* Appends one word: what printf() would print. */
 void arguments_add(struct arguments *arguments, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
+
+bool arguments_have(const struct arguments *arguments, const char *word);
 
 void arguments_free(struct arguments *arguments);
 

@@ -15,9 +15,9 @@ static const struct form {
     [FILE_REPORT] = {"a report of 'raftsim sweep'",
                      "; use 'raftsim merge'",
                      {"{\"format\":\"raftsim sweep\"*"}},
-    [FILE_JUNIT] = {"a JUnit report of 'raftsim sweep'",
+    [FILE_JUNIT] = {"a JUnit report",
                     "",
-                    {"<[?]xml *\n<testsuites name=\"raftsim sweep\"*"}},
+                    {"<[?]xml *\n<testsuites name=\"raftsim *"}},
     [FILE_TRACE] = {"a trace",
                     "",
                     {"# *, seed [0-9]*\n[[]*", "{\"record\":\"run\",*",
@@ -48,6 +48,9 @@ static const struct form {
     [FILE_VIEW] = {"a page of 'raftsim view'",
                    "; open it in a browser",
                    {"<!doctype html>\n<!-- raftsim view*"}},
+    [FILE_VERDICT] = {"a report of 'raftsim test'",
+                      "; use 'raftsim merge'",
+                      {"{\"format\":\"raftsim test\"*"}},
 };
 
 /* As many lines of the head as the pattern has. */

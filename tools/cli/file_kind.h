@@ -16,6 +16,7 @@ enum file_kind {
     FILE_FAILURE, /* that was saved */
     FILE_RUNS,    /* what 'raftsim run --json' prints */
     FILE_VIEW,    /* a page of 'raftsim view' */
+    FILE_VERDICT, /* a report of 'raftsim test', in JSON */
 };
 
 /* So many bytes of a file tell. */

@@ -11,6 +11,12 @@ bool github_is_reading(void)
     return actions != NULL && strcmp(actions, "true") == 0;
 }
 
+const char *github_summary_path(void)
+{
+    const char *path = getenv("GITHUB_STEP_SUMMARY");
+    return path != NULL && path[0] != '\0' ? path : NULL;
+}
+
 /* Escaped as the runner reads it back: in the properties of an annotation, ":"
  * and "," as well. */
 static void print_escaped(FILE *out, const char *text, bool property)

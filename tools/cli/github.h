@@ -12,6 +12,9 @@
 /* Whether GITHUB_ACTIONS says that it is the runner who reads. */
 bool github_is_reading(void);
 
+/* The file to which the runner wants a summary added; NULL: none. */
+const char *github_summary_path(void);
+
 /* An error: in the scenario `path`, or NULL; its title, what went wrong, and
  * the command that shows it again. */
 void github_annotate(const char *path, const char *title, const char *problem,

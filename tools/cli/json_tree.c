@@ -6,6 +6,7 @@
 
 #include "sim/base/json_write.h"
 #include "sim/base/memory.h"
+#include "tools/cli/terminal.h"
 
 const cJSON *json_member(const cJSON *object, const char *name)
 {
@@ -79,5 +80,16 @@ void json_put_if_any(struct sim_json_writer *json, const char *name,
 {
     if (text[0] != '\0') {
         sim_json_put_text(json, name, text);
+    }
+}
+
+/* cJSON limits the depth. */
+void json_make_plain(cJSON *item) // NOLINT(misc-no-recursion)
+{
+    for (; item != NULL; item = item->next) {
+        if (cJSON_IsString(item)) {
+            terminal_make_plain(item->valuestring, TERMINAL_LINES);
+        }
+        json_make_plain(item->child);
     }
 }

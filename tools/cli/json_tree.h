@@ -29,4 +29,7 @@ struct sim_json_writer;
 void json_put_if_any(struct sim_json_writer *json, const char *name,
                      const char *text);
 
+/* Makes all its strings safe to print (terminal_make_plain()). */
+void json_make_plain(cJSON *item);
+
 #endif

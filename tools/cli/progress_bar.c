@@ -85,3 +85,18 @@ uint64_t progress_bar_rate(const struct progress_bar *bar, uint64_t count)
     uint64_t gone_us = wall_clock_us() - bar->started_us;
     return gone_us == 0 ? 0 : count * 1000000u / gone_us;
 }
+
+struct sim_figure progress_bar_pace(const struct progress_bar *bar,
+                                    uint64_t count)
+{
+    struct sim_figure figure;
+    uint64_t hundredths = progress_bar_rate(bar, count * 100);
+    if (hundredths >= 1000) {
+        snprintf(figure.text, sizeof figure.text, "%" PRIu64 "/s",
+                 hundredths / 100);
+    } else {
+        snprintf(figure.text, sizeof figure.text, "%u.%02u/s",
+                 (unsigned)hundredths / 100, (unsigned)hundredths % 100);
+    }
+    return figure;
+}

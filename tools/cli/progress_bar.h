@@ -10,6 +10,8 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "sim/base/text.h"
+
 struct progress_bar {
     bool wanted; /* stderr is a terminal */
     bool shown;
@@ -32,5 +34,9 @@ void progress_bar_clear(struct progress_bar *bar);
 
 /* A million times `count` for each microsecond since it was started. */
 uint64_t progress_bar_rate(const struct progress_bar *bar, uint64_t count);
+
+/* The same for people: "310/s", and "0.42/s" below ten. */
+struct sim_figure progress_bar_pace(const struct progress_bar *bar,
+                                    uint64_t count);
 
 #endif

@@ -25,9 +25,7 @@ static bool exists(const char *path)
     return lstat(path, &file) == 0;
 }
 
-/* To be freed: the folder of the sources for a program in a build folder, or
- * else the installed one. It need not exist. */
-static char *shipped_folder(void)
+char *shipped_folder(void)
 {
     char *link = self_beside("raftsim-scenarios");
     char *sources = realpath(link, NULL);

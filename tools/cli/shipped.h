@@ -5,6 +5,10 @@
 
 #include "tools/cli/arguments.h"
 
+/* The folder that has them, to be freed: that of the sources for a program in a
+ * build folder, or else the installed one. It need not exist. */
+char *shipped_folder(void);
+
 /* The path that an operand stands for, to be freed. It is the first of these
  * that exists, or else the operand itself:
  *

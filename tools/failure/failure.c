@@ -29,6 +29,8 @@ static const char *const deaths[] = {
     [DEATH_GARBAGE] = "printed what is no report of a run",
 };
 
+static const char rules_place[] = "/expect/keeps_rules";
+
 static void set(struct failure *failure, enum failure_type type,
                 const char *what, const char *check, const char *kind)
 {
@@ -184,6 +186,29 @@ const char *failure_exactly(const struct failure *failure)
     return failure->check[0] != '\0' ? failure->check : failure->kind;
 }
 
+const char *failure_check_name(const struct failure *failure)
+{
+    return failure->check[0] != '\0' ? failure->check : failure_name(failure);
+}
+
+bool failure_is_allowed(const struct failure *failure,
+                        const struct arguments *names)
+{
+    if (failure->type == FAILURE_EXPECTATION) {
+        return arguments_have(names, failure->rule) &&
+               strcmp(failure->kind, rules_place) == 0;
+    }
+    return arguments_have(names, failure->check) ||
+           arguments_have(names, failure->what);
+}
+
+void failure_remark_allowed(const struct failure *failure,
+                            struct sim_remarks *remarks)
+{
+    sim_remarks_add(remarks, SIM_REMARK_ALLOWED, failure_check_name(failure),
+                    "failed, and is waived by --allow");
+}
+
 void failure_from(struct failure *failure, const char *what,
                   const char *exactly, const char *rule)
 {
@@ -196,10 +221,10 @@ void failure_from(struct failure *failure, const char *what,
 /* Whether a run that does less meets the expectation at this place as well. */
 static bool is_bound(const char *place, size_t size)
 {
-    static const char rules[] = "/expect/keeps_rules";
     static const char end[] = "_at_most";
     size_t length = sizeof end - 1;
-    return (size == sizeof rules - 1 && strncmp(place, rules, size) == 0) ||
+    return (size == sizeof rules_place - 1 &&
+            strncmp(place, rules_place, size) == 0) ||
            (size >= length && strncmp(place + size - length, end, length) == 0);
 }
 

@@ -26,6 +26,7 @@
 #include <stdbool.h>
 
 #include "sim/simulation.h"
+#include "tools/cli/arguments.h"
 #include "tools/cli/command.h"
 #include "tools/process/child.h"
 
@@ -97,6 +98,19 @@ const char *failure_name(const struct failure *failure);
 /* What exactly went wrong, in one text, by which failures with the same name
  * can be counted: the identifier of the check, or else the kind. */
 const char *failure_exactly(const struct failure *failure);
+
+/* The narrowest name that --allow takes for it: the check, the rule or `what`.
+ */
+const char *failure_check_name(const struct failure *failure);
+
+/* Whether its check, its rule or its `what` is among these names. A broken rule
+ * does not excuse other expectations that were missed. */
+bool failure_is_allowed(const struct failure *failure,
+                        const struct arguments *names);
+
+/* Adds the remark of a run that ended with an allowed failure. */
+void failure_remark_allowed(const struct failure *failure,
+                            struct sim_remarks *remarks);
 
 /* The failure that a file or a worker's line names by its texts. */
 void failure_read(struct failure *failure, const char *what, const char *check,

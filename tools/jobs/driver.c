@@ -258,6 +258,21 @@ static bool yield(struct driver *driver, uint32_t number,
     return goes_on;
 }
 
+/* A worker applies --allow itself, but not to its own death. */
+static bool waive(struct job *job, struct outcome *death, uint64_t seed)
+{
+    struct sim_remarks remarks = {0};
+    if (job->remarks == NULL || job->replays ||
+        !failure_is_allowed(&death->failure->id, &job->request.allow)) {
+        return false;
+    }
+    failure_remark_allowed(&death->failure->id, &remarks);
+    remark_counts_add_run(job->remarks, &remarks, seed);
+    sim_remarks_clear(&remarks);
+    outcome_clear(death);
+    return true;
+}
+
 /* `end` as for failure_of_death(). */
 static void yield_death(struct driver *driver, uint32_t number,
                         const struct child_end *end)
@@ -266,8 +281,9 @@ static void yield_death(struct driver *driver, uint32_t number,
     struct outcome outcome = outcome_of_death(end, job->limits.silence_us);
     struct outcome_failure *death = outcome.failure;
     uint64_t seed = seeds_left(job).first;
+    bool is_allowed = waive(job, &outcome, seed);
     yield(driver, number, &outcome);
-    if (job->wants_last_steps) {
+    if (job->wants_last_steps && !is_allowed) {
         ask_for_last_steps(driver, job, death, seed);
     }
     job->draws[0] = '\0';

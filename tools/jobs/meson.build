@@ -2,5 +2,6 @@ command_sources += files(
   'driver.c',
   'outcome.c',
   'plan.c',
+  'plan_options.c',
   'progress.c',
 )

@@ -5,10 +5,10 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
-#include "sim/faults/asks.h"
 #include "tools/cli/json_tree.h"
 #include "tools/cli/options.h"
 #include "tools/process/pool.h"
+#include "tools/report/features.h"
 #include "tools/report/remark_counts.h"
 
 /* So much of a worker's last line on standard error is quoted. */
@@ -55,6 +55,9 @@ static bool read_failure(const cJSON *line, const char *verdict,
     copy_text(line, "problem", failure->problem, sizeof failure->problem);
     copy_text(difference != NULL ? difference : violation, "text",
               failure->detail, sizeof failure->detail);
+    const cJSON *unmet = json_member(line, "unmet");
+    copy_text(cJSON_GetArrayItem(unmet, cJSON_GetArraySize(unmet) - 1), "text",
+              failure->unmet, sizeof failure->unmet);
     return failure->id.type != FAILURE_NONE && strlen(what) < FAILURE_WHAT_SIZE;
 }
 
@@ -81,22 +84,6 @@ static void read_figures(const cJSON *line, struct outcome_figures *figures)
         json_number(json_member(line, all[i].key), all[i].number);
     }
     figures->violated = cJSON_IsObject(json_member(line, "violation"));
-}
-
-static uint32_t read_features(const cJSON *list)
-{
-    const cJSON *item;
-    uint32_t features = 0;
-    cJSON_ArrayForEach(item, list)
-    {
-        for (uint32_t one = 1; one != 0 && cJSON_IsString(item); one <<= 1) {
-            const char *name = sim_feature_name(one);
-            if (name != NULL && strcmp(name, item->valuestring) == 0) {
-                features |= one;
-            }
-        }
-    }
-    return features;
 }
 
 /* A run that goes on beyond the end of its recording has not parted from it. */
@@ -145,12 +132,13 @@ static enum outcome_line read_line(const cJSON *line, struct outcome *outcome,
         return OUTCOME_UNDECIDED;
     }
     copy_text(line, "hash", outcome->hash, sizeof outcome->hash);
-    outcome->lacks = read_features(json_member(line, "lacks"));
-    outcome->is_without = read_features(json_member(line, "is_without"));
+    outcome->lacks = features_read(json_member(line, "lacks"));
+    outcome->is_without = features_read(json_member(line, "is_without"));
     outcome->replay = read_replay(json_member(line, "replay"));
     read_figures(line, &outcome->figures);
     read_remarks(json_member(line, "remarks"), remarks);
-    if (strcmp(verdict, "as_expected") == 0) {
+    if (strcmp(verdict, "as_expected") == 0 ||
+        strcmp(verdict, "allowed") == 0) {
         return OUTCOME_RESULT;
     }
     outcome->failure = sim_calloc(1, sizeof *outcome->failure);

@@ -21,6 +21,8 @@ struct outcome_failure {
     char problem[OUTCOME_PROBLEM_SIZE]; /* "... was violated in step 8" */
     char detail[OUTCOME_DETAIL_SIZE];   /* what the checker says of it; or how
                                            two runs of it differ */
+    char unmet[OUTCOME_PROBLEM_SIZE];   /* the last unmet expectation, which is
+                                           the rule if one was broken */
     char draws[DRAWS_SIZE];             /* as a request has them */
     char *last_steps; /* before a death, lines; NULL: nobody has asked */
 };

@@ -41,7 +41,8 @@ static bool take_outcome(struct job *self, struct outcome *outcome)
         plan->note_death(plan, batch->item, outcome);
     }
     batch->outcomes[batch->n_outcomes++] = *outcome;
-    return true;
+    return !plan->hang_ends_batch || outcome->failure == NULL ||
+           !failure_is_hang(&outcome->failure->id);
 }
 
 static void end_batch(struct job *self)
@@ -72,7 +73,9 @@ static bool find_batch(const struct planner *planner, struct plan_batch *batch)
     const struct plan_item *item = &planner->plan->items[planner->item];
     const struct seeds *all = &item->request.seeds.range;
     uint32_t size =
-        guide_batch_size(&item->request, program_is_type(item->type));
+        item->batch_size > 0
+            ? item->batch_size
+            : guide_batch_size(&item->request, program_is_type(item->type));
     uint64_t first = batch_of(all->first, size);
     uint64_t more = batch_of(all->last, size) - first;
     uint32_t ahead = batch_ahead(first, planner->shard, planner->shards);
@@ -164,11 +167,16 @@ static uint64_t count_runs(const struct plan *plan, uint32_t shards)
     return count;
 }
 
-static void show_progress(struct driver *self)
+static void take_turn(struct driver *self)
 {
     struct planner *planner = (struct planner *)self;
+    planner->progress.n_done = self->n_runs;
+    planner->progress.n_failed = self->n_failed;
     if (planner->plan->progress != PLAN_QUIET) {
-        progress_show(&planner->progress, self);
+        progress_show(&planner->progress, &self->bar);
+    }
+    if (planner->plan->turn != NULL) {
+        planner->plan->turn(planner->plan, self);
     }
 }
 
@@ -178,7 +186,7 @@ enum driver_end plan_run(struct plan *plan)
     struct planner planner = {
         .driver = {.n_workers = plan->n_workers,
                    .next = next_batch,
-                   .turn = show_progress},
+                   .turn = take_turn},
         .plan = plan,
         .shard = plan->shards > 0 ? plan->shard : 1,
         .shards = shards,
@@ -187,7 +195,9 @@ enum driver_end plan_run(struct plan *plan)
                      .has_lines = plan->progress == PLAN_LINES}};
     enum driver_end end = driver_run(&planner.driver);
     if (plan->progress == PLAN_LINES) {
-        progress_print_total(&planner.driver);
+        planner.progress.n_done = planner.driver.n_runs;
+        progress_print_total(&planner.progress, &planner.driver.bar,
+                             plan->n_workers);
     }
     return end;
 }

@@ -19,6 +19,7 @@ struct plan_item {
     const struct sim_node_type *type; /* of the request's node */
     const char *path;                 /* of a scenario, */
     bool replays;                     /* or a saved failure of its one seed */
+    uint32_t batch_size;              /* in seeds; 0: guide_batch_size() */
 };
 
 /* Some seeds of an item. */
@@ -27,7 +28,7 @@ struct plan_batch {
     uint64_t number;              /* see batch_of() */
     struct seeds seeds;           /* of the batch, those that the item has */
     struct outcome *outcomes;     /* from the first seed on; */
-    size_t n_outcomes;            /* fewer only if the plan was cut short */
+    size_t n_outcomes;            /* fewer only if it was cut short */
     struct remark_counts remarks; /* of these runs */
 };
 
@@ -47,6 +48,9 @@ struct plan {
      * minutes. */
     void (*note_death)(struct plan *self, size_t item,
                        const struct outcome *outcome);
+    /* Called some times a second. It may end the driver. */
+    void (*turn)(struct plan *self, struct driver *driver);
+    bool hang_ends_batch;     /* its later seeds are not run */
     bool is_foreign;          /* the executable is not this command itself */
     uint32_t shard, shards;   /* only the batches of this part, from 1 */
     uint64_t time_us;         /* then no further batch is begun */

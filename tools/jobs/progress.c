@@ -1,6 +1,7 @@
 #include "tools/jobs/progress.h"
 
 #include <inttypes.h>
+#include <stdio.h>
 
 #include "sim/base/text.h"
 #include "tools/cli/wall_clock.h"
@@ -10,60 +11,60 @@
 #define FIRST_LINE_US UINT64_C(10000000)
 #define LINE_SHARE 4u
 
-static uint64_t gone_us(const struct driver *driver)
+static uint64_t gone_us(const struct progress_bar *bar)
 {
-    return wall_clock_us() - driver->bar.started_us;
+    return wall_clock_us() - bar->started_us;
 }
 
 static void print_line(const struct progress *progress,
-                       const struct driver *driver)
+                       const struct progress_bar *bar)
 {
-    fprintf(stderr, "raftsim: %" PRIu64, driver->n_runs);
+    fprintf(stderr, "raftsim: %" PRIu64, progress->n_done);
     if (progress->n_runs > 0) {
         fprintf(stderr, " of %" PRIu64, progress->n_runs);
     }
-    fprintf(stderr, " runs, %" PRIu64 "/s, %" PRIu64 " failed\n",
-            progress_bar_rate(&driver->bar, driver->n_runs), driver->n_failed);
+    fprintf(stderr, " runs, %s, %" PRIu64 " failed\n",
+            progress_bar_pace(bar, progress->n_done).text, progress->n_failed);
 }
 
 /* By whatever is nearer to its end: runs or time. */
-static void draw_bar(const struct progress *progress, struct driver *driver,
+static void draw_bar(const struct progress *progress, struct progress_bar *bar,
                      uint64_t now_us)
 {
     char text[128];
-    uint64_t done = driver->n_runs;
+    uint64_t done = progress->n_done;
     uint64_t all = progress->n_runs;
-    snprintf(text, sizeof text,
-             "%" PRIu64 " runs, %" PRIu64 "/s, %" PRIu64 " failed", done,
-             progress_bar_rate(&driver->bar, done), driver->n_failed);
+    snprintf(text, sizeof text, "%" PRIu64 " runs, %s, %" PRIu64 " failed",
+             done, progress_bar_pace(bar, done).text, progress->n_failed);
     if (progress->time_us > 0 &&
         (all == 0 || (double)now_us / (double)progress->time_us >
                          (double)done / (double)all)) {
         all = progress->time_us;
         done = now_us < all ? now_us : all;
     }
-    progress_bar_draw(&driver->bar, done, all, text);
+    progress_bar_draw(bar, done, all, text);
 }
 
-void progress_show(struct progress *progress, struct driver *driver)
+void progress_show(struct progress *progress, struct progress_bar *bar)
 {
-    uint64_t now_us = gone_us(driver);
+    uint64_t now_us = gone_us(bar);
     uint64_t since_us = now_us - progress->line_us;
-    if (progress->has_lines && !driver->bar.wanted &&
-        since_us >= FIRST_LINE_US &&
+    if (progress->has_lines && !bar->wanted && since_us >= FIRST_LINE_US &&
         since_us >= progress->line_us / LINE_SHARE) {
-        print_line(progress, driver);
+        print_line(progress, bar);
         progress->line_us = now_us;
     }
-    if (progress_bar_due(&driver->bar)) {
-        draw_bar(progress, driver, now_us);
+    if (progress_bar_due(bar)) {
+        draw_bar(progress, bar, now_us);
     }
 }
 
-void progress_print_total(const struct driver *driver)
+void progress_print_total(const struct progress *progress,
+                          const struct progress_bar *bar, uint32_t n_workers)
 {
-    fprintf(stderr, "raftsim: %" PRIu64 " runs in %s, %" PRIu64 "/s with %s\n",
-            driver->n_runs, sim_seconds_cut(gone_us(driver), 1).text,
-            progress_bar_rate(&driver->bar, driver->n_runs),
-            sim_count(driver->n_workers, "worker").text);
+    fprintf(stderr, "raftsim: %s in %s, %s with %s\n",
+            sim_count(progress->n_done, "run").text,
+            sim_seconds_cut(gone_us(bar), 1).text,
+            progress_bar_pace(bar, progress->n_done).text,
+            sim_count(n_workers, "worker").text);
 }

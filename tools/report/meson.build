@@ -1,6 +1,8 @@
 command_sources += files(
   'ending.c',
   'explain_json.c',
+  'features.c',
+  'junit.c',
   'remark_counts.c',
   'report.c',
   'report_difference.c',

@@ -184,13 +184,24 @@ uint64_t remark_counts_failed(const struct remark_counts *counts, uint64_t runs)
     return failed;
 }
 
-void remark_counts_print(const struct remark_counts *counts, uint64_t runs,
-                         FILE *out)
+/* Up to so many nemeses that never struck get a line each. */
+#define MAX_IDLE_NEMESES 3u
+
+static bool is_idle_nemesis(const struct verdict *verdict)
+{
+    static const char list[] = "/nemeses/";
+    return verdict->fails &&
+           sim_remark_weight(verdict->item->kind) == SIM_REMARK_MAY_FAIL &&
+           strncmp(verdict->item->pointer, list, sizeof list - 1) == 0;
+}
+
+static void print_places(const struct remark_counts *counts, uint64_t runs,
+                         bool with_nemeses, FILE *out)
 {
     struct verdict verdict;
     for (size_t at = 0; next_place(counts, runs, &at, &verdict);) {
         const struct remark_count *item = verdict.item;
-        if (!verdict.fails) {
+        if (!verdict.fails || (!with_nemeses && is_idle_nemesis(&verdict))) {
             continue;
         }
         if (verdict.seeds >= runs) {
@@ -202,6 +213,53 @@ void remark_counts_print(const struct remark_counts *counts, uint64_t runs,
                     " seeds, the first %" PRIu64 "): %s\n",
                     item->pointer, verdict.seeds, runs, item->first,
                     item->text);
+        }
+    }
+}
+
+void remark_counts_print(const struct remark_counts *counts, uint64_t runs,
+                         FILE *out)
+{
+    print_places(counts, runs, true, out);
+}
+
+void remark_counts_print_briefly(const struct remark_counts *counts,
+                                 uint64_t runs, FILE *out)
+{
+    struct verdict verdict;
+    uint64_t idle = 0;
+    for (size_t at = 0; next_place(counts, runs, &at, &verdict);) {
+        idle += is_idle_nemesis(&verdict) ? 1 : 0;
+    }
+    print_places(counts, runs, idle <= MAX_IDLE_NEMESES, out);
+    if (idle > MAX_IDLE_NEMESES) {
+        fprintf(out,
+                "    %" PRIu64 " nemeses never struck; --strict lists them\n",
+                idle);
+    }
+}
+
+uint64_t remark_counts_allowed(const struct remark_counts *counts)
+{
+    uint64_t runs = 0;
+    for (size_t i = 0; i < counts->count; i++) {
+        const struct remark_count *item = &counts->items[i];
+        runs += item->kind == SIM_REMARK_ALLOWED ? item->seeds : 0;
+    }
+    return runs;
+}
+
+void remark_counts_print_allowed(const struct remark_counts *counts,
+                                 const char *path, FILE *out)
+{
+    for (size_t i = 0; i < counts->count; i++) {
+        const struct remark_count *item = &counts->items[i];
+        if (item->kind == SIM_REMARK_ALLOWED) {
+            fprintf(out,
+                    "%s: %s failed in %" PRIu64 " run%s, first with seed "
+                    "%" PRIu64 ", and is waived by --allow\n",
+                    path, item->pointer, item->seeds,
+                    item->seeds == 1 ? "" : "s", item->first);
         }
     }
 }

@@ -52,6 +52,18 @@ uint64_t remark_counts_failed(const struct remark_counts *counts,
 void remark_counts_print(const struct remark_counts *counts, uint64_t runs,
                          FILE *out);
 
+/* The same, but one line for all nemeses if they are many: in a short sweep of
+ * a swarm, most do not strike. */
+void remark_counts_print_briefly(const struct remark_counts *counts,
+                                 uint64_t runs, FILE *out);
+
+/* How many runs ended with a failure that --allow waives. */
+uint64_t remark_counts_allowed(const struct remark_counts *counts);
+
+/* A line for each check that was waived in the scenario at `path`. */
+void remark_counts_print_allowed(const struct remark_counts *counts,
+                                 const char *path, FILE *out);
+
 void remark_counts_clear(struct remark_counts *counts);
 
 #endif

@@ -7,11 +7,15 @@
 #include "sim/base/text.h"
 #include "tools/cli/input.h"
 #include "tools/cli/terminal.h"
+#include "tools/failure/failure.h"
 #include "tools/report/remark_counts.h"
 
 /* What came of the run itself. */
 static enum exit_code code_of_run(const struct report *report)
 {
+    if (report->is_allowed) {
+        return EXIT_AS_EXPECTED;
+    }
     if (report->differs) {
         return EXIT_BROKEN;
     }
@@ -268,6 +272,14 @@ static void print_verdict(FILE *out, const struct report *report)
 {
     const struct sim_result *result = &report->outcome->result;
     fputc('\n', out);
+    if (report->is_allowed) {
+        struct failure failure;
+        failure_of(&failure, result, report->differs);
+        terminal_print(out, TERMINAL_CAUTION, "ALLOWED");
+        fprintf(out, ": %s failed, and is waived by --allow",
+                failure_check_name(&failure));
+        return;
+    }
     if (report->differs) {
         terminal_print(out, TERMINAL_BAD,
                        "FAILED: the run is not reproducible");

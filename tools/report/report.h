@@ -28,6 +28,7 @@ struct report {
     const struct sim_remarks
         *remarks; /* what it did not test; NULL: not known */
     bool strict;  /* for which it fails */
+    bool is_allowed; /* it failed, and --allow waives that */
 };
 
 enum exit_code report_exit_code(const struct report *report);
@@ -75,6 +76,7 @@ struct death_report {
     const char *last_steps;      /* lines; NULL: not known */
     const struct replay *replay; /* of a failure, or NULL */
     const char *repeat;          /* the command that repeats the run */
+    bool is_allowed;             /* by --allow */
     bool explains;               /* in the form of 'raftsim explain' */
 };
 

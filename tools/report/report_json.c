@@ -10,6 +10,7 @@
 #include "tools/cli/json_tree.h"
 #include "tools/failure/failure.h"
 #include "tools/failure/replay.h"
+#include "tools/report/features.h"
 #include "tools/report/report.h"
 #include "tools/report/result_json.h"
 
@@ -135,25 +136,12 @@ static void put_waits(struct sim_json_writer *json,
     sim_json_put_number(json, "backlog", result->backlog);
 }
 
-static void put_features(struct sim_json_writer *json, const char *key,
-                         uint32_t features)
-{
-    sim_json_open_list(json, key);
-    for (uint32_t i = 0; i < 32; i++) {
-        const char *name = sim_feature_name(features & UINT32_C(1) << i);
-        if (name != NULL) {
-            sim_json_put_text(json, NULL, name);
-        }
-    }
-    sim_json_close_list(json);
-}
-
 /* What the node has not, and the scenario asks for, or would make use of. */
 static void put_lacks(struct sim_json_writer *json, const struct report *report)
 {
     uint32_t has = report->options->simulation.node_type->features;
-    put_features(json, "lacks", sim_scenario_asks(report->scenario) & ~has);
-    put_features(json, "is_without",
+    features_put(json, "lacks", sim_scenario_asks(report->scenario) & ~has);
+    features_put(json, "is_without",
                  sim_scenario_uses(report->scenario) & ~has);
 }
 
@@ -329,10 +317,10 @@ void report_print_json(const struct report *report, FILE *out)
     }
     sim_json_put_seed(json, "seed", result->seed);
     sim_json_put_text(json, "verdict",
-                      report->differs ? "not_repeatable"
-                      : report_is_too_idle(report)
-                          ? "tested_nothing"
-                          : result_json_verdict(result));
+                      report_is_too_idle(report) ? "tested_nothing"
+                      : report->is_allowed       ? "allowed"
+                      : report->differs          ? "not_repeatable"
+                                                 : result_json_verdict(result));
     sim_json_put_number(json, "exit_code", (uint64_t)report_exit_code(report));
     sim_json_put_hash(json, "hash", result->hash);
     sim_json_put_number(json, "nodes", report->scenario->nodes);
@@ -353,14 +341,17 @@ void report_print_death_json(const struct death_report *report, FILE *out)
     sim_json_put_text(json, report->explains ? "file" : "scenario",
                       report->path);
     sim_json_put_seed(json, "seed", report->seed);
-    sim_json_put_text(json, "verdict", report->failure->what);
+    sim_json_put_text(json, "verdict",
+                      report->is_allowed ? "allowed" : report->failure->what);
     sim_json_put_text(json, "problem", report->failure->kind);
     sim_json_put_number(json, "steps", report->steps);
     put_lines(json, "last_steps",
               report->last_steps != NULL ? report->last_steps : "");
     put_failure(json, report->failure);
     if (!report->explains) {
-        sim_json_put_number(json, "exit_code", EXIT_BROKEN);
+        sim_json_put_number(json, "exit_code",
+                            report->is_allowed ? EXIT_AS_EXPECTED
+                                               : EXIT_BROKEN);
     }
     if (report->replay != NULL) {
         sim_json_open_object(json, "replay");

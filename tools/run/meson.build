@@ -1,4 +1,5 @@
 command_sources += files(
+  'adapt.c',
   'death.c',
   'draws.c',
   'guide.c',

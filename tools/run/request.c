@@ -6,9 +6,13 @@
 
 #include "sim/base/json.h"
 #include "sim/base/text.h"
+#include "sim/rules/rules.h"
+#include "sim/scenario/units.h"
 #include "tools/cli/input.h"
+#include "tools/cli/json_tree.h"
 #include "tools/cli/quoting.h"
 #include "tools/load/node.h"
+#include "tools/run/adapt.h"
 #include "tools/run/without.h"
 
 /* --- the types of its options --------------------------------------------- */
@@ -85,6 +89,87 @@ static void write_seeds(const void *field, struct arguments *values)
 
 const struct option_type request_seeds = {
     .read = read_seeds, .write = write_seeds, .is_joined = true};
+
+/* Failures that are neither of a property nor of a rule (failure.h). */
+static const char *const other_failures[] = {"contract", "died",
+                                             "not_repeatable"};
+
+static struct arguments list_checks(void)
+{
+    struct arguments names = {0};
+    const struct sim_rule_topic *topic;
+    for (size_t i = 0; i < sizeof other_failures / sizeof(char *); i++) {
+        arguments_add(&names, "%s", other_failures[i]);
+    }
+    for (uint32_t i = 0; i < sim_property_count(); i++) {
+        arguments_add(&names, "%s", sim_property_name((enum sim_property)i));
+    }
+    for (int i = 0; i < SIM_CHECK_COUNT; i++) {
+        arguments_add(&names, "%s", sim_check_name((enum sim_check)i));
+    }
+    for (size_t i = 0; (topic = sim_rule_topic(i)) != NULL; i++) {
+        for (size_t k = 0; k < topic->count; k++) {
+            arguments_add(&names, "%s", topic->rules[k].name);
+        }
+    }
+    return names;
+}
+
+static bool read_allow(const struct option_row *row, const char *text,
+                       void *field)
+{
+    struct arguments names = list_checks();
+    const char *nearest = sim_json_nearest(text, names.argv, names.count);
+    bool is_known = arguments_have(&names, text);
+    if (is_known) {
+        option_list.read(row, text, field);
+    } else if (nearest != NULL) {
+        options_refuse(row->name, text, "no such check; did you mean '%s'?",
+                       nearest);
+    } else {
+        options_refuse(row->name, text,
+                       "no such check; give its name as a failure prints it, "
+                       "or one of 'raftsim help properties' or 'raftsim help "
+                       "rules'");
+    }
+    arguments_free(&names);
+    return is_known;
+}
+
+static void write_allow(const void *field, struct arguments *values)
+{
+    option_list.write(field, values);
+}
+
+static void release_allow(void *field)
+{
+    arguments_free(field);
+}
+
+const struct option_type request_allow = {
+    .read = read_allow, .write = write_allow, .release = release_allow};
+
+/* Beyond these, the times of a usual scenario leave the range of the format. */
+#define MIN_TIMEOUT_US UINT64_C(1000)
+#define MAX_TIMEOUT_US UINT64_C(3600000000)
+
+static bool read_election_timeout(const struct option_row *row,
+                                  const char *text, void *field)
+{
+    uint64_t *us = field;
+    return (sim_read_duration(text, MAX_TIMEOUT_US, us) &&
+            *us >= MIN_TIMEOUT_US) ||
+           options_refuse(row->name, text,
+                          "expected a duration from 1ms to 1h, such as 1.5s");
+}
+
+static void write_election_timeout(const void *field, struct arguments *values)
+{
+    option_duration.write(field, values);
+}
+
+const struct option_type request_election_timeout = {
+    .read = read_election_timeout, .write = write_election_timeout};
 
 /* --- what it asks for ----------------------------------------------------- */
 
@@ -177,9 +262,35 @@ static char *expect_rules(char *bytes, size_t *size)
     return text.bytes;
 }
 
+static char *adapt(const struct run_request *request, char *bytes, size_t *size)
+{
+    struct sim_scenario_problems problems = {0};
+    struct sim_scenario *valid = input_try(bytes, *size, NULL, &problems);
+    cJSON *tree = valid != NULL ? cJSON_ParseWithLength(bytes, *size) : NULL;
+    sim_scenario_problems_free(&problems);
+    sim_scenario_free(valid);
+    if (tree == NULL) {
+        return bytes;
+    }
+    if (request->portable) {
+        adapt_make_portable(tree);
+    }
+    if (request->election_timeout_us > 0) {
+        adapt_scale(tree, request->election_timeout_us);
+    }
+    free(bytes);
+    bytes = json_print(tree);
+    *size = strlen(bytes);
+    cJSON_Delete(tree);
+    return bytes;
+}
+
 char *run_request_edit(const struct run_request *request, char *bytes,
                        size_t *size)
 {
+    if (request->portable || request->election_timeout_us > 0) {
+        bytes = adapt(request, bytes, size);
+    }
     return request->rules ? expect_rules(bytes, size) : bytes;
 }
 

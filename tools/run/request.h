@@ -20,6 +20,9 @@ struct run_request {
     struct option_number seed; /* not given: the scenario's own */
     const char *node;          /* NULL: builtin, or that of a saved failure */
     bool rules;
+    bool portable;                /* see adapt.h */
+    uint64_t election_timeout_us; /* to scale times to; 0: they stay */
+    struct arguments allow;       /* names; see failure_is_allowed() */
     struct option_number max_steps;
     uint64_t max_time_us; /* virtual; 0: no limit */
     const char *without;  /* see without.h; or NULL */
@@ -38,7 +41,7 @@ struct run_request {
 
 /* The types that only a request has, named after their fields. */
 extern const struct option_type request_node, request_without, request_draws,
-    request_seeds;
+    request_seeds, request_allow, request_election_timeout;
 
 /* Help pages and command lines have the options in this order. */
 static const struct option_row run_request_rows[] = {
@@ -57,7 +60,7 @@ static const struct option_row run_request_rows[] = {
      .offset = offsetof(struct run_request, node),
      .hint = HINT_NODE,
      .reach = REACH_REPEATS,
-     .commands = "run sweep replay shrink explain view",
+     .commands = "run test sweep replay shrink explain view",
      .help = "The Raft implementation to run: 'builtin', an adapter's NAME, "
              "the path of a shared object or a program, with a '/' in it, or a "
              "command line, with a space in it: 'python3 my_raft.py'. See "
@@ -67,12 +70,39 @@ static const struct option_row run_request_rows[] = {
      .type = &option_flag,
      .offset = offsetof(struct run_request, rules),
      .reach = REACH_REPEATS,
-     .commands = "run sweep shrink explain view compare hunt",
+     .commands = "run test sweep shrink explain view compare hunt",
      .help = "Expect each scenario to keep the rules of the paper too, as "
              "\"keeps_rules\": true in its \"expect\" does: a run fails at the "
              "first step that breaks one. Defects are found in far fewer "
              "seeds, but an implementation that follows other rules fails "
              "although it does no harm."},
+    {.name = "allow",
+     .value = "CHECK",
+     .type = &request_allow,
+     .offset = offsetof(struct run_request, allow),
+     .reach = REACH_WORKERS,
+     .commands = "run test sweep",
+     .help = "Waive a known defect: a run that fails this check ends there, "
+             "and is counted and named but does not fail. CHECK is a check's "
+             "identifier, a property, a rule, 'contract', 'died' or "
+             "'not_repeatable'. May be given several times."},
+    {.name = "portable",
+     .type = &option_flag,
+     .offset = offsetof(struct run_request, portable),
+     .reach = REACH_REPEATS,
+     .commands = "run sweep shrink explain view",
+     .help = "Expect only what every correct Raft does, as 'raftsim test' "
+             "does: drop the counts and deadlines of \"expect\", make all "
+             "steps optional, and set \"keeps_promises\"."},
+    {.name = "election-timeout",
+     .value = "TIME",
+     .type = &request_election_timeout,
+     .offset = offsetof(struct run_request, election_timeout_us),
+     .reach = REACH_REPEATS,
+     .commands = "run sweep shrink explain view",
+     .help = "Scale all times and rates of each scenario so that the default "
+             "election timeout, 150ms, becomes TIME. For an implementation "
+             "that has timeouts of its own."},
     {.name = "max-steps",
      .letter = 'm',
      .value = "N",
@@ -207,7 +237,7 @@ static const struct option_row run_request_rows[] = {
      .letter = 'q',
      .type = &option_flag,
      .offset = offsetof(struct run_request, quiet),
-     .commands = "run sweep",
+     .commands = "run test sweep",
      .help = "Print only failures and the final verdict, and no progress."},
     {0},
 };

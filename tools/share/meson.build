@@ -5,7 +5,7 @@
 # can run what it builds.
 manual = {
   '1': ['', 'check', 'check-history', 'compare', 'explain', 'help', 'hunt', 'merge', 'replay',
-    'run', 'shrink', 'sweep', 'view'],
+    'run', 'shrink', 'sweep', 'test', 'view'],
   '5': ['scenario'],
   '7': ['nodes', 'properties', 'rules', 'situations'],
 }

@@ -41,15 +41,15 @@ static const struct help_line description[] = {
 };
 
 static const struct help_line examples[] = {
+    {NULL, "Test a Raft in Python:"},
+    {"raftsim help template > my_raft.py", NULL},
+    {"raftsim test --node 'python3 my_raft.py' --time 10s", NULL},
     {NULL, "Run a shipped scenario with seed 7:"},
     {"raftsim run leader-crash --seed 7", NULL},
     {NULL, "Run ten thousand seeds on all processors:"},
     {"raftsim sweep swarm --seeds 1..10000", NULL},
     {NULL, "Show why a property is violated:"},
     {"raftsim explain lease-beyond-drift", NULL},
-    {NULL, "Test a Raft in Python:"},
-    {"raftsim help template > my_raft.py", NULL},
-    {"raftsim run leader-crash --node 'python3 my_raft.py'", NULL},
     {NULL, NULL},
 };
 

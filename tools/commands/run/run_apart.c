@@ -17,7 +17,8 @@ void run_note(struct run *run, const char *path, const struct input_text *text,
     memcpy(run->state->draws, run->request.draws, DRAWS_SIZE);
 }
 
-static void tell_death(struct run *run, const struct death *death)
+static void tell_death(struct run *run, const struct death *death,
+                       bool is_allowed)
 {
     const char *path = run->state->path;
     uint64_t seed = run->state->seed;
@@ -25,7 +26,7 @@ static void tell_death(struct run *run, const struct death *death)
     char title[32];
     memcpy(run->request.draws, run->state->draws, DRAWS_SIZE);
     died_words(death, words);
-    if (run->request.failures != NULL) {
+    if (run->request.failures != NULL && !is_allowed) {
         struct input_text made =
             draws_make(run->state->text, seed, run->request.draws);
         run->state->failed =
@@ -44,8 +45,12 @@ static void tell_death(struct run *run, const struct death *death)
                                    .seed = seed,
                                    .steps = death->at.step,
                                    .failure = &death->failure,
+                                   .is_allowed = is_allowed,
                                    .repeat = repeat},
             stdout);
+    } else if (is_allowed) {
+        printf("%s, %s: %s\nALLOWED: died is waived by --allow\n",
+               input_name(path), title, words);
     } else {
         printf("%s, %s: %s\n", input_name(path), title, words);
         if (run->request.failures != NULL && !run->state->failed) {
@@ -53,7 +58,9 @@ static void tell_death(struct run *run, const struct death *death)
         }
         printf("To see the steps before it: %s --trace -\n", repeat);
     }
-    ending_add(run->ending, path, title, words, repeat);
+    if (!is_allowed) {
+        ending_add(run->ending, path, title, words, repeat);
+    }
     free(repeat);
 }
 
@@ -63,8 +70,11 @@ bool run_apart(struct run *run, struct died_work *work, enum exit_code *code)
     if (!died_is_possible(&run->runner)) {
         *code = work->go(work);
     } else if (!died_run(work, code, &death)) {
-        tell_death(run, &death);
-        *code = EXIT_BROKEN;
+        /* Later seeds are not run, and must not seem to have passed. */
+        bool is_allowed = !run->many && failure_is_allowed(&death.failure,
+                                                           &run->request.allow);
+        tell_death(run, &death, is_allowed);
+        *code = is_allowed ? EXIT_AS_EXPECTED : EXIT_BROKEN;
         return false;
     }
     return true;

@@ -71,8 +71,8 @@ enum exit_code run_finish(struct run *run, enum exit_code code)
 static void tell(struct run *run, const struct report *report, bool surplus)
 {
     bool good = report_exit_code(report) == EXIT_AS_EXPECTED;
-    if (!run->request.json &&
-        (surplus || (good && (run->many || run->request.quiet)))) {
+    bool is_hushed = run->request.quiet && !report->is_allowed;
+    if (!run->request.json && (surplus || (good && (run->many || is_hushed)))) {
         return; /* and the progress bar stays */
     }
     progress_bar_clear(&run->bar);
@@ -98,7 +98,7 @@ static bool is_surplus(struct run *run, const char *path,
 {
     struct failure failure;
     failure_of(&failure, &report->outcome->result, report->differs);
-    if (failure.type == FAILURE_NONE) {
+    if (failure.type == FAILURE_NONE || report->is_allowed) {
         return false;
     }
     uint64_t count =
@@ -190,6 +190,18 @@ static void make_run(const struct run *run, struct report *report,
     }
 }
 
+static bool waive(const struct run *run, const struct report *report,
+                  struct sim_remarks *remarks)
+{
+    struct failure failure;
+    failure_of(&failure, &report->outcome->result, report->differs);
+    bool is_allowed = failure_is_allowed(&failure, &run->request.allow);
+    if (is_allowed) {
+        failure_remark_allowed(&failure, remarks);
+    }
+    return is_allowed;
+}
+
 enum exit_code run_scenario(struct run *run, const char *path,
                             const struct input_text *text,
                             const struct sim_scenario *scenario, uint64_t seed)
@@ -223,6 +235,7 @@ enum exit_code run_scenario(struct run *run, const char *path,
         return EXIT_BAD_INPUT;
     }
     char *story = NULL;
+    report.is_allowed = waive(run, &report, &remarks);
     enum exit_code code = report_exit_code(&report);
     if (run->counts != NULL) {
         remark_counts_add_run(run->counts, &remarks, seed);
@@ -235,7 +248,8 @@ enum exit_code run_scenario(struct run *run, const char *path,
         story = runner_story(scenario, &run->runner, &outcome, STORY_STEPS,
                              &report.differs);
     }
-    if ((run->request.json || !run->many) && !report.differs) {
+    if ((run->request.json || !run->many) && !report.differs &&
+        !report.is_allowed) {
         runner_find_obstacles(scenario, &run->runner, &outcome);
     }
     report.story = story;

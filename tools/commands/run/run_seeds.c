@@ -47,9 +47,8 @@ static void show_progress(struct tour *tour)
     uint64_t files = (uint64_t)tour->n_files;
     bool known =
         tour->run->request.seeds.given && last < UINT64_MAX / files - files;
-    snprintf(text, sizeof text,
-             "%" PRIu64 " runs, %" PRIu64 "/s, %" PRIu64 " failed", state->done,
-             progress_bar_rate(&tour->run->bar, state->done),
+    snprintf(text, sizeof text, "%" PRIu64 " runs, %s, %" PRIu64 " failed",
+             state->done, progress_bar_pace(&tour->run->bar, state->done).text,
              state->done - state->good);
     progress_bar_draw(&tour->run->bar, state->done,
                       known ? (last + 1) * files : 0, text);
@@ -182,6 +181,10 @@ static void print_total(const struct tour *tour)
     alike_print_rest(
         &run->alike, run->request.max_alike,
         run->request.failures != NULL ? "listed or saved" : "listed", stdout);
+    for (int i = 0; i < tour->n_files; i++) {
+        remark_counts_print_allowed(&tour->counts[i],
+                                    input_name(tour->files[i]), stdout);
+    }
     printf("%" PRIu64 " of %s as expected\n", run->state->good,
            sim_count(run->state->done, "run").text);
     if (run->request.double_check > 0) {

@@ -14,9 +14,9 @@
 #include "tools/commands/sweep/stream.h"
 #include "tools/commands/sweep/sweep.h"
 #include "tools/failure/artifact.h"
+#include "tools/jobs/plan_options.h"
 #include "tools/load/node.h"
 #include "tools/process/jobs_option.h"
-#include "tools/run/batches.h"
 
 struct command {
     struct sweep_options sweep;
@@ -28,30 +28,6 @@ struct command {
     struct sweep_files files;
     const char *pages; /* a directory; NULL: none are made */
 };
-
-/* "2/4" */
-static bool read_shard(const struct option_row *row, const char *text,
-                       void *field)
-{
-    struct plan *plan = field;
-    unsigned shard = 0;
-    unsigned shards = 0;
-    int end = 0;
-    if (strspn(text, "0123456789/") == strlen(text) && strlen(text) < 16 &&
-        sscanf(text, "%u/%u%n", &shard, &shards, &end) == 2 &&
-        text[end] == '\0' && shard >= 1 && shard <= shards &&
-        shards <= SHARDS_MAX) {
-        plan->shard = shard;
-        plan->shards = shards;
-        return true;
-    }
-    return options_refuse(
-        row->name, text,
-        "expected I/N, such as 2/4, with I from 1 to N, and N at most %u",
-        SHARDS_MAX);
-}
-
-static const struct option_type shard_type = {.read = read_shard};
 
 static const char *const starts[] = {"git", NULL};
 
@@ -82,28 +58,9 @@ static const struct option_row options[] = {
              "checked-out commit. Each commit tests different seeds, and "
              "always the same "
              "ones."},
-    {.name = "shard",
-     .value = "I/N",
-     .type = &shard_type,
-     .offset = offsetof(struct command, sweep.plan),
-     .preset = "1/1",
-     .help = "Run part I, from 1, of N: every Nth batch of seeds. The parts "
-             "run independently; 'raftsim merge' joins their reports."},
     {.group = run_request_rows,
      .offset = offsetof(struct command, sweep.request)},
-    {.name = "max-wall-time",
-     .value = "TIME",
-     .type = &option_duration,
-     .offset = offsetof(struct command, sweep.plan.silence_us),
-     .help =
-         "Treat a run that takes longer than TIME of wall-clock time as hung, "
-         "and kill its worker (default: 30s; 10m if the node is a program)."},
-    {.name = "max-memory",
-     .value = "SIZE",
-     .type = &option_size,
-     .offset = offsetof(struct command, sweep.plan.memory_bytes),
-     .help = "Limit the address space of each worker, such as 512MiB (default: "
-             "2GiB)."},
+    {.group = plan_rows, .offset = offsetof(struct command, sweep.plan)},
     {.name = "stop-after",
      .value = "N",
      .type = &option_count,
@@ -225,7 +182,7 @@ static bool prepare(struct command *command, const struct command_line *line)
     command->sweep.scenarios = command->scenarios.argv;
     command->sweep.n_scenarios = (uint32_t)command->scenarios.count;
     return check_scenarios(&command->sweep) && place_seeds(command) &&
-           sweep_files_check(&command->files) &&
+           sweep_files_check(&command->files, FILE_REPORT) &&
            (command->pages == NULL || sweep_pages_check(command->pages));
 }
 
@@ -281,13 +238,15 @@ static void print_end(const struct sweep *sweep, FILE *out)
     const struct sweep_summary summary = {
         .max_alike = sweep->options.request.max_alike,
         .saved = true,
+        .strict = sweep->options.request.strict,
         .quiet = sweep->options.request.quiet};
     if (is_cut_short(sweep)) {
         fprintf(out, "%s: these are the runs so far\n",
                 sweep->end == DRIVER_INTERRUPTED ? "INTERRUPTED" : "GIVEN UP");
     } else if (sweep->end == DRIVER_STOPPED) {
-        fprintf(out, "STOPPED after %" PRIu64 " failures (--stop-after)\n",
-                sweep_report_failed(report));
+        fprintf(out, "STOPPED after %" PRIu64 " failure%s (--stop-after)\n",
+                sweep_report_failed(report),
+                sweep_report_failed(report) == 1 ? "" : "s");
     }
     sweep_print_summary(report, &summary, out);
     if (sweep->options.plan.shards > 1) {

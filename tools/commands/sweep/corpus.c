@@ -110,6 +110,31 @@ static bool read_one(const struct sweep_options *options,
     return good;
 }
 
+static void free_one(struct sweep_old_failure *old)
+{
+    free(old->name);
+    free(old->path);
+    free(old->was);
+}
+
+static void leave_out_allowed(struct sweep *sweep)
+{
+    size_t kept = 0;
+    for (size_t i = 0; i < sweep->n_corpus; i++) {
+        struct sweep_old_failure *old = &sweep->corpus[i];
+        if (failure_is_allowed(&old->failure, &sweep->options.request.allow)) {
+            fprintf(sweep->options.out,
+                    "corpus, %s: not replayed, because it is waived by "
+                    "--allow\n",
+                    old->name);
+            free_one(old);
+        } else {
+            sweep->corpus[kept++] = *old;
+        }
+    }
+    sweep->n_corpus = kept;
+}
+
 bool sweep__read_corpus(struct sweep *sweep)
 {
     bool good = true;
@@ -123,15 +148,16 @@ bool sweep__read_corpus(struct sweep *sweep)
     for (size_t i = 0; i < sweep->n_corpus; i++) {
         good = read_one(&sweep->options, &sweep->corpus[i]) && good;
     }
+    if (good) {
+        leave_out_allowed(sweep);
+    }
     return good;
 }
 
 void sweep__free_corpus(struct sweep *sweep)
 {
     for (size_t i = 0; i < sweep->n_corpus; i++) {
-        free(sweep->corpus[i].name);
-        free(sweep->corpus[i].path);
-        free(sweep->corpus[i].was);
+        free_one(&sweep->corpus[i]);
     }
     free(sweep->corpus);
 }

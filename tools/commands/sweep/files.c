@@ -38,7 +38,7 @@ static bool check(const char *option, const char *path, enum file_kind kind)
            (output_may_replace(option, path, kind) && atomic_file_probe(path));
 }
 
-bool sweep_files_check(const struct sweep_files *files)
+bool sweep_files_check(const struct sweep_files *files, enum file_kind of_json)
 {
     if (files->json != NULL && files->junit != NULL &&
         (strcmp(files->json, files->junit) == 0 ||
@@ -49,7 +49,7 @@ bool sweep_files_check(const struct sweep_files *files)
                 is_stdout(files->json) ? "standard output" : files->json);
         return false;
     }
-    return check("--json", files->json, FILE_REPORT) &&
+    return check("--json", files->json, of_json) &&
            check("--junit", files->junit, FILE_JUNIT);
 }
 
@@ -58,8 +58,7 @@ FILE *sweep_files_out(const struct sweep_files *files)
     return is_stdout(files->json) || is_stdout(files->junit) ? stderr : stdout;
 }
 
-/* Frees the text. */
-static bool write_text(const char *path, char *text)
+bool sweep_files_put(const char *path, char *text)
 {
     bool good = true;
     if (is_stdout(path)) {
@@ -76,11 +75,11 @@ bool sweep_files_write(const struct sweep_files *files,
 {
     bool good = true;
     if (files->json != NULL) {
-        good = write_text(files->json, sweep_report_json(report));
+        good = sweep_files_put(files->json, sweep_report_json(report));
     }
     if (files->junit != NULL) {
-        good = write_text(files->junit,
-                          sweep_report_junit(report, files->strict)) &&
+        good = sweep_files_put(files->junit,
+                               sweep_report_junit(report, files->strict)) &&
                good;
     }
     sweep_tell_github(report, sweep_files_out(files));

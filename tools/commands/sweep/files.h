@@ -3,6 +3,7 @@
 #ifndef TOOLS_SWEEP_FILES_H
 #define TOOLS_SWEEP_FILES_H
 
+#include "tools/cli/file_kind.h"
 #include "tools/cli/options.h"
 #include "tools/commands/sweep/report.h"
 
@@ -18,11 +19,15 @@ extern const struct option_row sweep_files_rows[];
 /* Whether they can be written, and overwrite nothing but earlier reports;
  * false, after saying so on stderr, if not. A sweep may take hours: better
  * before than after. */
-bool sweep_files_check(const struct sweep_files *files);
+bool sweep_files_check(const struct sweep_files *files, enum file_kind of_json);
 
 /* Where what people read goes: standard output, or standard error if a report
  * goes there. */
 FILE *sweep_files_out(const struct sweep_files *files);
+
+/* Writes a text, which it frees, to one of the paths. False, after saying so on
+ * stderr, if that failed. */
+bool sweep_files_put(const char *path, char *text);
 
 /* Writes the files, and tells GitHub where it runs the command. False, after
  * saying so on stderr, if one could not be written. */

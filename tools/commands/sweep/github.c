@@ -171,15 +171,9 @@ static void add_summary(const struct sweep_report *report, const char *path)
     }
 }
 
-static const char *summary_path(void)
-{
-    const char *path = getenv("GITHUB_STEP_SUMMARY");
-    return path != NULL && path[0] != '\0' ? path : NULL;
-}
-
 bool sweep_has_github_summary(void)
 {
-    return summary_path() != NULL;
+    return github_summary_path() != NULL;
 }
 
 void sweep_tell_github(const struct sweep_report *report, FILE *out)
@@ -202,7 +196,7 @@ void sweep_tell_github(const struct sweep_report *report, FILE *out)
             annotations++;
         }
     }
-    if (summary_path() != NULL) {
-        add_summary(report, summary_path());
+    if (github_summary_path() != NULL) {
+        add_summary(report, github_summary_path());
     }
 }

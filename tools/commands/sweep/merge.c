@@ -292,6 +292,7 @@ enum exit_code sweep_report_merge(struct sweep_report *report,
     ranges_join(&report->seeds, &other->seeds);
     for (uint32_t i = 0; i < report->n_scenarios; i++) {
         struct sweep_scenario *scenario = &report->scenarios[i];
+        scenario->lacks |= other->scenarios[i].lacks;
         join_remarks(scenario, &other->scenarios[i]);
         ranges_join(&scenario->done, &other->scenarios[i].done);
         join_failures(scenario, &other->scenarios[i]);

@@ -1,12 +1,10 @@
 command_sources += files(
-  'cmd_merge.c',
   'cmd_sweep.c',
   'corpus.c',
   'failure.c',
   'files.c',
   'github.c',
   'help.c',
-  'help_merge.c',
   'idle.c',
   'junit.c',
   'kept.c',

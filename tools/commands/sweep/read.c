@@ -11,9 +11,9 @@
 #include "tools/cli/json_tree.h"
 #include "tools/cli/options.h"
 #include "tools/cli/quoting.h"
-#include "tools/cli/terminal.h"
 #include "tools/commands/sweep/report.h"
 #include "tools/load/node.h"
+#include "tools/report/features.h"
 #include "tools/report/report.h"
 #include "tools/run/batches.h"
 
@@ -207,6 +207,7 @@ static bool read_scenario(struct sweep_scenario *scenario, const cJSON *item,
         return false;
     }
     scenario->path = sim_strdup(path);
+    scenario->lacks = features_read(json_member(item, "lacks"));
     cJSON_ArrayForEach(failure, failures)
     {
         if (!read_failure(scenario, failure)) {
@@ -297,17 +298,6 @@ static const char *refuse(struct sweep_report *report, const cJSON *object)
     return read_report(report, object) ? NULL : "a damaged report";
 }
 
-/* Any text of a report may be printed. cJSON limits the depth. */
-static void make_plain(cJSON *item) // NOLINT(misc-no-recursion)
-{
-    for (; item != NULL; item = item->next) {
-        if (cJSON_IsString(item)) {
-            terminal_make_plain(item->valuestring, TERMINAL_LINES);
-        }
-        make_plain(item->child);
-    }
-}
-
 /* Nothing may follow: two reports in one file are not one. */
 static cJSON *parse(const char *text, size_t size)
 {
@@ -343,17 +333,18 @@ static bool is_cut(const char *text, size_t size)
     return in_string || depth > 0;
 }
 
-bool sweep_report_read(struct sweep_report *report, const char *path)
+char *sweep_report_input(const char *path, size_t *size)
 {
-    size_t size = 0;
+    return input_read_any(path, MAX_BYTES, "report", size);
+}
+
+bool sweep_report_parse(struct sweep_report *report, const char *path,
+                        const char *text, size_t size)
+{
     *report = (struct sweep_report){0};
-    char *text = input_read_any(path, MAX_BYTES, "report", &size);
-    if (text == NULL) {
-        return false;
-    }
     enum file_kind kind = file_kind_of(text, size);
     cJSON *object = parse(text, size);
-    make_plain(object);
+    json_make_plain(object);
     const char *problem = object == NULL && is_cut(text, size)
                               ? "this file is cut off: its end is missing"
                               : refuse(report, object);
@@ -365,6 +356,15 @@ bool sweep_report_read(struct sweep_report *report, const char *path)
         fprintf(stderr, "raftsim: %s: %s\n", input_name(path), problem);
     }
     cJSON_Delete(object);
-    free(text);
     return problem == NULL;
+}
+
+bool sweep_report_read(struct sweep_report *report, const char *path)
+{
+    size_t size = 0;
+    *report = (struct sweep_report){0};
+    char *text = sweep_report_input(path, &size);
+    bool good = text != NULL && sweep_report_parse(report, path, text, size);
+    free(text);
+    return good;
 }

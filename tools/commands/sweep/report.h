@@ -34,6 +34,7 @@ struct sweep_scenario {
     char *path;    /* as it was given */
     uint64_t hash; /* of the file's bytes */
     struct ranges done;
+    uint32_t lacks; /* SIM_FEATURE_... that its runs wanted in vain */
     struct sweep_failure *failures; /* by seed */
     size_t n_failures, failures_capacity;
     struct sweep_digest *digests; /* by batch */
@@ -109,7 +110,15 @@ void sweep_report_clear(struct sweep_report *report);
 /* One line; to be freed. */
 char *sweep_report_json(const struct sweep_report *report);
 
-/* False, after saying so on stderr, if the file is no such report. To be
+/* The bytes of a report of any command, as input_read() gives them. */
+char *sweep_report_input(const char *path, size_t *size);
+
+/* What they say. False, after saying so on stderr, if they are not the report
+ * of a sweep. To be cleared in both cases. */
+bool sweep_report_parse(struct sweep_report *report, const char *path,
+                        const char *text, size_t size);
+
+/* Both. False, after saying so on stderr, if the file is no such report. To be
  * cleared in both cases. */
 bool sweep_report_read(struct sweep_report *report, const char *path);
 
@@ -133,6 +142,7 @@ void sweep_print_failure(const struct sweep_scenario *scenario,
 struct sweep_summary {
     uint64_t max_alike; /* so many failures of a kind were listed */
     bool saved;         /* and saved */
+    bool strict;        /* each nemesis that never struck is named */
     bool quiet;         /* nothing of what went well */
 };
 

@@ -42,7 +42,9 @@ static char *save(struct sweep_streams *streams, const char *name,
 {
     const char *folder = request->failures;
     size_t size = 0;
-    char *bytes = run_request_read(request, name, &size);
+    struct run_request unscaled = *request; /* each reader scales it */
+    unscaled.election_timeout_us = 0;
+    char *bytes = run_request_read(&unscaled, name, &size);
     struct sim_scenario *scenario =
         bytes != NULL ? input_parse(name, bytes, size, NULL) : NULL;
     char *path = NULL;

@@ -5,6 +5,7 @@
 #include "sim/base/text.h"
 #include "tools/commands/sweep/report.h"
 #include "tools/failure/alike.h"
+#include "tools/report/features.h"
 
 /* Of many ranges, so many are told. */
 #define MAX_RANGES 4u
@@ -42,10 +43,21 @@ void sweep_print_failure(const struct sweep_scenario *scenario,
             failure->problem);
 }
 
+static void print_lacks(uint32_t lacks, FILE *out)
+{
+    struct sim_text names = {0};
+    features_add(&names, lacks);
+    if (names.bytes != NULL) {
+        fprintf(out, "    not tested, because the node lacks them: %s\n",
+                names.bytes);
+    }
+    free(names.bytes);
+}
+
 /* Guided runs are no sample of what a seed may draw: from them nothing follows
  * about all seeds. */
 static void print_scenario(const struct sweep_scenario *scenario, bool guided,
-                           FILE *out)
+                           bool strict, FILE *out)
 {
     uint64_t runs = ranges_size(&scenario->done);
     char *seeds = ranges_text(&scenario->done, MAX_RANGES);
@@ -56,13 +68,19 @@ static void print_scenario(const struct sweep_scenario *scenario, bool guided,
         fprintf(out, "%" PRIu64 " of %" PRIu64 " seeds as expected (%s)\n",
                 runs - scenario->n_failures, runs, seeds);
     }
-    if (scenario->n_failures == 0 && runs >= MIN_CLEAN && !guided) {
+    if (scenario->n_failures == 0 && runs >= MIN_CLEAN && !guided &&
+        remark_counts_allowed(&scenario->remarks) == 0) {
         fprintf(out,
                 "    clean: 95%% sure that fewer than %u in %" PRIu64
                 " seeds fail\n",
                 RULE_OF_THREE, runs);
     }
-    remark_counts_print(&scenario->remarks, runs, out);
+    print_lacks(scenario->lacks, out);
+    if (strict) {
+        remark_counts_print(&scenario->remarks, runs, out);
+    } else {
+        remark_counts_print_briefly(&scenario->remarks, runs, out);
+    }
     free(seeds);
 }
 
@@ -105,7 +123,12 @@ void sweep_print_summary(const struct sweep_report *report,
     uint64_t failed = sweep_report_failed(report);
     sweep_corpus_print(&report->corpus, out);
     for (uint32_t i = 0; i < report->n_scenarios && !summary->quiet; i++) {
-        print_scenario(&report->scenarios[i], report->guided, out);
+        print_scenario(&report->scenarios[i], report->guided, summary->strict,
+                       out);
+    }
+    for (uint32_t i = 0; i < report->n_scenarios; i++) {
+        remark_counts_print_allowed(&report->scenarios[i].remarks,
+                                    report->scenarios[i].path, out);
     }
     print_alike(report, summary, &alike, out);
     fprintf(out, "%" PRIu64 " of %s as expected\n", runs - failed,

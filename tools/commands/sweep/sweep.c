@@ -157,6 +157,8 @@ static void take_batch(struct plan *self, const struct plan_batch *batch,
     struct seeds all =
         batch_seeds(batch->number, sweep_report_batch(&sweep->report));
     for (size_t i = 0; i < batch->n_outcomes; i++) {
+        scenario->lacks |=
+            batch->outcomes[i].lacks | batch->outcomes[i].is_without;
         if (batch->outcomes[i].failure != NULL) {
             take_failure(sweeper, batch->item, &batch->outcomes[i], driver);
         }

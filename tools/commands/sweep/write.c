@@ -6,6 +6,7 @@
 #include "tools/cli/json_tree.h"
 #include "tools/commands/sweep/report.h"
 #include "tools/load/node.h"
+#include "tools/report/features.h"
 #include "tools/run/batches.h"
 
 static void put_ranges(struct sim_json_writer *writer, const char *name,
@@ -126,6 +127,9 @@ static void put_scenario(struct sim_json_writer *writer,
     sim_json_put_number(writer, "runs", ranges_size(&scenario->done));
     sim_json_put_number(writer, "failed", scenario->n_failures);
     put_ranges(writer, "done", &scenario->done);
+    if (scenario->lacks != 0) {
+        features_put(writer, "lacks", scenario->lacks);
+    }
     sim_json_open_list(writer, "failures");
     for (size_t i = 0; i < scenario->n_failures; i++) {
         sim_json_open_object(writer, NULL);

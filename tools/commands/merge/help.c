@@ -19,6 +19,9 @@ static const struct help_line description[] = {
      "3, "
      "because a run that is not reproducible is a finding. Reports of other "
      "scenarios, or of scenario files that changed in between, are rejected."},
+    {NULL, "The reports of the shards of 'raftsim test' are joined to one "
+           "verdict, with the exit codes of that command. Give each shard "
+           "once."},
     {NULL, NULL},
 };
 

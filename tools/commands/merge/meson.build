@@ -1,0 +1,4 @@
+command_sources += files(
+  'cmd_merge.c',
+  'help.c',
+)

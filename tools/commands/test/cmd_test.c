@@ -1,0 +1,209 @@
+#define _POSIX_C_SOURCE 200809L
+
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "sim/base/hash.h"
+#include "sim/base/memory.h"
+#include "tools/cli/help.h"
+#include "tools/cli/self.h"
+#include "tools/cli/shipped.h"
+#include "tools/commands/sweep/pictures.h"
+#include "tools/commands/sweep/start_from.h"
+#include "tools/commands/test/test.h"
+#include "tools/failure/artifact.h"
+#include "tools/jobs/plan_options.h"
+#include "tools/load/node.h"
+#include "tools/process/jobs_option.h"
+
+#define USUAL_TIME_US UINT64_C(60000000)
+
+static const char *const starts[] = {"git", NULL};
+
+static const struct option_row options[] = {
+    {.group = run_request_rows, .offset = offsetof(struct test, request)},
+    {.name = "time",
+     .letter = 't',
+     .value = "TIME",
+     .type = &option_duration,
+     .offset = offsetof(struct test, time_us),
+     .help = "Take this much wall-clock time, shrinking included (default: 1m; "
+             "with --runs, no limit)."},
+    {.name = "runs",
+     .value = "N",
+     .type = &option_count,
+     .offset = offsetof(struct test, runs),
+     .max = OPTION_JSON_MAX,
+     .help = "Make N runs, in all shards together. Without --time, the result "
+             "is the same for any -j and on any machine."},
+    {.group = jobs_option, .offset = offsetof(struct test, plan.n_workers)},
+    {.name = "start-from",
+     .value = "git|SEED",
+     .type = &start_from_type,
+     .offset = offsetof(struct test, start),
+     .choices = starts,
+     .help = "Begin the swarms at this seed; 'git' derives it from the hash of "
+             "the checked-out commit. The topics keep their seeds."},
+    {.group = plan_rows, .offset = offsetof(struct test, plan)},
+    {.name = "stop-after",
+     .value = "N",
+     .type = &option_count,
+     .offset = offsetof(struct test, stop_after),
+     .help = "End the search with the Nth run that fails."},
+    {.name = "no-shrink",
+     .type = &option_flag,
+     .offset = offsetof(struct test, no_shrink),
+     .help = "Only save the failures: neither look for their causes nor shrink "
+             "them."},
+    {.name = "failures",
+     .letter = 'f',
+     .value = "DIR",
+     .type = &option_text,
+     .offset = offsetof(struct test, request.failures),
+     .hint = HINT_DIRECTORY,
+     .preset = "raftsim-failures",
+     .help = "Save a run of each failed check in DIR, and the shrunk scenarios "
+             "in DIR/shrunk."},
+    {.name = "json",
+     .value = "FILE",
+     .type = &option_text,
+     .offset = offsetof(struct test, files.json),
+     .hint = HINT_FILE,
+     .help = "Write the verdict as JSON, for programs and for 'raftsim merge'. "
+             "'-' is standard output; the text for people then goes to "
+             "standard error."},
+    {.name = "junit",
+     .value = "FILE",
+     .type = &option_text,
+     .offset = offsetof(struct test, files.junit),
+     .hint = HINT_FILE,
+     .help =
+         "Write the verdict as JUnit XML, with a test case for each topic."},
+    {.name = "html",
+     .value = "DIR",
+     .type = &option_text,
+     .offset = offsetof(struct test, pages),
+     .hint = HINT_DIRECTORY,
+     .help = "Leave a page for each cause in this directory, as 'raftsim view' "
+             "makes it."},
+    {0},
+};
+
+static bool has_scenarios(const struct test *test)
+{
+    char *path = (char *)test_item(test, 0, test_topics[0].name).path;
+    bool has = access(path, R_OK) == 0;
+    if (!has) {
+        fprintf(stderr,
+                "raftsim: the shipped scenarios are not in %s; install raftsim "
+                "again, or use the command in its build folder\n",
+                test->folder);
+    }
+    free(path);
+    return has;
+}
+
+/* False, after saying so on stderr, if the command line cannot be done. */
+static bool check(const struct test *test, const struct command_line *line)
+{
+    if (line->n_operands > 0) {
+        return options_complain(
+            "test", "test takes no file; name your Raft with --node, or run a "
+                    "scenario with 'raftsim sweep'");
+    }
+    return has_scenarios(test) && artifact_probe(test->request.failures) &&
+           sweep_files_check(&test->files, FILE_VERDICT) &&
+           (test->pages == NULL || sweep_pages_check(test->pages)) &&
+           driver_can_afford(test->plan.n_workers);
+}
+
+/* The order of --allow does not matter. */
+static uint64_t hash_settings(const struct test *test)
+{
+    const struct arguments *allow = &test->request.allow;
+    struct sim_hash hash = {0};
+    sim_hash_word(&hash, test->runs);
+    sim_hash_word(&hash, test->start.given ? test->start.value : 1);
+    sim_hash_word(&hash, test->request.rules);
+    uint64_t sum = sim_hash_value(&hash);
+    for (size_t i = 0; i < allow->count; i++) {
+        struct sim_hash name = {0};
+        sim_hash_bytes(&name, (const uint8_t *)allow->argv[i],
+                       strlen(allow->argv[i]));
+        sum += sim_hash_value(&name);
+    }
+    return sum;
+}
+
+static void begin(struct test *test)
+{
+    struct test_verdict *verdict = &test->verdict;
+    if (test->time_us == 0 && test->runs == 0) {
+        test->time_us = USUAL_TIME_US;
+    }
+    verdict->node = sim_strdup(test->request.node);
+    for (uint32_t topic = 0; topic < test_n_topics; topic++) {
+        verdict->lacks |= test_topics[topic].needs & ~test->type->features;
+    }
+    verdict->rules = test->request.rules;
+    verdict->settings = hash_settings(test);
+    verdict->shards = test->plan.shards;
+    verdict->present = sim_calloc(verdict->shards, sizeof *verdict->present);
+    verdict->present[test->plan.shard - 1] = true;
+    test->progress = (struct progress){.n_runs = test->runs / verdict->shards,
+                                       .time_us = test->time_us,
+                                       .has_lines = true};
+    progress_bar_start(&test->bar);
+}
+
+static enum exit_code go(struct test *test, const char *program)
+{
+    struct test_verdict *verdict = &test->verdict;
+    begin(test);
+    test_search(test);
+    bool good = test_gather_evidence(test) && test->end != DRIVER_GIVEN_UP;
+    verdict->is_cut_short =
+        test->end == DRIVER_GIVEN_UP || test->end == DRIVER_INTERRUPTED;
+    progress_bar_clear(&test->bar);
+    if (!test->request.quiet) {
+        progress_print_total(&test->progress, &test->bar, test->plan.n_workers);
+    }
+    test_print(verdict, program, sweep_files_out(&test->files));
+    good = test_publish(verdict, &test->files, program) && good;
+    return runner_is_interrupted() ? EXIT_INTERRUPTED
+           : good                  ? test_verdict_code(verdict)
+                                   : EXIT_BAD_INPUT;
+}
+
+static enum exit_code cmd_test(const struct command_line *line)
+{
+    struct test *test = line->values;
+    char *path = self_path(line->program);
+    test->plan.executable = path != NULL ? path : line->program;
+    test->request.node = run_request_node(&test->request);
+    test->folder = shipped_folder();
+    enum exit_code code = check(test, line)
+                              ? node_load(test->request.node, &test->type)
+                              : EXIT_BAD_INPUT;
+    if (code == EXIT_AS_EXPECTED) {
+        code = go(test, line->program);
+    }
+    test_verdict_clear(&test->verdict);
+    free(test->folder);
+    free(path);
+    return code;
+}
+
+extern const struct help_section test_page[];
+
+const struct help_topic help_test = {
+    .name = "test",
+    .chapter = '1',
+    .purpose = "test a Raft implementation, and give one verdict",
+    .run = cmd_test,
+    .usage = "",
+    .options = options,
+    .size = sizeof(struct test),
+    .sections = test_page,
+};

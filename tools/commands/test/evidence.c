@@ -1,0 +1,323 @@
+/* The evidence of a test's findings. Workers make all of it, because each part
+ * runs the node again, which may die or hang. */
+#define _POSIX_C_SOURCE 200809L
+
+#include <errno.h>
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "sim/base/memory.h"
+#include "tools/cli/json_tree.h"
+#include "tools/cli/wall_clock.h"
+#include "tools/commands/test/test.h"
+#include "tools/failure/artifact.h"
+#include "tools/load/node.h"
+
+/* Files and pages are wanted even if the time is up: they get so much more. */
+#define GRACE_US UINT64_C(2000000)
+
+/* For one cause, if there is more time than that or no limit. */
+#define MAX_SHRINK_US UINT64_C(30000000)
+
+/* With less, shrinking is not begun. */
+#define MIN_SHRINK_US UINT64_C(100000)
+
+static uint64_t left_with_grace_us(const struct test *test)
+{
+    uint64_t gone_us = wall_clock_us() - test->bar.started_us;
+    return test->time_us == 0 ? UINT64_MAX
+           : gone_us < test->time_us + GRACE_US
+               ? test->time_us + GRACE_US - gone_us
+               : 0;
+}
+
+static void show_progress(struct test *test, const char *doing)
+{
+    if (!test->request.quiet && progress_bar_due(&test->bar)) {
+        progress_bar_draw(&test->bar, wall_clock_us() - test->bar.started_us,
+                          test->time_us, doing);
+    }
+}
+
+/* --- saving --------------------------------------------------------------- */
+
+struct saver {
+    struct plan plan;
+    struct test *test;
+    char *last_steps; /* of a death */
+};
+
+static void take_again(struct plan *self, const struct plan_batch *batch,
+                       struct driver *driver)
+{
+    const struct outcome_failure *failure = batch->outcomes[0].failure;
+    (void)driver;
+    if (batch->n_outcomes > 0 && failure != NULL &&
+        failure->last_steps != NULL) {
+        ((struct saver *)self)->last_steps = sim_strdup(failure->last_steps);
+    }
+}
+
+static void watch_saver(struct plan *self, struct driver *driver)
+{
+    struct test *test = ((struct saver *)self)->test;
+    show_progress(test, "saving failures");
+    if (left_with_grace_us(test) == 0) {
+        driver_stop(driver);
+    }
+}
+
+/* A worker runs the example again and saves it. One that dies, hangs, is too
+ * slow or does not fail again leaves no file: then what is known is saved. */
+static bool save(struct test *test, struct test_finding *finding)
+{
+    struct test_example *example = &finding->example;
+    const char *directory = test->request.failures;
+    struct plan_item item = test_item(test, example->place, example->scenario);
+    struct saver saver = {.plan = test->plan, .test = test};
+    struct input_text text;
+    item.request.seeds.range = (struct seeds){example->seed, example->seed};
+    item.request.failures = directory;
+    saver.plan.items = &item;
+    saver.plan.n_items = 1;
+    saver.plan.take = take_again;
+    saver.plan.turn = watch_saver;
+    saver.plan.shards = 0;
+    saver.plan.wants_last_steps = true;
+    saver.plan.progress = PLAN_QUIET;
+    text.bytes = run_request_read(&item.request, item.path, &text.size);
+    bool good = text.bytes != NULL;
+    if (good && !failure_is_hang(&finding->id)) {
+        plan_run(&saver.plan);
+    }
+    char *path = good ? artifact_path(directory, item.path, &text,
+                                      example->seed, finding->id.what)
+                      : NULL;
+    if (good && (finding->id.type == FAILURE_DIED || access(path, F_OK) != 0)) {
+        const struct runner_options limits = {
+            .simulation = run_request_simulation(&item.request),
+            .node = item.request.node};
+        good = artifact_keep_told(
+            directory, item.path, &text, example->seed, &limits, &finding->id,
+            example->text, saver.last_steps != NULL ? saver.last_steps : "");
+    }
+    example->saved = good ? sim_strdup(path) : NULL;
+    free(path);
+    free(saver.last_steps);
+    free((char *)text.bytes);
+    free((char *)item.path);
+    return good;
+}
+
+/* --- other commands ------------------------------------------------------- */
+
+struct errand {
+    struct pool_client client;
+    struct test *test;
+    const char *doing;
+    struct sim_text output;
+    bool succeeded;
+};
+
+static void take_line(struct pool_client *self, uint32_t job, const char *line,
+                      size_t size)
+{
+    (void)job;
+    (void)size;
+    sim_text_put(&((struct errand *)self)->output, line);
+}
+
+static void take_end(struct pool_client *self, uint32_t job,
+                     const struct child_end *end)
+{
+    (void)job;
+    ((struct errand *)self)->succeeded =
+        end->kind == CHILD_EXITED && end->code == EXIT_AS_EXPECTED;
+}
+
+static void watch_errand(struct pool_client *self)
+{
+    struct errand *errand = (struct errand *)self;
+    show_progress(errand->test, errand->doing);
+}
+
+/* Runs COMMAND OPTION... on a saved failure, for no longer than `limit_us`.
+ * Returns its output, to be freed; NULL if it did not succeed. */
+static char *ask(struct test *test, const char *const *words, const char *saved,
+                 uint64_t limit_us, const char *doing)
+{
+    const struct pool_options options = {
+        .workers = 1, .is_interrupted = runner_is_interrupted};
+    uint64_t patience_us = node_patience_us(test->type) + MAX_SHRINK_US;
+    const struct pool_limits limits = {
+        .silence_us = limit_us < patience_us ? limit_us : patience_us,
+        .memory_bytes = test->plan.memory_bytes > 0 ? test->plan.memory_bytes
+                                                    : WORKERS_MEMORY_BYTES};
+    struct errand errand = {
+        {take_line, take_end, watch_errand}, test, .doing = doing};
+    struct arguments argv = {0};
+    if (limit_us == 0 || saved == NULL || runner_is_interrupted()) {
+        return NULL;
+    }
+    arguments_add(&argv, "%s", test->plan.executable);
+    for (; *words != NULL; words++) {
+        arguments_add(&argv, "%s", *words);
+    }
+    arguments_add(&argv, "--node=%s", test->request.node);
+    arguments_add(&argv, "--");
+    arguments_add(&argv, "%s", saved);
+    sim_text_put(&errand.output, "");
+    struct pool *pool = pool_new(&options, &errand.client);
+    pool_submit(pool, argv.argv, &limits);
+    pool_run(pool);
+    pool_free(pool);
+    arguments_free(&argv);
+    if (!errand.succeeded) {
+        free(errand.output.bytes);
+        return NULL;
+    }
+    return errand.output.bytes;
+}
+
+/* Without a breach on the way to the failure, 'explain' names the first one of
+ * the run, which may have nothing to do with it. */
+static char *rule_to_blame(const cJSON *explanation)
+{
+    const char *rule =
+        json_text(json_member(explanation, "first_breach"), "rule");
+    const cJSON *step;
+    cJSON_ArrayForEach(step, json_member(explanation, "steps"))
+    {
+        if (rule != NULL &&
+            strcmp(json_text_or_empty(step, "rule"), rule) == 0) {
+            return sim_strdup(rule);
+        }
+    }
+    return NULL;
+}
+
+static void explain(struct test *test, struct test_example *example)
+{
+    static const char *const words[] = {"explain", "--json", NULL};
+    char *output = ask(test, words, example->saved, test_left_us(test) / 2,
+                       "explaining failures");
+    cJSON *explanation = cJSON_Parse(output);
+    example->rule = rule_to_blame(explanation);
+    cJSON_Delete(explanation);
+    free(output);
+}
+
+/* FOLDER/NAME + ending, after the saved failure; to be freed. */
+static char *path_in(const char *folder, const struct test_example *example,
+                     const char *ending)
+{
+    struct sim_text path = {0};
+    size_t size;
+    const char *name = artifact_name(example->saved, &size);
+    sim_text_add(&path, "%s/%.*s%s", folder, (int)size, name, ending);
+    return path.bytes;
+}
+
+/* Takes over `path`, which a command was to write, and its output. */
+static char *if_written(char *path, char *output)
+{
+    if (output == NULL) {
+        free(path);
+        return NULL;
+    }
+    free(output);
+    return path;
+}
+
+/* Into a folder of its own, so that the saved failures can be a corpus. */
+static void shrink(struct test *test, struct test_example *example,
+                   uint64_t time_us)
+{
+    struct sim_text folder = {0};
+    char jobs[32];
+    time_us = time_us < MAX_SHRINK_US ? time_us : MAX_SHRINK_US;
+    const struct sim_figure time = sim_duration(time_us);
+    sim_text_add(&folder, "%s/shrunk", test->request.failures);
+    snprintf(jobs, sizeof jobs, "%" PRIu32, test->plan.n_workers);
+    if (time_us >= MIN_SHRINK_US &&
+        (mkdir(folder.bytes, 0777) == 0 || errno == EEXIST)) {
+        char *path = path_in(folder.bytes, example, ".json");
+        const char *words[] = {"shrink",  "--jobs",   jobs, "--time",
+                               time.text, "--output", path, NULL};
+        example->shrunk =
+            if_written(path, ask(test, words, example->saved,
+                                 time_us + GRACE_US, "shrinking failures"));
+    }
+    free(folder.bytes);
+}
+
+static void draw(struct test *test, struct test_example *example)
+{
+    char *path = path_in(test->pages, example, ".html");
+    const char *words[] = {"view", "--output", path, NULL};
+    const char *file =
+        example->shrunk != NULL ? example->shrunk : example->saved;
+    example->page =
+        if_written(path, ask(test, words, file, left_with_grace_us(test),
+                             "drawing failures"));
+}
+
+/* --- all of it ------------------------------------------------------------ */
+
+static bool is_saved_cause(const struct test *test,
+                           const struct test_finding *finding)
+{
+    return finding->example.saved != NULL &&
+           test_cause_of(&test->verdict, finding) == finding;
+}
+
+static bool is_to_shrink(const struct test *test,
+                         const struct test_finding *finding)
+{
+    return !test->no_shrink && is_saved_cause(test, finding) &&
+           failure_unshrinkable(&finding->id, false) == NULL;
+}
+
+/* What one does not use of its part of the time goes to the others. */
+static void shrink_all(struct test *test)
+{
+    struct test_verdict *verdict = &test->verdict;
+    uint64_t n_left = 0;
+    for (size_t i = 0; i < verdict->n_findings; i++) {
+        n_left += is_to_shrink(test, &verdict->findings[i]) ? 1 : 0;
+    }
+    for (size_t i = 0; i < verdict->n_findings && n_left > 0; i++) {
+        if (is_to_shrink(test, &verdict->findings[i])) {
+            /* A tenth is left for its start and its end. */
+            shrink(test, &verdict->findings[i].example,
+                   test_left_us(test) / n_left / 10 * 9);
+            n_left--;
+        }
+    }
+}
+
+bool test_gather_evidence(struct test *test)
+{
+    struct test_finding *findings = test->verdict.findings;
+    size_t count = test->verdict.n_findings;
+    bool good = true;
+    for (size_t i = 0; i < count && good; i++) {
+        good = findings[i].is_allowed || save(test, &findings[i]);
+    }
+    for (size_t i = 0; i < count && !test->no_shrink; i++) {
+        if (findings[i].id.type == FAILURE_VIOLATION) {
+            explain(test, &findings[i].example);
+        }
+    }
+    shrink_all(test);
+    for (size_t i = 0; i < count && test->pages != NULL; i++) {
+        if (is_saved_cause(test, &findings[i]) &&
+            !failure_is_hang(&findings[i].id)) {
+            draw(test, &findings[i].example);
+        }
+    }
+    return good;
+}

@@ -1,0 +1,257 @@
+/* A verdict as JSON, and read back. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/memory.h"
+#include "tools/cli/input.h"
+#include "tools/cli/json_tree.h"
+#include "tools/cli/terminal.h"
+#include "tools/commands/test/verdict.h"
+#include "tools/report/features.h"
+#include "tools/run/batches.h"
+
+#define FORMAT "raftsim test"
+#define FORMAT_VERSION 1u
+
+/* --- writing -------------------------------------------------------------- */
+
+static void put_known(struct sim_json_writer *json, const char *name,
+                      const char *text)
+{
+    if (text != NULL && text[0] != '\0') {
+        sim_json_put_text(json, name, text);
+    }
+}
+
+static void put_topic(struct sim_json_writer *json,
+                      const struct test_verdict *verdict, uint32_t topic)
+{
+    enum test_result result = test_topic_result(verdict, topic);
+    struct sim_text reason = {0};
+    if (result == TEST_NOT_TESTED) {
+        test_add_reason(&reason, verdict, topic);
+    }
+    sim_json_open_object(json, NULL);
+    sim_json_put_text(json, "name", test_topics[topic].name);
+    sim_json_put_text(json, "result", test_result_name(result));
+    sim_json_put_number(json, "runs", verdict->runs[topic]);
+    put_known(json, "reason", reason.bytes);
+    sim_json_close_object(json);
+    free(reason.bytes);
+}
+
+static void put_finding(struct sim_json_writer *json,
+                        const struct test_verdict *verdict,
+                        const struct test_finding *finding)
+{
+    const struct test_example *example = &finding->example;
+    sim_json_open_object(json, NULL);
+    sim_json_put_text(json, "result", test_result_name(finding->result));
+    sim_json_put_text(json, "check", failure_check_name(&finding->id));
+    sim_json_put_text(json, "what", finding->id.what);
+    sim_json_put_text(json, "kind", failure_exactly(&finding->id));
+    put_known(json, "rule", example->rule);
+    sim_json_put_bool(json, "allowed", finding->is_allowed);
+    sim_json_put_bool(json, "fails", test_finding_fails(verdict, finding));
+    sim_json_put_number(json, "runs", test_sum(finding->runs));
+    sim_json_open_object(json, "topics");
+    for (uint32_t topic = 0; topic < test_n_topics; topic++) {
+        if (finding->runs[topic] > 0) {
+            sim_json_put_number(json, test_topics[topic].name,
+                                finding->runs[topic]);
+        }
+    }
+    sim_json_close_object(json);
+    sim_json_put_text(json, "scenario", example->scenario);
+    sim_json_put_number(json, "place", example->place);
+    sim_json_put_seed(json, "seed", example->seed);
+    sim_json_put_number(json, "steps", example->steps);
+    sim_json_put_text(json, "text", example->text);
+    put_known(json, "saved", example->saved);
+    put_known(json, "shrunk", example->shrunk);
+    put_known(json, "page", example->page);
+    sim_json_close_object(json);
+}
+
+static void put_settings(struct sim_json_writer *json,
+                         const struct test_verdict *verdict)
+{
+    sim_json_put_text(json, "node", verdict->node);
+    features_put(json, "lacks", verdict->lacks);
+    if (verdict->election_timeout_us > 0) {
+        sim_json_put_number(json, "election_timeout_us",
+                            verdict->election_timeout_us);
+    }
+    sim_json_put_bool(json, "rules", verdict->rules);
+    sim_json_put_hash(json, "settings", verdict->settings);
+    sim_json_open_object(json, "shards");
+    sim_json_put_number(json, "of", verdict->shards);
+    sim_json_open_list(json, "present");
+    for (uint32_t i = 0; i < verdict->shards; i++) {
+        if (verdict->present[i]) {
+            sim_json_put_number(json, NULL, i + 1);
+        }
+    }
+    sim_json_close_list(json);
+    sim_json_close_object(json);
+}
+
+char *test_verdict_json(const struct test_verdict *verdict)
+{
+    struct sim_json_writer *json = &(struct sim_json_writer){.text = NULL};
+    sim_json_open_object(json, NULL);
+    sim_json_put_text(json, "format", FORMAT);
+    sim_json_put_number(json, "version", FORMAT_VERSION);
+    sim_json_put_text(json, "raftsim", RAFTSIM_VERSION);
+    sim_json_put_text(json, "verdict",
+                      test_verdict_failures(verdict) > 0   ? "failed"
+                      : test_verdict_is_undecided(verdict) ? "undecided"
+                                                           : "passed");
+    sim_json_put_number(json, "exit_code", test_verdict_code(verdict));
+    sim_json_put_number(json, "runs", test_sum(verdict->runs));
+    sim_json_put_hash(json, "digest", verdict->digest);
+    sim_json_put_bool(json, "cut_short", verdict->is_cut_short);
+    put_settings(json, verdict);
+    sim_json_open_list(json, "topics");
+    for (uint32_t topic = 0; topic < test_n_topics; topic++) {
+        put_topic(json, verdict, topic);
+    }
+    sim_json_close_list(json);
+    sim_json_open_list(json, "findings");
+    for (size_t i = 0; i < verdict->n_findings; i++) {
+        put_finding(json, verdict, &verdict->findings[i]);
+    }
+    sim_json_close_list(json);
+    sim_json_close_object(json);
+    sim_json_end_line(json);
+    sim_json_put_end(json);
+    return json->text;
+}
+
+/* --- reading -------------------------------------------------------------- */
+
+/* NULL if there is none. Each is printed on one line. */
+static char *copy_of(const cJSON *object, const char *name)
+{
+    const char *text = json_text(object, name);
+    char *copy = text != NULL ? sim_strdup(text) : NULL;
+    if (copy != NULL) {
+        terminal_make_plain(copy, TERMINAL_ONE_LINE);
+    }
+    return copy;
+}
+
+static bool read_hash(const cJSON *object, const char *name, uint64_t *hash)
+{
+    char number[24];
+    const char *digits = json_text_or_empty(object, name);
+    snprintf(number, sizeof number, "0x%.20s", digits);
+    return options_number(number, hash);
+}
+
+static bool read_finding(struct test_verdict *verdict, const cJSON *item)
+{
+    struct test_finding finding = {
+        .is_allowed = cJSON_IsTrue(json_member(item, "allowed"))};
+    struct test_example *example = &finding.example;
+    const char *what = json_text_or_empty(item, "what");
+    const char *kind = json_text_or_empty(item, "kind");
+    failure_from(&finding.id, what, kind, "");
+    if (finding.id.type == FAILURE_EXPECTATION) {
+        failure_from(&finding.id, what, kind, json_text_or_empty(item, "rule"));
+    }
+    finding.result = test_result_of(&finding.id);
+    if (finding.id.type == FAILURE_NONE || json_text(item, "text") == NULL ||
+        json_text(item, "scenario") == NULL ||
+        !json_number(json_member(item, "place"), &example->place) ||
+        !json_number(json_member(item, "steps"), &example->steps) ||
+        !options_number(json_text_or_empty(item, "seed"), &example->seed)) {
+        return false;
+    }
+    for (uint32_t topic = 0; topic < test_n_topics; topic++) {
+        json_number(
+            json_member(json_member(item, "topics"), test_topics[topic].name),
+            &finding.runs[topic]);
+    }
+    example->scenario = copy_of(item, "scenario");
+    example->text = copy_of(item, "text");
+    example->rule = copy_of(item, "rule");
+    example->saved = copy_of(item, "saved");
+    example->shrunk = copy_of(item, "shrunk");
+    example->page = copy_of(item, "page");
+    test_verdict_add(verdict, finding);
+    return true;
+}
+
+static bool read_shards(struct test_verdict *verdict, const cJSON *object)
+{
+    uint64_t shards = 0;
+    uint64_t shard = 0;
+    const cJSON *item;
+    if (!json_number(json_member(object, "of"), &shards) || shards < 1 ||
+        shards > SHARDS_MAX) {
+        return false;
+    }
+    verdict->shards = (uint32_t)shards;
+    verdict->present = sim_calloc(shards, sizeof *verdict->present);
+    cJSON_ArrayForEach(item, json_member(object, "present"))
+    {
+        if (!json_number(item, &shard) || shard < 1 || shard > shards) {
+            return false;
+        }
+        verdict->present[shard - 1] = true;
+    }
+    return shard > 0;
+}
+
+static bool read_verdict(struct test_verdict *verdict, const cJSON *object)
+{
+    const cJSON *topics = json_member(object, "topics");
+    const cJSON *findings = json_member(object, "findings");
+    const cJSON *item;
+    verdict->node = copy_of(object, "node");
+    verdict->lacks = features_read(json_member(object, "lacks"));
+    verdict->rules = cJSON_IsTrue(json_member(object, "rules"));
+    verdict->is_cut_short = cJSON_IsTrue(json_member(object, "cut_short"));
+    json_number(json_member(object, "election_timeout_us"),
+                &verdict->election_timeout_us);
+    bool good = verdict->node != NULL && cJSON_IsArray(findings) &&
+                read_hash(object, "digest", &verdict->digest) &&
+                read_hash(object, "settings", &verdict->settings) &&
+                read_shards(verdict, json_member(object, "shards"));
+    for (uint32_t topic = 0; topic < test_n_topics && good; topic++) {
+        item = cJSON_GetArrayItem(topics, (int)topic);
+        good = strcmp(json_text_or_empty(item, "name"),
+                      test_topics[topic].name) == 0 &&
+               json_number(json_member(item, "runs"), &verdict->runs[topic]);
+    }
+    cJSON_ArrayForEach(item, findings)
+    {
+        good = good && read_finding(verdict, item);
+    }
+    test_verdict_sort(verdict);
+    return good;
+}
+
+bool test_verdict_parse(struct test_verdict *verdict, const char *path,
+                        const char *text, size_t size)
+{
+    const char *problem = NULL;
+    cJSON *object = cJSON_ParseWithLengthOpts(text, size + 1, NULL, 1);
+    *verdict = (struct test_verdict){.node = NULL};
+    json_make_plain(object);
+    if (file_kind_of(text, size) != FILE_VERDICT) {
+        problem = "not a report of 'raftsim test', as the first one is";
+    } else if (object != NULL && strcmp(json_text_or_empty(object, "raftsim"),
+                                        RAFTSIM_VERSION) != 0) {
+        problem =
+            "a report of another version of raftsim than " RAFTSIM_VERSION;
+    } else if (!read_verdict(verdict, object)) {
+        problem = "a damaged report";
+    }
+    if (problem != NULL) {
+        fprintf(stderr, "raftsim: %s: %s\n", input_name(path), problem);
+    }
+    cJSON_Delete(object);
+    return problem == NULL;
+}

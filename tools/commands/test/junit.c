@@ -1,0 +1,84 @@
+/* A verdict as JUnit's XML: a test case for each topic. */
+#define _POSIX_C_SOURCE 200809L
+
+#include <stdlib.h>
+
+#include "sim/base/memory.h"
+#include "tools/commands/test/verdict.h"
+#include "tools/report/junit.h"
+
+/* The causes of the topic's findings, as on the screen. */
+static void add_causes(struct sim_text *text,
+                       const struct test_verdict *verdict, uint32_t topic,
+                       const char *program)
+{
+    char *lines = NULL;
+    size_t size;
+    FILE *memory = open_memstream(&lines, &size);
+    if (memory == NULL) {
+        sim_out_of_memory();
+    }
+    for (size_t i = 0; i < verdict->n_findings; i++) {
+        if (test_cause_runs(verdict, &verdict->findings[i], topic) > 0) {
+            test_print_cause(verdict, &verdict->findings[i], program, memory);
+        }
+    }
+    fclose(memory);
+    junit_add_escaped(text, lines, false);
+    free(lines);
+}
+
+/* The worst one for which the topic fails; NULL if there is none. */
+static const struct test_finding *failure_in(const struct test_verdict *verdict,
+                                             uint32_t topic)
+{
+    for (size_t i = 0; i < verdict->n_findings; i++) {
+        const struct test_finding *finding = &verdict->findings[i];
+        if (finding->runs[topic] > 0 && test_finding_fails(verdict, finding)) {
+            return finding;
+        }
+    }
+    return NULL;
+}
+
+static void add_topic(struct sim_text *text, const struct test_verdict *verdict,
+                      uint32_t topic, const char *program,
+                      struct junit_counts *counts)
+{
+    const struct test_finding *failure = failure_in(verdict, topic);
+    enum test_result result = test_topic_result(verdict, topic);
+    junit_begin_case(text, "test", test_topics[topic].name);
+    sim_text_put(text, ">\n");
+    if (failure != NULL) {
+        sim_text_add(text, "      <failure type=\"%s\" message=\"",
+                     test_result_name(failure->result));
+        junit_add_escaped(text, failure->example.text, true);
+        sim_text_put(text, "\">");
+        add_causes(text, verdict, topic, program);
+        sim_text_put(text, "</failure>\n");
+        counts->failed++;
+    } else if (result == TEST_NOT_TESTED) {
+        sim_text_put(text, "      <skipped message=\"");
+        test_add_reason(text, verdict, topic);
+        sim_text_put(text, "\"/>\n");
+        counts->skipped++;
+    } else if (result != TEST_PASSED) {
+        sim_text_put(text, "      <system-out>");
+        add_causes(text, verdict, topic, program);
+        sim_text_put(text, "</system-out>\n");
+    }
+    sim_text_put(text, "    </testcase>\n");
+}
+
+char *test_verdict_junit(const struct test_verdict *verdict,
+                         const char *program)
+{
+    struct junit_counts counts = {.cases = test_n_topics};
+    struct sim_text cases = {0};
+    struct sim_text suites = {0};
+    for (uint32_t topic = 0; topic < test_n_topics; topic++) {
+        add_topic(&cases, verdict, topic, program, &counts);
+    }
+    junit_add_suite(&suites, "test", &cases, counts);
+    return junit_file("test", &suites, counts);
+}

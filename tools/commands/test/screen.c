@@ -1,0 +1,346 @@
+/* A verdict for people. The topics come last, so that they stay on the screen.
+ */
+#include <errno.h>
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/rules/rules.h"
+#include "tools/cli/github.h"
+#include "tools/cli/terminal.h"
+#include "tools/commands/test/verdict.h"
+#include "tools/report/features.h"
+#include "tools/report/report.h"
+#include "tools/run/request.h"
+
+#define INDENT 4u
+#define NAME_WIDTH 17
+#define RESULT_WIDTH 12
+
+static const struct {
+    const char *word;
+    enum terminal_style style;
+} looks[TEST_RESULTS] = {
+    [TEST_NOT_TESTED] = {"not tested", TERMINAL_PLAIN},
+    [TEST_PASSED] = {"passed", TERMINAL_GOOD},
+    [TEST_ALLOWED] = {"allowed", TERMINAL_CAUTION},
+    [TEST_DEVIATES] = {"deviates", TERMINAL_CAUTION},
+    [TEST_BROKEN] = {"BROKEN", TERMINAL_BAD},
+    [TEST_DISOBEYS] = {"DISOBEYS", TERMINAL_BAD},
+    [TEST_STALLS] = {"STALLS", TERMINAL_BAD},
+    [TEST_UNSAFE] = {"UNSAFE", TERMINAL_BAD},
+};
+
+/* "1,200 runs" */
+static void add_count(struct sim_text *text, uint64_t count, const char *noun)
+{
+    char number[REPORT_NUMBER_SIZE];
+    sim_text_add(text, "%s %s%s", report_grouped(number, count), noun,
+                 count == 1 ? "" : "s");
+}
+
+static void print_paragraph(struct sim_text *text, FILE *out)
+{
+    if (text->bytes != NULL) {
+        terminal_wrap(out, text->bytes, INDENT, terminal_width(out));
+    }
+    free(text->bytes);
+    *text = (struct sim_text){0};
+}
+
+/* --- causes --------------------------------------------------------------- */
+
+/* From 1. */
+static size_t number_of(const struct test_verdict *verdict,
+                        const struct test_finding *cause)
+{
+    size_t number = 0;
+    for (const struct test_finding *at = verdict->findings; at <= cause; at++) {
+        number += test_cause_of(verdict, at) == at ? 1 : 0;
+    }
+    return number;
+}
+
+static const char *text_of_rule(const char *name)
+{
+    const struct sim_rule_topic *topic;
+    for (size_t i = 0; (topic = sim_rule_topic(i)) != NULL; i++) {
+        for (size_t k = 0; k < topic->count; k++) {
+            if (strcmp(topic->rules[k].name, name) == 0) {
+                return topic->rules[k].text;
+            }
+        }
+    }
+    return "";
+}
+
+/* For the shrunk file if there is one; to be freed. */
+static char *command_for(const struct test_verdict *verdict,
+                         const struct test_example *example,
+                         const char *program, const char *command)
+{
+    const struct run_request request = {.node = verdict->node};
+    return run_request_command(&request, program, command,
+                               example->shrunk != NULL ? example->shrunk
+                                                       : example->saved);
+}
+
+static void print_fact(const char *label, const char *value, FILE *out)
+{
+    if (value != NULL) {
+        fprintf(out, "%*s%-9s%s\n", INDENT, "", label, value);
+    }
+}
+
+static void print_command(const struct test_verdict *verdict,
+                          const struct test_example *example,
+                          const char *program, const char *command, FILE *out)
+{
+    char *line = command_for(verdict, example, program, command);
+    print_fact(command, line, out);
+    free(line);
+}
+
+static void print_files(const struct test_verdict *verdict,
+                        const struct test_finding *cause, const char *program,
+                        FILE *out)
+{
+    const struct test_example *example = &cause->example;
+    if (example->saved == NULL) {
+        return;
+    }
+    print_fact("saved", example->saved, out);
+    print_fact("shrunk", example->shrunk, out);
+    print_fact("page", example->page, out);
+    if (cause->id.type == FAILURE_NOT_REPEATABLE ||
+        failure_is_hang(&cause->id)) {
+        print_command(verdict, example, program, "replay", out);
+        return;
+    }
+    if (example->shrunk == NULL &&
+        failure_unshrinkable(&cause->id, false) == NULL) {
+        print_command(verdict, example, program, "shrink", out);
+    }
+    print_command(verdict, example, program, "explain", out);
+    print_command(verdict, example, program, "view", out);
+}
+
+void test_print_cause(const struct test_verdict *verdict,
+                      const struct test_finding *cause, const char *program,
+                      FILE *out)
+{
+    const char *rule = cause->example.rule;
+    struct sim_text text = {0};
+    enum test_result result = cause->is_allowed ? TEST_ALLOWED : cause->result;
+    add_count(&text, test_sum(cause->runs), "run");
+    fprintf(out, "[%zu] ", number_of(verdict, cause));
+    terminal_print(out, looks[result].style, looks[result].word);
+    fprintf(out, "%s: %s, in %s\n",
+            result == TEST_DEVIATES ? " from the paper" : "",
+            failure_check_name(&cause->id), text.bytes);
+    text.size = 0;
+    sim_text_put(&text, cause->example.text);
+    print_paragraph(&text, out);
+    if (rule != NULL && !cause->is_allowed) {
+        sim_text_add(&text, "The rule %s: %s", rule, text_of_rule(rule));
+        print_paragraph(&text, out);
+    }
+    for (size_t i = 0; i < verdict->n_findings; i++) {
+        const struct test_finding *other = &verdict->findings[i];
+        if (other != cause && test_cause_of(verdict, other) == cause) {
+            sim_text_add(&text, "%s%s (",
+                         text.size == 0 ? "With the same cause: " : ", ",
+                         failure_check_name(&other->id));
+            add_count(&text, test_sum(other->runs), "run");
+            sim_text_put(&text, ")");
+        }
+    }
+    print_paragraph(&text, out);
+    print_files(verdict, cause, program, out);
+}
+
+/* --- topics --------------------------------------------------------------- */
+
+void test_add_reason(struct sim_text *text, const struct test_verdict *verdict,
+                     uint32_t topic)
+{
+    uint32_t lacks = test_topics[topic].needs & verdict->lacks;
+    if (lacks != 0) {
+        sim_text_put(text, "the node does not declare ");
+        features_add(text, lacks);
+    } else if (verdict->shards > 1) {
+        sim_text_put(text, "left to other shards");
+    } else {
+        sim_text_put(text, "the test ended before any of its runs did");
+    }
+}
+
+/* "50 runs: 12 with [1], 1 with [3]" */
+static void add_runs(struct sim_text *text, const struct test_verdict *verdict,
+                     uint32_t topic)
+{
+    const char *before = ": ";
+    add_count(text, verdict->runs[topic], "run");
+    for (size_t i = 0; i < verdict->n_findings; i++) {
+        const struct test_finding *cause = &verdict->findings[i];
+        uint64_t runs = test_cause_runs(verdict, cause, topic);
+        if (runs > 0) {
+            sim_text_add(text, "%s%" PRIu64 " with [%zu]", before, runs,
+                         number_of(verdict, cause));
+            before = ", ";
+        }
+    }
+}
+
+static void print_topic(const struct test_verdict *verdict, uint32_t topic,
+                        FILE *out)
+{
+    enum test_result result = test_topic_result(verdict, topic);
+    struct sim_text text = {0};
+    if (result == TEST_NOT_TESTED) {
+        test_add_reason(&text, verdict, topic);
+    } else {
+        add_runs(&text, verdict, topic);
+    }
+    fprintf(out, "%-*s", NAME_WIDTH, test_topics[topic].name);
+    terminal_print(out, looks[result].style, looks[result].word);
+    fprintf(out, "%*s", RESULT_WIDTH - (int)strlen(looks[result].word), "");
+    terminal_hang(out, TERMINAL_PLAIN, text.bytes, NAME_WIDTH + RESULT_WIDTH,
+                  terminal_width(out));
+    free(text.bytes);
+}
+
+/* --- the whole ------------------------------------------------------------ */
+
+static void print_shards(const struct test_verdict *verdict, FILE *out)
+{
+    const char *before = "This covers shard ";
+    if (verdict->shards == 1) {
+        return;
+    }
+    for (uint32_t i = 0; i < verdict->shards; i++) {
+        if (verdict->present[i]) {
+            fprintf(out, "%s%" PRIu32, before, i + 1);
+            before = ", ";
+        }
+    }
+    fprintf(out, " of %" PRIu32 " only.\n", verdict->shards);
+}
+
+static void print_end(const struct test_verdict *verdict, FILE *out)
+{
+    size_t failures = test_verdict_failures(verdict);
+    size_t deviations = 0;
+    size_t allowed = 0;
+    struct sim_text text = {0};
+    for (size_t i = 0; i < verdict->n_findings; i++) {
+        const struct test_finding *finding = &verdict->findings[i];
+        allowed += finding->is_allowed ? 1 : 0;
+        deviations += !finding->is_allowed &&
+                      !test_finding_fails(verdict, finding) &&
+                      test_cause_of(verdict, finding) == finding;
+    }
+    sim_text_put(&text, ": ");
+    if (failures > 0) {
+        terminal_print(out, TERMINAL_BAD, "FAILED");
+        add_count(&text, failures, "cause");
+        sim_text_put(&text, " in ");
+    } else if (test_verdict_is_undecided(verdict)) {
+        terminal_print(out, TERMINAL_CAUTION, "UNDECIDED");
+    } else {
+        terminal_print(out, TERMINAL_GOOD, "PASSED");
+    }
+    add_count(&text, test_sum(verdict->runs), "run");
+    if (deviations > 0) {
+        sim_text_put(&text, "; ");
+        add_count(&text, deviations, "deviation");
+        sim_text_put(&text, " from the paper");
+    }
+    if (allowed > 0) {
+        sim_text_put(&text, "; ");
+        add_count(&text, allowed, "check");
+        sim_text_put(&text, " waived by --allow");
+    }
+    fprintf(out, "%s%s\n", text.bytes,
+            verdict->is_cut_short ? "; the test was cut short" : "");
+    free(text.bytes);
+}
+
+void test_print(const struct test_verdict *verdict, const char *program,
+                FILE *out)
+{
+    for (size_t i = 0; i < verdict->n_findings; i++) {
+        const struct test_finding *finding = &verdict->findings[i];
+        if (test_cause_of(verdict, finding) == finding) {
+            test_print_cause(verdict, finding, program, out);
+            fputc('\n', out);
+        }
+    }
+    for (uint32_t topic = 0; topic < test_n_topics; topic++) {
+        print_topic(verdict, topic, out);
+    }
+    fputc('\n', out);
+    if (verdict->election_timeout_us > 0) {
+        fprintf(out,
+                "The node's election timeout is about %s; all times were "
+                "scaled to it.\n",
+                sim_duration(verdict->election_timeout_us).text);
+    }
+    print_shards(verdict, out);
+    print_end(verdict, out);
+}
+
+/* --- for GitHub, and files ------------------------------------------------ */
+
+static void annotate(const struct test_verdict *verdict, const char *program,
+                     FILE *out)
+{
+    uint32_t count = 0;
+    for (size_t i = 0; i < verdict->n_findings; i++) {
+        const struct test_finding *finding = &verdict->findings[i];
+        if (test_finding_fails(verdict, finding) &&
+            test_cause_of(verdict, finding) == finding &&
+            count++ < GITHUB_MAX_ANNOTATIONS) {
+            char *command =
+                command_for(verdict, &finding->example, program, "explain");
+            github_annotate(NULL, failure_check_name(&finding->id),
+                            finding->example.text, command, out);
+            free(command);
+        }
+    }
+}
+
+/* The summary is no reason for a test to fail. */
+static void add_summary(const struct test_verdict *verdict, const char *program,
+                        const char *path)
+{
+    FILE *file = fopen(path, "a");
+    if (file != NULL) {
+        fputs("### raftsim test\n\n```\n", file);
+        test_print(verdict, program, file);
+        fputs("```\n", file);
+    }
+    if (file == NULL || fclose(file) != 0) {
+        fprintf(stderr, "raftsim: cannot add to the summary %s: %s\n", path,
+                strerror(errno));
+    }
+}
+
+bool test_publish(const struct test_verdict *verdict,
+                  const struct sweep_files *files, const char *program)
+{
+    bool good = files->json == NULL ||
+                sweep_files_put(files->json, test_verdict_json(verdict));
+    if (files->junit != NULL) {
+        good = sweep_files_put(files->junit,
+                               test_verdict_junit(verdict, program)) &&
+               good;
+    }
+    if (github_is_reading()) {
+        annotate(verdict, program, sweep_files_out(files));
+    }
+    if (github_summary_path() != NULL) {
+        add_summary(verdict, program, github_summary_path());
+    }
+    return good;
+}

@@ -1,0 +1,73 @@
+#include "tools/commands/test/topics.h"
+
+#include <string.h>
+
+#include "sim/node.h"
+#include "tools/cli/shipped.h"
+
+#define MEMBERS SIM_FEATURE_MEMBERS
+
+const struct test_topic test_topics[] = {
+    {.name = "elections"},
+    {.name = "replication"},
+    {.name = "partitions"},
+    {.name = "crashes"},
+    {.name = "disks"},
+    {.name = "determinism", .twice = true},
+    {.name = "pre-vote", .needs = SIM_FEATURE_PRE_VOTE},
+    {.name = "check-quorum", .needs = SIM_FEATURE_CHECK_QUORUM},
+    {.name = "snapshots", .needs = SIM_FEATURE_SNAPSHOTS},
+    {.name = "sessions", .needs = SIM_FEATURE_SESSIONS},
+    {.name = "reads", .needs = SIM_FEATURE_READS},
+    {.name = "leases", .needs = SIM_FEATURE_LEASES},
+    {.name = "transfers", .needs = SIM_FEATURE_TRANSFER},
+    {.name = "members", .needs = MEMBERS},
+    {.name = "joint-consensus", .needs = MEMBERS | SIM_FEATURE_JOINT},
+    {.name = "witnesses", .needs = MEMBERS | SIM_FEATURE_WITNESSES},
+    {.name = "priorities", .needs = MEMBERS | SIM_FEATURE_PRIORITIES},
+    {.name = "back-pressure", .needs = SIM_FEATURE_BACK_PRESSURE},
+    {.name = "little-memory", .needs = SIM_FEATURE_FAILED_ALLOCATIONS},
+    {.name = "swarms"},
+};
+
+const uint32_t test_n_topics = sizeof test_topics / sizeof *test_topics;
+
+_Static_assert(sizeof test_topics / sizeof *test_topics <= TEST_MAX_TOPICS,
+               "too many topics");
+
+/* A swarm that draws much gains from more seeds; a script gains little. */
+#define USUAL_SHARE 10u
+
+static const struct {
+    const char *name;
+    uint32_t share;
+} shares[] = {
+    {"swarm", 25},
+    {"swarm-followers", 1},
+    {"swarm-minority", 5},
+    {"swarm-transfers", 1},
+};
+
+uint32_t test_swarm_share(const char *name)
+{
+    for (size_t i = 0; i < sizeof shares / sizeof *shares; i++) {
+        if (strcmp(name, shares[i].name) == 0) {
+            return shares[i].share;
+        }
+    }
+    return USUAL_SHARE;
+}
+
+struct arguments test_swarms(void)
+{
+    static const char prefix[] = "swarm";
+    struct arguments all = shipped_names();
+    struct arguments swarms = {0};
+    for (size_t i = 0; i < all.count; i++) {
+        if (strncmp(all.argv[i], prefix, sizeof prefix - 1) == 0) {
+            arguments_add(&swarms, "%s", all.argv[i]);
+        }
+    }
+    arguments_free(&all);
+    return swarms;
+}

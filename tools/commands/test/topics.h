@@ -1,0 +1,34 @@
+/* The plan of `raftsim test`, as data: its topics from easy to hard, and then
+ * the swarms. */
+#ifndef TOOLS_TEST_TOPICS_H
+#define TOOLS_TEST_TOPICS_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "tools/cli/arguments.h"
+
+#define TEST_MAX_TOPICS 32u
+
+/* Each topic runs the seeds from 1 to this, if the budget allows. The first
+ * three draw 3, 4 and 5 nodes. */
+#define TEST_TOPIC_SEEDS 50u
+
+/* The scenario of a topic is the shipped test/NAME.json. The last topic has
+ * none: it stands for all swarms. */
+struct test_topic {
+    const char *name;
+    uint32_t needs; /* SIM_FEATURE_... */
+    bool twice;     /* each run is double-checked */
+};
+
+extern const struct test_topic test_topics[];
+extern const uint32_t test_n_topics;
+
+/* The names of all shipped swarms, sorted; to be freed. */
+struct arguments test_swarms(void);
+
+/* How many seeds a swarm runs at each of its turns. */
+uint32_t test_swarm_share(const char *name);
+
+#endif

@@ -1,0 +1,256 @@
+#include "tools/commands/test/verdict.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/memory.h"
+
+const char *test_result_name(enum test_result result)
+{
+    static const char *const names[TEST_RESULTS] = {
+        [TEST_NOT_TESTED] = "not_tested", [TEST_PASSED] = "passed",
+        [TEST_ALLOWED] = "allowed",       [TEST_DEVIATES] = "deviates",
+        [TEST_BROKEN] = "broken",         [TEST_DISOBEYS] = "disobeys",
+        [TEST_STALLS] = "stalls",         [TEST_UNSAFE] = "unsafe",
+    };
+    return names[result];
+}
+
+enum test_result test_result_of(const struct failure *failure)
+{
+    if (failure->type != FAILURE_VIOLATION) {
+        return failure->rule[0] != '\0' ? TEST_DEVIATES : TEST_BROKEN;
+    }
+    if (strcmp(failure->what, sim_property_name(SIM_PROGRESS)) == 0) {
+        return TEST_STALLS;
+    }
+    return strcmp(failure->what, "settings_obeyed") == 0 ? TEST_DISOBEYS
+                                                         : TEST_UNSAFE;
+}
+
+/* --- findings ------------------------------------------------------------- */
+
+static void free_example(struct test_example *example)
+{
+    free(example->scenario);
+    free(example->text);
+    free(example->rule);
+    free(example->saved);
+    free(example->shrunk);
+    free(example->page);
+}
+
+static int compare_numbers(uint64_t a, uint64_t b)
+{
+    return (a > b) - (a < b);
+}
+
+static int compare_examples(const struct test_example *a,
+                            const struct test_example *b)
+{
+    return a->place != b->place   ? compare_numbers(a->place, b->place)
+           : a->steps != b->steps ? compare_numbers(a->steps, b->steps)
+                                  : compare_numbers(a->seed, b->seed);
+}
+
+void test_verdict_add(struct test_verdict *verdict, struct test_finding finding)
+{
+    for (size_t i = 0; i < verdict->n_findings; i++) {
+        struct test_finding *there = &verdict->findings[i];
+        if (!failure_equal(&there->id, &finding.id)) {
+            continue;
+        }
+        for (uint32_t topic = 0; topic < test_n_topics; topic++) {
+            there->runs[topic] += finding.runs[topic];
+        }
+        if (compare_examples(&finding.example, &there->example) < 0) {
+            free_example(&there->example);
+            there->example = finding.example;
+        } else {
+            free_example(&finding.example);
+        }
+        return;
+    }
+    verdict->findings =
+        sim_grow(verdict->findings, &verdict->capacity, verdict->n_findings + 1,
+                 sizeof *verdict->findings);
+    verdict->findings[verdict->n_findings++] = finding;
+}
+
+/* A run has one failure, so no two examples are equal. */
+static int compare_findings(const void *first, const void *second)
+{
+    const struct test_finding *a = first;
+    const struct test_finding *b = second;
+    return a->is_allowed != b->is_allowed
+               ? compare_numbers(a->is_allowed, b->is_allowed)
+           : a->result != b->result
+               ? compare_numbers(b->result, a->result)
+               : compare_examples(&a->example, &b->example);
+}
+
+void test_verdict_sort(struct test_verdict *verdict)
+{
+    if (verdict->n_findings > 0) {
+        qsort(verdict->findings, verdict->n_findings, sizeof *verdict->findings,
+              compare_findings);
+    }
+}
+
+void test_verdict_clear(struct test_verdict *verdict)
+{
+    for (size_t i = 0; i < verdict->n_findings; i++) {
+        free_example(&verdict->findings[i].example);
+    }
+    free(verdict->findings);
+    free(verdict->present);
+    free(verdict->node);
+    *verdict = (struct test_verdict){.node = NULL};
+}
+
+/* --- shards --------------------------------------------------------------- */
+
+static const char *misfit(const struct test_verdict *verdict,
+                          const struct test_verdict *other)
+{
+    if (strcmp(verdict->node, other->node) != 0 ||
+        verdict->lacks != other->lacks ||
+        verdict->election_timeout_us != other->election_timeout_us) {
+        return "it tested another Raft implementation (--node) than the other "
+               "reports";
+    }
+    if (verdict->settings != other->settings) {
+        return "its test had other options (--runs, --start-from, --rules, "
+               "--allow) than those of the other reports";
+    }
+    if (verdict->shards != other->shards) {
+        return "it has another number of shards than the other reports";
+    }
+    for (uint32_t i = 0; i < verdict->shards; i++) {
+        if (verdict->present[i] && other->present[i]) {
+            return "one of its shards is in another report too; give each "
+                   "shard once";
+        }
+    }
+    return NULL;
+}
+
+bool test_verdict_merge(struct test_verdict *verdict,
+                        struct test_verdict *other, const char *path)
+{
+    const char *problem = misfit(verdict, other);
+    bool is_whole = true;
+    if (problem != NULL) {
+        fprintf(stderr, "raftsim: %s: %s\n", path, problem);
+        return false;
+    }
+    for (uint32_t i = 0; i < verdict->shards; i++) {
+        verdict->present[i] = verdict->present[i] || other->present[i];
+        is_whole = is_whole && verdict->present[i];
+    }
+    verdict->shards = is_whole ? 1 : verdict->shards;
+    verdict->is_cut_short = verdict->is_cut_short || other->is_cut_short;
+    verdict->digest += other->digest;
+    for (uint32_t topic = 0; topic < test_n_topics; topic++) {
+        verdict->runs[topic] += other->runs[topic];
+    }
+    for (size_t i = 0; i < other->n_findings; i++) {
+        test_verdict_add(verdict, other->findings[i]);
+    }
+    other->n_findings = 0;
+    test_verdict_sort(verdict);
+    return true;
+}
+
+/* --- questions ------------------------------------------------------------ */
+
+bool test_finding_fails(const struct test_verdict *verdict,
+                        const struct test_finding *finding)
+{
+    return !finding->is_allowed &&
+           (finding->result != TEST_DEVIATES || verdict->rules);
+}
+
+const struct test_finding *test_cause_of(const struct test_verdict *verdict,
+                                         const struct test_finding *finding)
+{
+    const char *rule = finding->example.rule;
+    const struct test_finding *first = verdict->findings;
+    if (rule == NULL || finding->is_allowed) {
+        return finding;
+    }
+    while (first->example.rule == NULL ||
+           strcmp(first->example.rule, rule) != 0) {
+        first++;
+    }
+    return first;
+}
+
+uint64_t test_cause_runs(const struct test_verdict *verdict,
+                         const struct test_finding *cause, uint32_t topic)
+{
+    uint64_t runs = 0;
+    for (size_t i = 0; i < verdict->n_findings; i++) {
+        const struct test_finding *finding = &verdict->findings[i];
+        runs +=
+            test_cause_of(verdict, finding) == cause ? finding->runs[topic] : 0;
+    }
+    return runs;
+}
+
+enum test_result test_topic_result(const struct test_verdict *verdict,
+                                   uint32_t topic)
+{
+    enum test_result worst =
+        verdict->runs[topic] > 0 ? TEST_PASSED : TEST_NOT_TESTED;
+    for (size_t i = 0; i < verdict->n_findings; i++) {
+        const struct test_finding *finding = &verdict->findings[i];
+        enum test_result own =
+            finding->is_allowed ? TEST_ALLOWED : finding->result;
+        worst = finding->runs[topic] > 0 && own > worst ? own : worst;
+    }
+    return worst;
+}
+
+uint64_t test_sum(const uint64_t runs[TEST_MAX_TOPICS])
+{
+    uint64_t sum = 0;
+    for (uint32_t topic = 0; topic < test_n_topics; topic++) {
+        sum += runs[topic];
+    }
+    return sum;
+}
+
+size_t test_verdict_failures(const struct test_verdict *verdict)
+{
+    size_t count = 0;
+    for (size_t i = 0; i < verdict->n_findings; i++) {
+        const struct test_finding *finding = &verdict->findings[i];
+        count += test_finding_fails(verdict, finding) &&
+                 test_cause_of(verdict, finding) == finding;
+    }
+    return count;
+}
+
+/* A shard may have no batch, and another have all. */
+bool test_verdict_is_undecided(const struct test_verdict *verdict)
+{
+    return test_verdict_failures(verdict) == 0 &&
+           (verdict->is_cut_short || verdict->is_missing_shards ||
+            (test_sum(verdict->runs) == 0 && verdict->shards == 1));
+}
+
+/* What is wrong with the Raft comes before what is wrong with its process. */
+enum exit_code test_verdict_code(const struct test_verdict *verdict)
+{
+    enum exit_code code =
+        test_verdict_is_undecided(verdict) ? EXIT_UNEXPECTED : EXIT_AS_EXPECTED;
+    for (size_t i = 0; i < verdict->n_findings; i++) {
+        const struct test_finding *finding = &verdict->findings[i];
+        if (test_finding_fails(verdict, finding) && code == EXIT_AS_EXPECTED) {
+            code =
+                finding->result == TEST_BROKEN ? EXIT_BROKEN : EXIT_UNEXPECTED;
+        }
+    }
+    return code;
+}

@@ -1,0 +1,146 @@
+/* What came of `raftsim test`, or of its shards together: the runs of each
+ * topic, and a finding for each check that failed. All that is printed or
+ * written is made from it.
+ *
+ * It depends neither on the order of the runs nor on time, so the same runs
+ * give the same verdict, in one test or in shards that were merged. */
+#ifndef TOOLS_TEST_VERDICT_H
+#define TOOLS_TEST_VERDICT_H
+
+#include <stdio.h>
+
+#include "tools/commands/sweep/files.h"
+#include "tools/commands/test/topics.h"
+#include "tools/failure/failure.h"
+
+/* From harmless to worst. */
+enum test_result {
+    TEST_NOT_TESTED,
+    TEST_PASSED,
+    TEST_ALLOWED,  /* of a topic: all of its findings are waived */
+    TEST_DEVIATES, /* a rule was broken, and nothing came of it */
+    TEST_BROKEN,   /* a death, a hang, a broken contract, or no repetition */
+    TEST_DISOBEYS, /* a setting */
+    TEST_STALLS,
+    TEST_UNSAFE,
+    TEST_RESULTS,
+};
+
+/* The run that stands for a finding: the shortest one of the easiest scenario.
+ * Texts are owned; those that are not known are NULL. */
+struct test_example {
+    uint64_t place; /* of the scenario in the plan */
+    uint64_t steps, seed;
+    char *scenario;              /* its name */
+    char *text;                  /* one sentence */
+    char *rule;                  /* whose breach led there */
+    char *saved, *shrunk, *page; /* paths */
+};
+
+struct test_finding {
+    struct failure id;
+    enum test_result result;
+    bool is_allowed;
+    uint64_t runs[TEST_MAX_TOPICS];
+    struct test_example example;
+};
+
+/* All zero is an empty one. */
+struct test_verdict {
+    char *node;
+    uint32_t lacks;               /* SIM_FEATURE_... that topics need */
+    uint64_t election_timeout_us; /* that times were scaled to; 0: none */
+    bool rules;                   /* a deviation fails */
+    uint64_t settings; /* a hash of the options that shards have to share */
+    uint32_t shards;   /* 1: it is whole */
+    bool *present;     /* by shard, from 0 */
+    bool is_missing_shards; /* they were to be there; in no file */
+    bool is_cut_short;      /* by an interrupt or an error */
+    uint64_t runs[TEST_MAX_TOPICS];
+    uint64_t digest;               /* the sum of a hash of each run */
+    struct test_finding *findings; /* worst first, after test_verdict_sort() */
+    size_t n_findings, capacity;
+};
+
+/* "unsafe", "not_tested" */
+const char *test_result_name(enum test_result result);
+
+/* What a failure says of a Raft. */
+enum test_result test_result_of(const struct failure *failure);
+
+/* Takes over a finding. If its check has one already, they are joined. */
+void test_verdict_add(struct test_verdict *verdict,
+                      struct test_finding finding);
+
+/* Worst first, and allowed ones last. */
+void test_verdict_sort(struct test_verdict *verdict);
+
+/* Adds the shards of `other`, which was read from `path`, and empties it of its
+ * findings. False, after saying so on stderr, if they do not belong together.
+ */
+bool test_verdict_merge(struct test_verdict *verdict,
+                        struct test_verdict *other, const char *path);
+
+void test_verdict_clear(struct test_verdict *verdict);
+
+/* --- questions ------------------------------------------------------------ */
+
+bool test_finding_fails(const struct test_verdict *verdict,
+                        const struct test_finding *finding);
+
+/* The first finding with the same cause as this one, which may be itself: the
+ * same broken rule led to both. */
+const struct test_finding *test_cause_of(const struct test_verdict *verdict,
+                                         const struct test_finding *finding);
+
+/* The runs of a topic that failed for this cause; 0 if it is not one. */
+uint64_t test_cause_runs(const struct test_verdict *verdict,
+                         const struct test_finding *cause, uint32_t topic);
+
+enum test_result test_topic_result(const struct test_verdict *verdict,
+                                   uint32_t topic);
+
+/* Of a number for each topic. */
+uint64_t test_sum(const uint64_t runs[TEST_MAX_TOPICS]);
+
+/* How many causes there are for which the test fails. */
+size_t test_verdict_failures(const struct test_verdict *verdict);
+
+/* Nothing failed, but that says nothing: no run ended, or a part is missing. */
+bool test_verdict_is_undecided(const struct test_verdict *verdict);
+
+enum exit_code test_verdict_code(const struct test_verdict *verdict);
+
+/* --- for people (screen.c) ------------------------------------------------ */
+
+/* The causes, the topics and the verdict. `program` is for the commands. */
+void test_print(const struct test_verdict *verdict, const char *program,
+                FILE *out);
+
+/* One cause, as there. */
+void test_print_cause(const struct test_verdict *verdict,
+                      const struct test_finding *cause, const char *program,
+                      FILE *out);
+
+/* Why a topic has no runs. */
+void test_add_reason(struct sim_text *text, const struct test_verdict *verdict,
+                     uint32_t topic);
+
+/* Writes the reports, and tells GitHub where it runs the command. False, after
+ * saying so on stderr, if one could not be written. */
+bool test_publish(const struct test_verdict *verdict,
+                  const struct sweep_files *files, const char *program);
+
+/* --- for programs (json.c, junit.c) --------------------------------------- */
+
+/* Both are to be freed. */
+char *test_verdict_json(const struct test_verdict *verdict);
+char *test_verdict_junit(const struct test_verdict *verdict,
+                         const char *program);
+
+/* False, after saying so on stderr, if the text of the file at `path` is not
+ * such a report. To be cleared in both cases. */
+bool test_verdict_parse(struct test_verdict *verdict, const char *path,
+                        const char *text, size_t size);
+
+#endif

@@ -1,0 +1,18 @@
+/* A sum of SIM_FEATURE_... by their names. */
+#ifndef TOOLS_FEATURES_H
+#define TOOLS_FEATURES_H
+
+#include <cjson/cJSON.h>
+
+#include "sim/base/json_write.h"
+#include "sim/base/text.h"
+
+/* As a list in JSON, and back. Names that are not known here are left out. */
+void features_put(struct sim_json_writer *json, const char *key,
+                  uint32_t features);
+uint32_t features_read(const cJSON *list);
+
+/* Appends "members, transfer". */
+void features_add(struct sim_text *text, uint32_t features);
+
+#endif

@@ -1,0 +1,218 @@
+#include "tools/run/adapt.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "sim/base/text.h"
+#include "sim/scenario/keys.h"
+#include "sim/scenario/units.h"
+
+/* The most that a scenario takes of a bandwidth, and of a frequency. */
+#define MAX_BYTES_A_SECOND UINT64_C(1000000000000)
+#define MAX_TIMES_IN_1000_S UINT64_C(1000000000)
+
+static cJSON *member(const cJSON *object, const char *name)
+{
+    return cJSON_GetObjectItemCaseSensitive(object, name);
+}
+
+static cJSON *object_at(cJSON *object, const char *name)
+{
+    cJSON *there = member(object, name);
+    return there != NULL ? there : cJSON_AddObjectToObject(object, name);
+}
+
+static void set_true(cJSON *object, const char *name)
+{
+    cJSON_DeleteItemFromObjectCaseSensitive(object, name);
+    cJSON_AddTrueToObject(object, name);
+}
+
+static struct sim_figure frequency_text(uint64_t in_1000_s)
+{
+    struct sim_figure figure;
+    snprintf(figure.text, sizeof figure.text, "%" PRIu64 ".%03u/s",
+             in_1000_s / 1000, (unsigned)(in_1000_s % 1000));
+    return figure;
+}
+
+/* --- defaults ------------------------------------------------------------- */
+
+static cJSON *new_duration(uint64_t us)
+{
+    return cJSON_CreateString(sim_duration(us).text);
+}
+
+static cJSON *new_range(const struct sim_key *key)
+{
+    cJSON *range = cJSON_CreateArray();
+    cJSON_AddItemToArray(range, new_duration(key->usual));
+    cJSON_AddItemToArray(range, new_duration(key->usual_high));
+    return range;
+}
+
+/* The key's default, if that has to do with time; else NULL. */
+static cJSON *new_default(const struct sim_key *key)
+{
+    enum sim_form form = key->type->form;
+    if (key->usual == 0 || key->otherwise != NULL || key->usual == UINT64_MAX) {
+        return NULL;
+    }
+    if (form == SIM_FORM_DISTRIBUTION && key->usual_high > 0) {
+        cJSON *shape = cJSON_CreateObject();
+        cJSON_AddItemToObject(shape, "uniform", new_range(key));
+        return shape;
+    }
+    if (form == SIM_FORM_RANGE && key->type->item->form == SIM_FORM_DURATION) {
+        return new_range(key);
+    }
+    if (form == SIM_FORM_FREQUENCY) {
+        return cJSON_CreateString(frequency_text(key->usual).text);
+    }
+    return form == SIM_FORM_DURATION || form == SIM_FORM_DISTRIBUTION
+               ? new_duration(key->usual)
+               : NULL;
+}
+
+static void add_defaults(cJSON *object, const struct sim_key *key)
+{
+    struct sim_keys keys;
+    sim_keys_below(key, &keys);
+    for (size_t i = 0; i < keys.count; i++) {
+        if (member(object, keys.names[i]) == NULL) {
+            /* It does nothing with NULL. */
+            cJSON_AddItemToObject(object, keys.names[i],
+                                  new_default(keys.rows[i]));
+        }
+    }
+}
+
+/* What stands deeper has no time as its default, or that of these objects. */
+static void add_all_defaults(cJSON *scenario)
+{
+    struct sim_keys keys;
+    sim_keys_below(&sim_key_top, &keys);
+    add_defaults(scenario, &sim_key_top);
+    for (size_t i = 0; i < keys.count; i++) {
+        if (keys.rows[i]->type->form != SIM_FORM_OBJECT) {
+            continue;
+        }
+        cJSON *object = object_at(scenario, keys.names[i]);
+        add_defaults(object, keys.rows[i]);
+        if (object->child == NULL) {
+            cJSON_DeleteItemFromObjectCaseSensitive(scenario, keys.names[i]);
+        }
+    }
+}
+
+/* --- scaling -------------------------------------------------------------- */
+
+uint64_t adapt_usual_timeout_us(void)
+{
+    return sim_key_find("raft.election_timeout")->usual;
+}
+
+struct ratio {
+    uint64_t times, over;
+};
+
+/* What is above 0 stays so. */
+static uint64_t multiply(uint64_t value, struct ratio ratio, uint64_t max)
+{
+    uint64_t whole = value / ratio.over;
+    if (whole >= max / ratio.times) {
+        return max;
+    }
+    uint64_t product =
+        whole * ratio.times + value % ratio.over * ratio.times / ratio.over;
+    return product == 0 && value > 0 ? 1 : product;
+}
+
+/* Words such as "never" stay. */
+static void scale_amount(cJSON *item, enum sim_form form, struct ratio ratio)
+{
+    const struct ratio inverse = {ratio.over, ratio.times};
+    const char *text = item->valuestring;
+    struct sim_figure figure;
+    uint64_t value;
+    if (form == SIM_FORM_FREQUENCY &&
+        sim_read_frequency(text, UINT64_MAX, &value)) {
+        figure = frequency_text(multiply(value, inverse, MAX_TIMES_IN_1000_S));
+    } else if (form == SIM_FORM_BANDWIDTH &&
+               sim_read_bandwidth(text, UINT64_MAX, &value)) {
+        snprintf(figure.text, sizeof figure.text, "%" PRIu64 "B/s",
+                 multiply(value, inverse, MAX_BYTES_A_SECOND));
+    } else if ((form == SIM_FORM_DURATION || form == SIM_FORM_DISTRIBUTION ||
+                form == SIM_FORM_PERCENTILES) &&
+               sim_read_duration(text, UINT64_MAX, &value)) {
+        figure = sim_duration(multiply(value, ratio, UINT64_MAX));
+    } else {
+        return;
+    }
+    cJSON_SetValuestring(item, figure.text);
+}
+
+/* NOLINTNEXTLINE(misc-no-recursion): JSON is nested. */
+static void scale(cJSON *item, const struct sim_key *key, struct ratio ratio)
+{
+    const struct sim_key_type *type = key->type;
+    cJSON *drawn = cJSON_IsObject(item) ? member(item, "one_of") : NULL;
+    if (drawn != NULL || type->form == SIM_FORM_PERCENTILES) {
+        cJSON *each = drawn != NULL ? drawn->child : item->child;
+        for (; each != NULL; each = each->next) {
+            scale(each, key, ratio);
+        }
+    } else if (type->item != NULL && type->form != SIM_FORM_OBJECT) {
+        const struct sim_key inner = sim_key_item(key);
+        bool is_list = cJSON_IsArray(item);
+        cJSON *each = is_list ? item->child : item;
+        for (; each != NULL; each = is_list ? each->next : NULL) {
+            scale(each, &inner, ratio);
+        }
+        return;
+    } else if (cJSON_IsObject(item)) {
+        struct sim_keys keys;
+        sim_keys_below(key, &keys);
+        for (size_t i = 0; i < keys.count; i++) {
+            cJSON *value = member(item, keys.names[i]);
+            if (value != NULL) {
+                scale(value, keys.rows[i], ratio);
+            }
+        }
+    }
+    if (cJSON_IsString(item)) {
+        scale_amount(item, type->form, ratio);
+    }
+}
+
+void adapt_scale(cJSON *scenario, uint64_t timeout_us)
+{
+    add_all_defaults(scenario);
+    scale(scenario, &sim_key_top,
+          (struct ratio){timeout_us, adapt_usual_timeout_us()});
+}
+
+/* --- for any implementation ----------------------------------------------- */
+
+void adapt_make_portable(cJSON *scenario)
+{
+    cJSON *expect = object_at(scenario, "expect");
+    cJSON *network = member(scenario, "network");
+    cJSON *step;
+    struct sim_keys of_windows; /* all counts and deadlines */
+    sim_keys_below(sim_key_find("expect.during"), &of_windows);
+    for (size_t i = 0; i < of_windows.count; i++) {
+        cJSON_DeleteItemFromObjectCaseSensitive(expect, of_windows.names[i]);
+    }
+    cJSON_DeleteItemFromObjectCaseSensitive(expect, "during");
+    set_true(expect, "keeps_promises");
+    cJSON_ArrayForEach(step, member(scenario, "faults"))
+    {
+        set_true(step, "optional");
+    }
+    /* Without the key, messages are in order if the node assumes that. */
+    if (!cJSON_IsTrue(member(network, "fifo"))) {
+        cJSON_DeleteItemFromObjectCaseSensitive(network, "fifo");
+    }
+}

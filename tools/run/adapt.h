@@ -1,0 +1,21 @@
+/* A scenario, rewritten for an implementation that it was not written for. Both
+ * changes go by the table of keys, and move no value to another place, so a
+ * seed draws the same alternatives as before. */
+#ifndef TOOLS_ADAPT_H
+#define TOOLS_ADAPT_H
+
+#include <cjson/cJSON.h>
+#include <stdint.h>
+
+/* The shortest election timeout of a scenario that names none. */
+uint64_t adapt_usual_timeout_us(void);
+
+/* Multiplies all times of a valid scenario, defaults included, so that the
+ * usual timeout becomes `timeout_us`. Rates and bandwidths are divided. */
+void adapt_scale(cJSON *scenario, uint64_t timeout_us);
+
+/* Leaves of a valid scenario what every correct Raft meets, whatever its speed
+ * and its features: properties and promises. */
+void adapt_make_portable(cJSON *scenario);
+
+#endif
