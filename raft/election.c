@@ -278,7 +278,9 @@ void raft__handle_vote_response(struct raft *raft, raft_id from,
     }
     if (pre_vote) {
         campaign(raft, false);
-    } else {
+    } else if (raft->own_vote_write == 0) {
+        /* Else raft__own_vote_durable() does it, even if the others are a
+         * majority: a leader counts on all writes before its campaign. */
         raft__lead(raft);
     }
 }

@@ -36,6 +36,26 @@ Test(raft_install_log, nothing_is_told_before_it_is_durable)
     }
 }
 
+/* Its requests for votes leave when the disk is done; the votes may be there
+ * before the host reports that. */
+Test(raft_install_log, it_does_not_lead_before_it_is_reported_as_durable)
+{
+    struct whole whole = make_whole(3, 10, 'x');
+    struct raft_message told = harness_timeout_now(5);
+    struct raft_message yes = harness_vote_response(6, true);
+    struct harness h;
+    start_following(&h, 2, 1);
+    give_all(&h, 2, 5, &whole);
+    harness_receive(&h, 2, &told);
+    harness_receive(&h, 2, &yes);
+    harness_receive(&h, 3, &yes);
+    cr_assert_eq(harness_view(&h).role, RAFT_CANDIDATE);
+    harness_written_to(&h, h.last_write);
+    cr_assert_eq(harness_view(&h).role, RAFT_LEADER);
+    cr_assert(restores(&h, &whole, 'x'));
+    harness_free(&h);
+}
+
 /* Entries behind it may come before it is durable: they wait as well. */
 Test(raft_install_log, entries_behind_it_are_applied_after_it)
 {
