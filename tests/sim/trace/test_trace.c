@@ -153,6 +153,8 @@ Test(trace, what_became_of_the_node)
          VIEW(SIM_LEADER, 1, 2, 0),
          AT "timer: heard from no leader\n" AT "becomes leader of term 1\n"},
         {SIM_INPUT_TIMER, VIEW(SIM_PRE_CANDIDATE, 4, 0, 0),
+         VIEW(SIM_PRE_CANDIDATE, 4, 0, 0), AT "timer\n"}, /* it sends nothing */
+        {SIM_INPUT_TIMER, VIEW(SIM_PRE_CANDIDATE, 3, 0, 0),
          VIEW(SIM_PRE_CANDIDATE, 4, 0, 0),
          AT "timer: too few pre-votes, asks for pre-votes in term 4\n"},
         {SIM_INPUT_TIMER, VIEW(SIM_CANDIDATE, 4, 0, 0),
