@@ -275,6 +275,11 @@ static void of_lower(struct why_walk *walk, uint32_t record)
     const struct rec_record *r = rec__get(rec, record);
     uint64_t commit = rec__view_before(rec, record).commit_index;
     why__rest_on_step(walk, 0, record);
+    uint32_t start = r->kind == REC_START ? record : r->before;
+    if (start != REC_NONE && rec__get(rec, start)->kind == REC_START) {
+        why__rest_on(walk, 0, REC_OF_START, start);
+        why__rest_on(walk, 1, REC_OF_CRASH, rec__get(rec, start)->before);
+    }
     if (commit > r->view.commit_index && r->before != REC_NONE) {
         why__rest_on(walk, 1, REC_OF_COMMIT,
                      rec__committed(rec, r->node, commit, r->before));

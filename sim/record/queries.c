@@ -319,6 +319,22 @@ const struct sim_configuration *rec__members(const struct sim_recorder *rec,
 
 /* --- who counted ---------------------------------------------------------- */
 
+uint64_t rec__term_of_vote(const struct sim_recorder *rec,
+                           const struct rec_message *sent)
+{
+    if (sent == NULL) {
+        return 0;
+    }
+    if (sent->message.kind == SIM_MESSAGE_OTHER) {
+        struct sim_hard_state had = rec__get(rec, sent->made)->view.hard_state;
+        return had.vote == sent->to ? had.term : 0;
+    }
+    return sent->message.kind == SIM_MESSAGE_VOTE_RESPONSE &&
+                   sent->message.granted
+               ? sent->message.term
+               : 0;
+}
+
 struct sim_set rec__votes(const struct sim_recorder *rec, uint32_t record,
                           struct sim_set *stale)
 {
@@ -334,21 +350,26 @@ struct sim_set rec__votes(const struct sim_recorder *rec, uint32_t record,
         if (rec__view_before(rec, at).hard_state.term != term) {
             break;
         }
-        if (sent == NULL || sent->message.kind != SIM_MESSAGE_VOTE_RESPONSE ||
-            !sent->message.granted) {
-            continue;
+        uint64_t voted_in = rec__term_of_vote(rec, sent);
+        if (voted_in > 0) {
+            sim_set_add(voted_in == term ? &votes : stale, sent->from);
         }
-        sim_set_add(sent->message.term == term ? &votes : stale, sent->from);
     }
     *stale = sim_set_without(stale, &votes);
     return votes;
 }
 
-/* Of an answer that does not say how far the log matches, the disk tells. */
+/* Of an answer that does not say how far the log matches, the disk tells. A
+ * message that cannot be read may tell all that its sender had. */
 static bool acknowledges(const struct sim_recorder *rec,
                          const struct rec_message *sent, uint64_t term,
                          sim_tip entry)
 {
+    if (sent != NULL && sent->message.kind == SIM_MESSAGE_OTHER) {
+        const struct rec_record *made = rec__get(rec, sent->made);
+        return made->view.hard_state.term == term &&
+               sim_log_tree_contains(rec->tree, made->tip, entry);
+    }
     if (sent == NULL || sent->message.term != term ||
         !rec__is_acknowledgement(&sent->message)) {
         return false;

@@ -138,6 +138,11 @@ bool rec__is_apart(const struct sim_recorder *rec,
  * all if none was. Messages are in the order in which they were made. */
 uint32_t rec__sent_from(const struct sim_recorder *rec, uint32_t record);
 
+/* The term of the vote that the message grants; 0: none, or `sent` is NULL. One
+ * that cannot be read may tell of the vote that its sender had given. */
+uint64_t rec__term_of_vote(const struct sim_recorder *rec,
+                           const struct rec_message *sent);
+
 /* Who voted for the node that became leader in `record`, by answers that it got
  * as candidate, itself included; `stale` are those whose answers were of an
  * older term. */

@@ -125,6 +125,7 @@ struct sim_recorder {
     size_t n_records, records_capacity;
     struct rec_message *messages;
     size_t n_messages, messages_capacity;
+    bool has_opaque_messages;         /* of SIM_MESSAGE_OTHER */
     struct rec_operation *operations; /* by their numbers */
     size_t n_operations, operations_capacity;
     uint64_t *tags;

@@ -200,7 +200,8 @@ static const struct sim_rule rules[] = {
     {"commit_within_request", SIM_SAFETY, REC_OF_COMMIT,
      "A follower sets its commit index to the leader's, but not beyond the "
      "last entry that the leader's request covers (paper, Figure 2).",
-     .step = commits_beyond_request, .hidden_by = SIM_ASSUMES_LATE_MESSAGES},
+     .step = commits_beyond_request, .hidden_by = SIM_ASSUMES_LATE_MESSAGES,
+     .misses_messages = true},
     {"majority_commits", SIM_SAFETY, REC_OF_COMMIT,
      "A leader commits an entry once it is stored on a majority of the voters "
      "(paper, 5.3), and during joint consensus also on a majority of the old "

@@ -222,7 +222,7 @@ static const struct sim_rule rules[] = {
      "A leader that transfers its leadership tells the other server to "
      "campaign as soon as that has the leader's whole log (dissertation, "
      "3.10).",
-     .step = never_transfers},
+     .step = never_transfers, .misses_messages = true},
     {"steps_down_unheard", SIM_AVAILABILITY, REC_OF_BREACH,
      "A leader steps down if an election timeout passes without answers from a "
      "majority (dissertation, 6.2).",

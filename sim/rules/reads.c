@@ -389,7 +389,7 @@ static const struct sim_rule rules[] = {
     {"follower_asks", SIM_SAFETY, REC_OF_ANSWER,
      "A follower answers a read only after it has asked the leader how far it "
      "has to apply the log for that (dissertation, 6.4).",
-     .read = reads_alone},
+     .read = reads_alone, .misses_messages = true},
     {"read_after_own_entry", SIM_SAFETY, REC_OF_ANSWER,
      "A leader serves reads only once an entry of its own term is committed "
      "(dissertation, 6.4).",
@@ -405,7 +405,7 @@ static const struct sim_rule rules[] = {
     {"read_confirmed", SIM_SAFETY, REC_OF_ANSWER,
      "A leader answers a read only after a majority has answered a message "
      "that it sent after the read arrived (dissertation, 6.4).",
-     .read = reads_unconfirmed},
+     .read = reads_unconfirmed, .misses_messages = true},
 };
 
 const struct sim_rule_topic rules__reads = {"Reads", rules,

@@ -78,7 +78,8 @@ static const struct sim_rule *check_topic(const struct sim_rule_topic *topic,
         if (!is_broken(rule, s)) {
             continue;
         }
-        if (!rec__assumes(s->rec, s->r->node, rule->hidden_by)) {
+        if (!rec__assumes(s->rec, s->r->node, rule->hidden_by) &&
+            !(rule->misses_messages && s->rec->has_opaque_messages)) {
             return rule;
         }
         *s->how = sim_text_in(s->how->bytes, HOW_SIZE);

@@ -48,6 +48,8 @@ struct sim_rule {
 
     uint32_t hidden_by; /* SIM_ASSUMES_...: the steps of such a type do not tell
                            whether it keeps the rule */
+    bool misses_messages; /* its breach is that a message did not come, or was
+ not sent, which any that cannot be read may have been */
     bool leases_rely; /* after its breach, a stale lease is not the fault of the
                          leader that holds it */
 };

@@ -113,7 +113,8 @@ Test(rules, a_learner_that_leads_is_named_as_the_cause)
 
 /* --- sound runs ----------------------------------------------------------- */
 
-static void expect_sound(const char *name, uint64_t seeds)
+static void expect_sound_of(const struct sim_node_type *type, const char *name,
+                            uint64_t seeds)
 {
     char path[128];
     snprintf(path, sizeof path, "scenarios/%s", name);
@@ -122,7 +123,7 @@ static void expect_sound(const char *name, uint64_t seeds)
         struct sim_scenario *scenario = harness_parse(text, seed);
         struct sim_options options = {
             .seed = seed,
-            .node_type = &sim_raft_node_type,
+            .node_type = type,
             .checks = true,
             .explain = true,
             .max_steps = 5000000,
@@ -140,6 +141,29 @@ static void expect_sound(const char *name, uint64_t seeds)
         sim_scenario_free(scenario);
     }
     free(text);
+}
+
+static void expect_sound(const char *name, uint64_t seeds)
+{
+    expect_sound_of(&sim_raft_node_type, name, seeds);
+}
+
+static void classify_as_other(const uint8_t *bytes, size_t size,
+                              struct sim_message *message)
+{
+    (void)bytes;
+    (void)size;
+    *message = (struct sim_message){.kind = SIM_MESSAGE_OTHER};
+}
+
+Test(rules, messages_that_cannot_be_read_are_not_blamed)
+{
+    struct sim_node_type type = sim_raft_node_type;
+    type.classify = classify_as_other;
+    expect_sound_of(&type, "swarm.json", 40);
+    expect_sound_of(&type, "swarm-hosts.json", 10);
+    expect_sound_of(&type, "swarm-leases.json", 10);
+    expect_sound_of(&type, "swarm-transfers.json", 10);
 }
 
 Test(rules, no_step_of_a_sound_run_is_a_breach)
