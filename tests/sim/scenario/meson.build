@@ -4,4 +4,5 @@ units += {'sim_scenario': files(
   'test_scenario_expand.c',
   'test_scenario_members.c',
   'test_scenario_script.c',
+  'test_swarms.c',
 )}

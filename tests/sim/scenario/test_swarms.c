@@ -1,0 +1,285 @@
+/* The shipped swarms against the table of keys: together they draw each key
+ * over its range and use each word, or `excuses` says why not. */
+#include <criterion/criterion.h>
+#include <glob.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/scenario/reader.h"
+#include "tests/support/sim_harness.h"
+
+/* An amount counts as drawn with so many values, of which the largest is so
+ * many times the smallest above 0. */
+#define SEVERAL 3u
+#define SPAN 10u
+
+#define BEYOND_RAFT "Raft does not survive it, so no node could pass."
+#define SCRIPTED "It is for scripts; a nemesis draws its moments."
+
+/* A path stands for the keys below it too; PATH=WORD for one word. A key that
+ * stands in several places is named by the first path at which it falls short.
+ */
+static const struct excuse {
+    const char *path, *reason;
+} excuses[] = {
+    {"seed", "A sweep gives each run its own."},
+    {"raft.random_seed", "Without it, the run's seed draws it."},
+    {"nodes",
+     "1 to 9 are drawn. More nodes add steps, not cases; nodes-49.json "
+     "has them."},
+    {"network.messages", "It is how `shrink` writes down what `drop`, `delay` "
+                         "and `duplicate` drew."},
+    {"disk.fsync_lies", BEYOND_RAFT},
+    {"initial", "It cannot be drawn; crashes and partitions make such logs."},
+    {"faults.link.messages=other", "No message of raft/ is of this kind."},
+    {"faults.lost_writes", BEYOND_RAFT},
+    {"faults.beyond", BEYOND_RAFT},
+    {"faults.after", SCRIPTED},
+    {"faults.when", SCRIPTED},
+    {"faults.optional", SCRIPTED},
+    {"expect", "It changes how a run is judged, not what happens in it."},
+    {NULL, NULL},
+};
+
+/* What the swarms have for one key, or for one word. */
+struct use {
+    const void *owner; /* a key's row; a word's table */
+    const char *word;
+    uint64_t amounts[SEVERAL]; /* the first that differ */
+    size_t n_amounts;
+    uint64_t least, most; /* above 0 */
+    bool is_drawn;
+    bool is_told; /* that it falls short */
+};
+
+struct survey {
+    struct use uses[1024];
+    size_t n_uses;
+    bool is_needed[sizeof excuses / sizeof *excuses];
+    struct sim_json json;
+};
+
+static struct use *use_of(struct survey *survey, const void *owner,
+                          const char *word)
+{
+    for (size_t i = 0; i < survey->n_uses; i++) {
+        struct use *use = &survey->uses[i];
+        if (use->owner == owner && strcmp(use->word, word) == 0) {
+            return use;
+        }
+    }
+    cr_assert_lt(survey->n_uses, sizeof survey->uses / sizeof *survey->uses);
+    survey->uses[survey->n_uses] =
+        (struct use){.owner = owner, .word = word, .least = UINT64_MAX};
+    return &survey->uses[survey->n_uses++];
+}
+
+/* The type of the single values of a key. */
+static const struct sim_key_type *leaf_of(const struct sim_key_type *type)
+{
+    while (type->item != NULL) {
+        type = type->item;
+    }
+    return type;
+}
+
+/* Types that share a table of words, such as the selectors, share its uses. */
+static struct use *use_of_word(struct survey *survey,
+                               const struct sim_key_type *type,
+                               const char *word)
+{
+    bool is_extra =
+        type->extra.name != NULL && strcmp(type->extra.name, word) == 0;
+    if (is_extra || type->words == NULL) {
+        return use_of(survey, type, word);
+    }
+    return use_of(survey, type->words, word);
+}
+
+/* --- what the swarms have ------------------------------------------------- */
+
+/* A flag is 0 or 1; a clock's rate counts by its size. */
+static bool read_amount(const struct sim_json_value *value, uint64_t *amount)
+{
+    const char *text = sim_json_string(value);
+    if (text == NULL) {
+        *amount = (uint64_t)value->integer;
+        return true;
+    }
+    text += *text == '-';
+    for (int unit = SCENARIO_DURATION; unit <= SCENARIO_FREQUENCY; unit++) {
+        if (scenario__quantity(text, (enum scenario_quantity)unit,
+                               UINT64_MAX / SPAN, amount) == SCENARIO_FITS) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void note_amount(struct use *use, uint64_t amount)
+{
+    size_t i = 0;
+    while (i < use->n_amounts && use->amounts[i] != amount) {
+        i++;
+    }
+    if (i == use->n_amounts && i < SEVERAL) {
+        use->amounts[use->n_amounts++] = amount;
+    }
+    use->least = amount > 0 && amount < use->least ? amount : use->least;
+    use->most = amount > use->most ? amount : use->most;
+}
+
+static void note_word(struct survey *survey, const struct sim_key_type *type,
+                      const char *text)
+{
+    struct sim_word words[SIM_MAX_KEYS];
+    for (size_t i = sim_key_words(type, words); i-- > 0;) {
+        if (strcmp(words[i].name, text) == 0) {
+            use_of_word(survey, type, words[i].name)->is_drawn = true;
+        }
+    }
+}
+
+/* `value` is that of `key`, or a part of it. Its amounts also count for
+ * `whole`, the distribution around it. */
+/* NOLINTNEXTLINE(misc-no-recursion): values are nested. */
+static void note(struct survey *survey, const struct sim_key *key,
+                 const struct sim_key *whole,
+                 const struct sim_json_value *value)
+{
+    uint64_t amount = 0;
+    use_of(survey, key, "")->is_drawn = true;
+    if (value->kind != SIM_JSON_LIST && value->kind != SIM_JSON_OBJECT) {
+        if (read_amount(value, &amount)) {
+            note_amount(use_of(survey, key, ""), amount);
+            note_amount(use_of(survey, whole, ""), amount);
+        } else {
+            note_word(survey, leaf_of(key->type), sim_json_string(value));
+        }
+        return;
+    }
+    struct sim_keys keys;
+    sim_keys_below(key, &keys);
+    const struct sim_json_value *part = sim_json_first(&survey->json, value);
+    for (; part != NULL; part = sim_json_next(&survey->json, part)) {
+        const struct sim_key *row = key; /* of an item, or of "one_of" */
+        for (size_t i = 0; i < keys.count; i++) {
+            if (strcmp(keys.names[i], sim_json_key(part)) == 0) {
+                row = keys.rows[i];
+            }
+        }
+        bool is_shape = whole->type->form == SIM_FORM_DISTRIBUTION;
+        note(survey, row, is_shape ? whole : row, part);
+    }
+}
+
+static void note_file(struct survey *survey, const char *name)
+{
+    struct sim_scenario_problems problems;
+    size_t size = 0;
+    char *text = harness_read_file(name, &size);
+    cr_assert(sim_json_open(&survey->json, text, size), "%s", name);
+    note(survey, &sim_key_top, &sim_key_top, sim_json_top(&survey->json));
+    sim_json_close(&survey->json, &problems);
+    sim_scenario_problems_free(&problems);
+    free(text);
+}
+
+/* --- what they should have ------------------------------------------------ */
+
+/* NULL if nothing is missing. Where "one_of" cannot stand, one value does. */
+static const char *lack_of(const struct sim_key *key, const struct use *use,
+                           bool is_open)
+{
+    enum sim_form form = leaf_of(key->type)->form;
+    if (!use->is_drawn) {
+        return "is in no swarm";
+    }
+    if (!is_open) {
+        return NULL;
+    }
+    if (form == SIM_FORM_FLAG) {
+        bool differs = key->otherwise == NULL && use->amounts[0] != key->usual;
+        return use->n_amounts == 2 || differs ? NULL : "is always the same";
+    }
+    if (form != SIM_FORM_COUNT &&
+        (form < SIM_FORM_DURATION || form > SIM_FORM_DISTRIBUTION)) {
+        return NULL;
+    }
+    if (use->n_amounts < SEVERAL) {
+        return "has too few values";
+    }
+    return use->most / SPAN < use->least ? "has too narrow a range" : NULL;
+}
+
+static void expect_excuse(struct survey *survey, struct use *use,
+                          const char *path, const char *lack)
+{
+    if (lack == NULL || use->is_told) {
+        return;
+    }
+    use->is_told = true;
+    for (size_t i = 0; excuses[i].path != NULL; i++) {
+        size_t size = strlen(excuses[i].path);
+        if (strncmp(path, excuses[i].path, size) == 0 &&
+            strchr(".=", path[size]) != NULL) {
+            survey->is_needed[i] = true;
+            return;
+        }
+    }
+    cr_expect_fail("%s %s: draw it, or give a reason in `excuses`", path, lack);
+}
+
+static void judge_words(struct survey *survey, const struct sim_key_type *type,
+                        const char *path)
+{
+    struct sim_word words[SIM_MAX_KEYS];
+    size_t count = sim_key_words(type, words);
+    for (size_t i = 0; i < count; i++) {
+        struct use *use = use_of_word(survey, type, words[i].name);
+        char word[192];
+        snprintf(word, sizeof word, "%s=%s", path, words[i].name);
+        expect_excuse(survey, use, word,
+                      use->is_drawn ? NULL : "is in no swarm");
+    }
+}
+
+/* NOLINTNEXTLINE(misc-no-recursion): keys are nested. */
+static void judge(struct survey *survey, const struct sim_key *key,
+                  const char *path, bool above)
+{
+    struct sim_keys keys;
+    sim_keys_below(key, &keys);
+    for (size_t i = 0; i < keys.count; i++) {
+        const struct sim_key *row = keys.rows[i];
+        struct use *use = use_of(survey, row, "");
+        char below[128];
+        snprintf(below, sizeof below, "%s%s%s", path, *path != '\0' ? "." : "",
+                 keys.names[i]);
+        bool is_open = sim_key_is_open(row, above);
+        expect_excuse(survey, use, below, lack_of(row, use, is_open));
+        if (use->is_drawn) { /* else an excuse would cover shared tables */
+            judge_words(survey, leaf_of(row->type), below);
+            judge(survey, row, below,
+                  is_open && row->type->form != SIM_FORM_DISTRIBUTION);
+        }
+    }
+}
+
+Test(swarms, draw_each_key_and_word_or_say_why_not)
+{
+    struct survey *survey = calloc(1, sizeof *survey);
+    glob_t files;
+    cr_assert_not_null(survey);
+    cr_assert_eq(glob("scenarios/swarm*.json", 0, NULL, &files), 0);
+    for (size_t i = 0; i < files.gl_pathc; i++) {
+        note_file(survey, files.gl_pathv[i]);
+    }
+    judge(survey, &sim_key_top, "", false);
+    for (size_t i = 0; excuses[i].path != NULL; i++) {
+        cr_expect(survey->is_needed[i], "%s needs no excuse", excuses[i].path);
+    }
+    globfree(&files);
+    free(survey);
+}
