@@ -230,6 +230,10 @@ static const struct {
     [SIM_CHECK_PRE_VOTE_IGNORED] = {"settings_obeyed.pre_vote_ignored", NULL},
     [SIM_CHECK_QUORUM_NOT_CHECKED] = {"settings_obeyed.quorum_not_checked",
                                       NULL},
+    [SIM_CHECK_LEADS_WITHOUT_DISK] = {"settings_obeyed.leads_without_disk",
+                                      NULL},
+    [SIM_CHECK_STEPS_DOWN_WITHOUT_CAUSE] =
+        {"settings_obeyed.steps_down_without_cause", NULL},
     [SIM_CHECK_VOTER_NOT_CAUGHT_UP] = {"settings_obeyed.voter_not_caught_up",
                                        NULL},
     [SIM_CHECK_MESSAGE_TOO_LARGE] = {"settings_obeyed.message_too_large", NULL},

@@ -9,6 +9,7 @@
 /* What a leader has exchanged with another node in its term. */
 struct peer {
     uint64_t sent_us;  /* the last message, or else when it became a member */
+    uint64_t heard_us; /* its last answer of any kind; 0: none */
     bool has_answered; /* since it became one, by acknowledging entries; */
     uint64_t answered_us, match_index;
     uint64_t joined_index; /* the end of the leader's log then */
@@ -24,6 +25,9 @@ struct node {
     sim_tip tip;
     uint64_t now_us;
     uint64_t pending_reads;
+    uint64_t write_id,
+        written_id;   /* the latest that it gave, and was told of */
+    uint64_t disk_us; /* since when it has waited for the next of them */
 
     uint64_t heard_leader_us;
     struct sim_set pre_votes; /* since it last campaigned */
@@ -239,6 +243,52 @@ static void check_quorum(struct sim_settings *settings, uint32_t id)
     }
 }
 
+/* See SIM_PROMISES_STEPPING_DOWN: so many of the longest election timeouts. */
+#define DISK_PATIENCE 3u
+
+static void check_stepping_down(struct sim_settings *settings,
+                                const struct sim_observation *seen)
+{
+    uint32_t id = seen->node;
+    const struct node *node = &settings->nodes[id];
+    uint64_t waited_us =
+        node->write_id > node->written_id ? node->now_us - node->disk_us : 0;
+    bool hangs =
+        waited_us >= DISK_PATIENCE * node->options->election_timeout_max_us;
+    struct sim_set others =
+        sim_set_without(&node->members.voters, &node->members.witnesses);
+    struct sim_set answer = {{0}};
+    sim_set_remove(&others, id);
+    for (uint32_t from = 1; from <= settings->checker->n_nodes; from++) {
+        uint64_t heard_us = node->peers[from].heard_us;
+        if (from == id ||
+            (heard_us > 0 && node->now_us - heard_us <
+                                 node->options->election_timeout_min_us)) {
+            sim_set_add(&answer, from);
+        }
+    }
+    if (seen->after->role == SIM_LEADER) {
+        if (fails(settings, hangs && !sim_set_is_empty(&others))) {
+            checker__violate(settings->checker, SIM_CHECK_LEADS_WITHOUT_DISK,
+                             id, SIM_NONE,
+                             "node %" PRIu32
+                             " still leads after its disk has finished no "
+                             "write for %s, although \"check_quorum\" is on.",
+                             id, sim_duration(waited_us).text);
+        }
+    } else if (fails(settings, !hangs &&
+                                   sim_set_has(&node->members.voters, id) &&
+                                   sim_configuration_is_quorum(&node->members,
+                                                               &answer))) {
+        checker__violate(settings->checker, SIM_CHECK_STEPS_DOWN_WITHOUT_CAUSE,
+                         id, SIM_NONE,
+                         "node %" PRIu32
+                         " steps down, although its disk works and a majority "
+                         "has answered it within the election timeout.",
+                         id);
+    }
+}
+
 static void take_timer(struct sim_settings *settings,
                        const struct sim_observation *seen)
 {
@@ -256,6 +306,10 @@ static void take_timer(struct sim_settings *settings,
         node->options->check_quorum &&
         (seen->kinds & sim_output_bit(SIM_OUTPUT_SEND)) != 0) {
         check_quorum(settings, seen->node);
+    }
+    if (seen->before->role == SIM_LEADER && node->options->check_quorum &&
+        promises(settings, SIM_PROMISES_STEPPING_DOWN)) {
+        check_stepping_down(settings, seen);
     }
     node->timer_us = node->now_us;
 }
@@ -349,6 +403,10 @@ static void take_outputs(struct sim_settings *settings,
             (output->kind == SIM_OUTPUT_REJECTED &&
              (!asks || output->rejected.tag != asked))) {
             node->pending_reads--;
+        } else if (output->kind == SIM_OUTPUT_WRITE) {
+            node->disk_us = node->write_id > node->written_id ? node->disk_us
+                                                              : node->now_us;
+            node->write_id = output->write.id;
         } else if (output->kind == SIM_OUTPUT_ACCEPTED) {
             take_accepted(settings, seen, output->accepted.position);
         }
@@ -369,6 +427,11 @@ static void take_message(struct node *node, const struct sim_observation *seen)
     struct peer *peer = &node->peers[from];
     sim_set_add(&node->heard, from);
     peer->messages = 0;
+    if (message->term == seen->after->hard_state.term &&
+        (message->kind == SIM_MESSAGE_APPEND_RESPONSE ||
+         message->kind == SIM_MESSAGE_INSTALL_RESPONSE)) {
+        peer->heard_us = node->now_us;
+    }
     if (message->kind == SIM_MESSAGE_PRE_VOTE_RESPONSE && message->granted) {
         sim_set_add(&node->pre_votes, from);
     } else if (message->kind == SIM_MESSAGE_TIMEOUT_NOW) {
@@ -413,6 +476,9 @@ void sim_settings_step(struct sim_settings *settings,
         take_message(node, seen);
     } else if (seen->input->kind == SIM_INPUT_TIMER) {
         take_timer(settings, seen);
+    } else if (seen->input->kind == SIM_INPUT_WRITTEN) {
+        node->written_id = seen->input->written.write_id;
+        node->disk_us = node->now_us;
     }
     take_outputs(settings, seen);
     if (seen->members != NULL) {

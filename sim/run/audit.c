@@ -7,8 +7,8 @@
 #include "sim/base/text.h"
 #include "sim/run/trials.h"
 
-/* The trials themselves cause up to five. */
-#define MAX_ELECTIONS 12u
+/* The trials themselves cause up to seven. */
+#define MAX_ELECTIONS 14u
 
 struct sim_audit sim_audit_new(struct sim_cluster *cluster,
                                struct sim_clients *clients,

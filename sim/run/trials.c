@@ -239,19 +239,33 @@ static uint64_t transfer_ends_us(const struct sim_audit *audit)
 /* Clients' tags and the operator's stay below. */
 #define TAG (UINT64_C(3) << 62)
 
-static void transfer(struct sim_audit *audit)
+/* `to`: SIM_NONE leaves the choice to the leader. */
+static void transfer(struct sim_audit *audit, uint32_t to)
 {
     struct sim_input input = {.kind = SIM_INPUT_TRANSFER};
     input.transfer.tag = TAG + audit->attempts;
-    input.transfer.to = find_other_voter(audit);
-    audit->mark = input.transfer.to;
+    input.transfer.to = to;
+    audit->mark = to;
     sim_cluster_order(audit->cluster, audit->node, &input);
     audit__wake(audit, transfer_ends_us(audit));
 }
 
+static void transfer_to_next(struct sim_audit *audit)
+{
+    transfer(audit, find_other_voter(audit));
+}
+
+static void transfer_to_any(struct sim_audit *audit)
+{
+    transfer(audit, SIM_NONE);
+}
+
 static enum trial_state is_transferred(struct sim_audit *audit)
 {
-    if (audit->cluster->leader == audit->mark) {
+    uint32_t leader = audit->cluster->leader;
+    if (leader != SIM_NONE &&
+        (audit->mark == SIM_NONE ? leader != audit->node
+                                 : leader == audit->mark)) {
         return TRIAL_PASSED;
     }
     return audit->cluster->now_us >= transfer_ends_us(audit) ? TRIAL_AGAIN
@@ -454,7 +468,11 @@ const struct trial audit__trials[] = {
     {"leave its leadership to a voter of higher priority",
      .applies = has_takeover, .state = has_given_way,
      .check = SIM_CHECK_NO_TAKEOVER, .timeouts = 400, .outlasts_leader = true},
-    {"transfer its leadership", .applies = can_transfer, .attempt = transfer,
+    {"transfer its leadership", .applies = can_transfer,
+     .attempt = transfer_to_next, .state = is_transferred,
+     .check = SIM_CHECK_TRANSFER_DOES_NOT_WORK, .timeouts = 40},
+    {"transfer its leadership to a voter of its choice",
+     .applies = can_transfer, .attempt = transfer_to_any,
      .state = is_transferred, .check = SIM_CHECK_TRANSFER_DOES_NOT_WORK,
      .timeouts = 40},
     {"serve a read by lease", .applies = can_hold_lease,

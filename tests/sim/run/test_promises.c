@@ -61,6 +61,23 @@ static bool ignore_orders(struct broken_node *self, struct sim_input *input)
     return !hears(input, SIM_MESSAGE_TIMEOUT_NOW);
 }
 
+static bool ignore_choice(struct broken_node *self, struct sim_input *input)
+{
+    if (input->kind == SIM_INPUT_TRANSFER && input->transfer.to == SIM_NONE) {
+        input->transfer.to = self->id;
+    }
+    return true;
+}
+
+/* It steps down at its next look at the quorum. */
+static bool ignore_late_answers(struct broken_node *self,
+                                struct sim_input *input)
+{
+    (void)self;
+    return input->now_us < 1000000 || input->now_us > 1900000 ||
+           !hears(input, SIM_MESSAGE_APPEND_RESPONSE);
+}
+
 static void refuse_changes(struct broken_node *self,
                            const struct sim_input *input)
 {
@@ -110,6 +127,8 @@ static void wait_once_it_followed(struct broken_node *self,
 static const struct broken_type never_forwarded = {.input =
                                                        ignore_forwarded_reads};
 static const struct broken_type never_transfers = {.input = ignore_orders};
+static const struct broken_type never_chooses = {.input = ignore_choice};
+static const struct broken_type resigns = {.input = ignore_late_answers};
 static const struct broken_type never_changes = {
     .outputs = refuse_changes, .deaf_to = 1u << SIM_INPUT_CHANGE};
 static const struct broken_type never_gives_up = {.outputs = drop_rejections};
@@ -171,6 +190,12 @@ static const struct row {
     {&never_forwarded, SIM_CHECK_READS_DO_NOT_WORK, QUIET, SIM_PROMISES_ALL},
     {&never_transfers, SIM_CHECK_TRANSFER_DOES_NOT_WORK, QUIET,
      SIM_PROMISES_ALL},
+    {&never_chooses, SIM_CHECK_TRANSFER_DOES_NOT_WORK, QUIET, SIM_PROMISES_ALL},
+    {&resigns, SIM_CHECK_STEPS_DOWN_WITHOUT_CAUSE, QUIET, 0},
+    {&no_check_quorum, SIM_CHECK_LEADS_WITHOUT_DISK,
+     BUSY ", 'faults': [{'at': '700ms', 'disk': {'nodes': 'leader', 'fsync': "
+          "'2s'}, 'for': '1200ms'}]",
+     0},
     {&never_changes, SIM_CHECK_CHANGE_DOES_NOT_WORK, QUIET, SIM_PROMISES_ALL},
     {&never_gives_up, SIM_CHECK_REQUEST_NOT_ANSWERED,
      READING ", 'faults': [{'at': '1s', 'link': {'from': 'all', 'to': 'all', "
