@@ -408,6 +408,8 @@ static void restart_all(struct sim_audit *audit)
     struct sim_cluster *cluster = audit->cluster;
     for (uint32_t node = 1; node <= cluster->n && audit->healed_us > 0;
          node++) {
+        /* A stop that was called off may have left other settings. */
+        cluster->machines[node].next_options = cluster->machines[node].options;
         if (sim_cluster_stop(cluster, node)) {
             sim_cluster_start(cluster, node);
         }
