@@ -325,3 +325,17 @@ Test(stall, no_election_is_missed_in_no_time)
     sim_simulation_free(simulation);
     sim_scenario_free(scenario);
 }
+
+Test(stall, a_state_machine_that_takes_time_is_named)
+{
+    char words[SIM_OBSTACLE_SIZE];
+    tell_first("{'description': 'd', 'duration': '3s',"
+               " 'snapshots': {'every': 20, 'restore': '2s'}, 'faults': ["
+               "{'at': '0s', 'expire_timer': 1}, {'at': '1s', 'restart': 3},"
+               "{'at': '1s', 'crash': 2}], 'expect': {'during': ["
+               "{'from': '1100ms', 'until': '2s', 'commits_at_least': 5}]}}",
+               &sim_raft_node_type, 1, words);
+    cr_expect(strstr(words, "3 waits for its state machine"), "%s", words);
+    cr_expect(strstr(words, "host of node 3 was late by up to 2.0"), "%s",
+              words);
+}

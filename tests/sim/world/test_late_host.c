@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "raft/message.h"
 #include "sim/run/majority.h"
 #include "sim/world/host.h"
 #include "tests/support/sim_harness.h"
@@ -211,6 +212,48 @@ Test(late_host, an_adapter_without_begin_snapshot_gets_the_image_at_once)
     rig_free(rig);
 }
 
+/* --- damaged messages ----------------------------------------------------- */
+
+/* With one byte too many, a message is damaged already. Now and then its copy
+ * is cut to the true size, and the node takes that. */
+Test(late_host, a_damaged_copy_that_the_node_takes_is_reported)
+{
+    const struct sim_node_type *type = &sim_raft_node_type;
+    struct raft_message message = {.kind = RAFT_MESSAGE_VOTE_RESPONSE};
+    uint8_t bytes[64] = {0};
+    struct sim_input input = {.kind = SIM_INPUT_MESSAGE};
+    input.message.from = 2;
+    input.message.bytes = bytes;
+    input.message.size = raft_message_encode(&message, bytes) + 1;
+    for (uint32_t ppm = 0; ppm <= 1000000; ppm += 1000000) {
+        struct sim_scenario *scenario =
+            harness_parse("{'description': 'x'}", 1);
+        struct sim_outputs outputs;
+        struct sim_node_options options = scenario->raft;
+        options.id = 1;
+        options.corrupt_messages_ppm = ppm;
+        struct sim_node *node = type->create(&options, &(struct sim_image){0});
+        cr_assert_not_null(node);
+        type->step(node, &(struct sim_input){.kind = SIM_INPUT_START},
+                   &outputs);
+        for (int i = 0; i < 2000; i++) {
+            cr_assert_eq(type->step(node, &input, &outputs), SIM_NODE_REFUSED);
+        }
+        cr_expect_eq(type->reason(node) != NULL, ppm > 0);
+        type->destroy(node);
+        sim_scenario_free(scenario);
+    }
+}
+
+Test(late_host, damaged_copies_change_nothing)
+{
+    static const char plain[] = "{'description': 'x', 'duration': '2s'}";
+    static const char damaged[] = "{'description': 'x', 'duration': '2s',"
+                                  " 'raft': {'corrupt_messages': '100%'}}";
+    cr_expect_eq(harness_run(damaged, 1, NULL).hash,
+                 harness_run(plain, 1, NULL).hash);
+}
+
 /* --- progress ------------------------------------------------------------- */
 
 Test(late_host, no_lateness_makes_a_correct_raft_miss_progress)
@@ -243,7 +286,8 @@ Test(late_host, a_cluster_that_cannot_work_still_misses_progress)
         " 'network': {'drop': '100%'}}",
         1, NULL);
     cr_assert(result.violated);
-    cr_expect_eq(result.violation.property, SIM_PROGRESS);
+    cr_expect(strstr(result.violation.text, "there is no leader"), "%s",
+              result.violation.text);
 }
 
 Test(late_host, clients_are_owed_service_only_by_hosts_that_are_timely)
@@ -260,6 +304,27 @@ Test(late_host, clients_are_owed_service_only_by_hosts_that_are_timely)
         cr_expect_eq(sim_majority_is_timely(rig->cluster), i == 0, "%zu", i);
         rig_free(rig);
     }
+}
+
+/* Each entry keeps the leader from its heartbeats, so leaders do not stay. */
+Test(late_host, clients_are_not_owed_service_by_busy_state_machines)
+{
+    struct sim_result result = harness_run(
+        "{'description': 'x', 'duration': '60s', 'host': {'apply': '1s'}}", 1,
+        NULL);
+    cr_expect_eq(result.verdict, SIM_VERDICT_AS_EXPECTED, "%s",
+                 result.violation.text);
+}
+
+/* Votes come before the report of the candidate's own. */
+Test(late_host, a_candidate_may_wait_for_the_report_of_its_vote)
+{
+    struct sim_result result = harness_run(
+        "{'description': 'x', 'duration': '1s', 'host': {'written': '30ms'},"
+        " 'expect': {'keeps_rules': true, 'elections_at_least': 1}}",
+        1, NULL);
+    cr_expect_eq(result.verdict, SIM_VERDICT_AS_EXPECTED, "%s",
+                 result.unmet[0].text);
 }
 
 /* --- other settings ------------------------------------------------------- */
@@ -290,17 +355,17 @@ Test(late_host, a_node_keeps_the_settings_of_its_latest_restart)
     rig_free(rig);
 }
 
-/* Node 2 votes soon after it has heard a leader, as its first settings allow
- * and its later ones do not. */
+/* Node 2 ignores a candidate while it hears a leader, as its first settings
+ * allow and its later ones do not. */
 Test(late_host, rules_judge_each_life_by_its_own_settings)
 {
     struct sim_result result = harness_run(
         "{'description': 'x', 'duration': '3s',"
-        " 'raft': {'pre_vote': false, 'check_quorum': false}, 'faults': ["
+        " 'raft': {'pre_vote': false}, 'faults': ["
         "{'at': '0s', 'expire_timer': 1}, {'at': '1s', 'expire_timer': 3},"
-        "{'at': '2s', 'restart': [1, 2, 3], 'raft': {'check_quorum': true}}],"
+        "{'at': '2s', 'restart': [1, 2, 3], 'raft': {'check_quorum': false}}],"
         " 'workload': {'clients': 0},"
-        " 'expect': {'keeps_rules': true, 'elections_at_least': 3}}",
+        " 'expect': {'keeps_rules': true, 'elections_at_least': 2}}",
         1, NULL);
     cr_expect_eq(result.verdict, SIM_VERDICT_AS_EXPECTED, "%s",
                  result.unmet[0].text);
