@@ -490,5 +490,5 @@ const struct trial audit__trials[] = {
      .attempt = add_subject, .state = is_changed,
      .check = SIM_CHECK_CHANGE_DOES_NOT_WORK, .topic = SIM_TOPIC_MEMBERS,
      .outlasts_leader = true},
-    {NULL},
+    {0},
 };
