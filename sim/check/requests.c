@@ -144,6 +144,24 @@ bool checker__is_requested(struct sim_checker *checker, uint32_t id,
            report_different(checker, promise.node, position, "content");
 }
 
+static void postpone(struct checker_changes *changes, uint64_t term,
+                     const struct sim_configuration *members)
+{
+    if (changes->n_postponed > 0 && changes->postponed[0].term != term) {
+        changes->n_postponed = 0;
+    }
+    for (size_t i = 0; i < changes->n_postponed; i++) {
+        if (sim_configuration_equal(&changes->postponed[i].members, members)) {
+            return;
+        }
+    }
+    changes->postponed =
+        sim_grow(changes->postponed, &changes->capacity,
+                 changes->n_postponed + 1, sizeof *changes->postponed);
+    changes->postponed[changes->n_postponed++] =
+        (struct checker_change){term, *members};
+}
+
 SIM_RARE static void note_postponed(struct sim_checker *checker,
                                     const struct sim_observation *seen)
 {
@@ -151,10 +169,8 @@ SIM_RARE static void note_postponed(struct sim_checker *checker,
         const struct sim_output *output = &seen->outputs->items[i];
         if (output->kind == SIM_OUTPUT_REJECTED &&
             output->rejected.reason == SIM_LATER) {
-            checker->changes[seen->node][CHECKER_POSTPONED] =
-                (struct checker_change){.term = seen->after->hard_state.term,
-                                        .members =
-                                            *seen->input->change.members};
+            postpone(&checker->changes[seen->node],
+                     seen->after->hard_state.term, seen->input->change.members);
         }
     }
 }
@@ -177,7 +193,13 @@ void checker__take_request(struct sim_checker *checker,
         }
     }
     if (seen->input->kind == SIM_INPUT_CHANGE) {
-        checker->changes[seen->node][CHECKER_ACCEPTED] =
+        struct checker_changes *changes = &checker->changes[seen->node];
+        if (changes->n_postponed > 1) { /* only the last can be left */
+            changes->postponed[0] =
+                changes->postponed[changes->n_postponed - 1];
+            changes->n_postponed = 1;
+        }
+        changes->accepted =
             (struct checker_change){.term = checker->accepted.term,
                                     .members = *seen->input->change.members};
     }
@@ -266,17 +288,19 @@ bool checker__is_asked(struct sim_checker *checker, uint32_t id, uint64_t term,
                        sim_tip entry, const struct sim_configuration *before,
                        const struct sim_configuration *next)
 {
-    const struct checker_change *change =
-        &checker->changes[id][CHECKER_ACCEPTED];
-    const struct checker_change *postponed =
-        &checker->changes[id][CHECKER_POSTPONED];
+    const struct checker_changes *changes = &checker->changes[id];
+    const struct checker_change *change = &changes->accepted;
     if (checker->request == NULL || sim_configuration_equal(before, next) ||
         (sim_configuration_is_joint(before) &&
          !sim_configuration_is_joint(next))) {
         return true; /* how that is left says the configuration itself */
     }
-    if (is_part_of(checker, change, term, before, next) ||
-        is_part_of(checker, postponed, term, before, next)) {
+    bool is_asked = is_part_of(checker, change, term, before, next);
+    for (size_t i = 0; i < changes->n_postponed && !is_asked; i++) {
+        is_asked =
+            is_part_of(checker, &changes->postponed[i], term, before, next);
+    }
+    if (is_asked) {
         return true;
     }
     char is[SIM_CONFIGURATION_TEXT_SIZE];

@@ -191,12 +191,13 @@ Test(checker_requests, members_change_as_was_asked)
 }
 
 /* Some leaders say "later" to a promotion, and make it when the learner has
- * caught up. */
+ * caught up. Meanwhile they say "later" to other changes too. */
 Test(checker_requests, members_change_when_a_leader_is_ready)
 {
     for (uint32_t voters = 4; voters <= 5; voters++) {
         struct sim_configuration first = sim_configuration_of(3);
         struct sim_configuration asked = sim_configuration_of(4);
+        struct sim_configuration other = sim_configuration_of(2);
         struct sim_configuration next = sim_configuration_of(voters);
         struct paper *c = paper_start_of(5, &first);
         paper_elect(c, 1, 1);
@@ -206,6 +207,7 @@ Test(checker_requests, members_change_when_a_leader_is_ready)
         paper_commit(c, 1, 1);
         tell_all(c);
         ask(c, change(&asked), 0, c->servers[1].tip);
+        ask(c, change(&other), 0, c->servers[1].tip);
         ask(c, timer(), 0, paper_configure(c, c->servers[1].tip, 1, &next));
         paper_finish(c, voters == 4 ? HOLDS : SIM_ONE_CHANGE_AT_A_TIME);
     }
