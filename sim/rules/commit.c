@@ -112,6 +112,18 @@ static uint64_t covered(const struct sim_recorder *rec, uint32_t record)
     return message->commit_index < end ? message->commit_index : end;
 }
 
+/* A node that hides its commit index shows a commit only when it applies the
+ * entry. That may be after it has stepped down as the leader that committed it.
+ */
+static uint64_t hidden_commit(const struct sim_recorder *rec, uint32_t record)
+{
+    const struct rec_record *r = rec__get(rec, record);
+    const struct sim_node_type *type = rec->machines[r->node].type;
+    bool hides = type != NULL && (type->shows & SIM_SHOWS_COMMIT_INDEX) == 0;
+    bool may_lead = rec__leads(rec, record) || rec->n == 1; /* if unseen */
+    return hides && may_lead ? r->view.last.index : 0;
+}
+
 /* Beyond the furthest that any message since its start let it go. */
 static bool commits_beyond_request(const struct rule_step *s)
 {
@@ -131,7 +143,9 @@ static bool commits_beyond_request(const struct rule_step *s)
         const struct rec_record *r = rec__get(rec, at);
         bool starts = r->kind == REC_START;
         uint64_t end = starts ? r->view.commit_index : covered(rec, at);
+        uint64_t own = hidden_commit(rec, at);
         best = end > best ? end : best;
+        best = own > best ? own : best;
         at = starts ? REC_NONE : r->before;
     }
     return best < index &&
