@@ -11,16 +11,25 @@ cluster__initial_members(const struct sim_scenario *scenario,
     if (scenario->n_members == 0 || type->bootstrap == NULL) {
         return sim_configuration_of(scenario->nodes);
     }
+    /* A node without witnesses or priorities has plain voters, and is held to
+     * that. Members in a first entry are whatever it reads from there. */
+    uint32_t features = (type->assumes & SIM_ASSUMES_FIRST_ENTRY) != 0
+                            ? SIM_FEATURES_ALL
+                            : type->features;
     struct sim_configuration members = {0};
     for (uint32_t i = 0; i < scenario->n_members; i++) {
         const struct sim_initial_member *member = &scenario->members[i];
         if (member->node > scenario->nodes) {
             continue;
         }
-        members.priorities[member->node - 1] = member->priority;
+        if ((features & SIM_FEATURE_PRIORITIES) != 0) {
+            members.priorities[member->node - 1] = member->priority;
+        }
         switch (member->as) {
         case SIM_AS_WITNESS:
-            sim_set_add(&members.witnesses, member->node);
+            if ((features & SIM_FEATURE_WITNESSES) != 0) {
+                sim_set_add(&members.witnesses, member->node);
+            }
             sim_set_add(&members.voters, member->node);
             break;
         case SIM_AS_VOTER:
