@@ -1,4 +1,5 @@
 command_needs = [raftsim, unrepeatable, tick, tick_without_no_op, strange,
+  variant_nodes,
   libraft.found() ? libraft_node : [],
   etcd_missing == '' ? [etcd_library, etcd_node] : []]
 

@@ -217,7 +217,7 @@ job() {
         "$codename-$service" >"$scratch/job" 2>&1 ||
         { tail -n 60 "$scratch/job" && return 1; }
     tail -n 1 "$scratch/job"
-    say "$*: $(($(seconds) - began)) s, of which the sweep takes 5"
+    say "$*: $(($(seconds) - began)) s, of which the test takes 5"
 }
 
 try_jobs() {

@@ -18,15 +18,13 @@ jobs:
           persist-credentials: false
       - uses: OWNER/raftsim/tools/ci@REVISION
       - run: sh -ec "$RAFT_BUILD"
-      - run: raftsim run /usr/share/raftsim/scenarios/leader-crash.json
-          --node "$RAFT_NODE"
-      - run: raftsim sweep /usr/share/raftsim/scenarios/swarm.json --node "$RAFT_NODE"
-          --time 60s --start-from git --json sweep.json --junit junit.xml
+      - run: raftsim test --node "$RAFT_NODE"
+          --time 60s --start-from git --json test.json --junit junit.xml
       - uses: actions/upload-artifact@v4.4.3
         if: always()
         with:
           name: raftsim
           path: |
-            sweep.json
+            test.json
             junit.xml
             raftsim-failures

@@ -20,12 +20,10 @@ raftsim:
     - git config --global --add safe.directory "$CI_PROJECT_DIR"
   script:
     - sh -ec "$RAFT_BUILD"
-    - raftsim run /usr/share/raftsim/scenarios/leader-crash.json
-      --node "$RAFT_NODE"
-    - raftsim sweep /usr/share/raftsim/scenarios/swarm.json --node "$RAFT_NODE"
-      --time 60s --start-from git --json sweep.json --junit junit.xml
+    - raftsim test --node "$RAFT_NODE"
+      --time 60s --start-from git --json test.json --junit junit.xml
   artifacts:
     when: always
-    paths: [sweep.json, junit.xml, raftsim-failures]
+    paths: [test.json, junit.xml, raftsim-failures]
     reports:
       junit: junit.xml

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/text.h"
 
 bool remark_kind_of(const char *name, enum sim_remark_kind *kind)
 {
@@ -256,10 +257,10 @@ void remark_counts_print_allowed(const struct remark_counts *counts,
         const struct remark_count *item = &counts->items[i];
         if (item->kind == SIM_REMARK_ALLOWED) {
             fprintf(out,
-                    "%s: %s failed in %" PRIu64 " run%s, first with seed "
-                    "%" PRIu64 ", and is waived by --allow\n",
-                    path, item->pointer, item->seeds,
-                    item->seeds == 1 ? "" : "s", item->first);
+                    "%s: waived by --allow: %s, in %s, first with seed %" PRIu64
+                    "\n",
+                    path, item->pointer, sim_count(item->seeds, "run").text,
+                    item->first);
         }
     }
 }

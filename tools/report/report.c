@@ -276,8 +276,7 @@ static void print_verdict(FILE *out, const struct report *report)
         struct failure failure;
         failure_of(&failure, result, report->differs);
         terminal_print(out, TERMINAL_CAUTION, "ALLOWED");
-        fprintf(out, ": %s failed, and is waived by --allow",
-                failure_check_name(&failure));
+        fprintf(out, ": %s is waived by --allow", failure_check_name(&failure));
         return;
     }
     if (report->differs) {

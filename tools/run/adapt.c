@@ -6,6 +6,7 @@
 
 #include "sim/base/text.h"
 #include "sim/scenario/keys.h"
+#include "sim/scenario/scenario.h"
 #include "sim/scenario/units.h"
 
 /* The most that a scenario takes of a bandwidth, and of a frequency. */
@@ -146,11 +147,17 @@ static void scale_amount(cJSON *item, enum sim_form form, struct ratio ratio)
     } else if ((form == SIM_FORM_DURATION || form == SIM_FORM_DISTRIBUTION ||
                 form == SIM_FORM_PERCENTILES) &&
                sim_read_duration(text, UINT64_MAX, &value)) {
-        figure = sim_duration(multiply(value, ratio, UINT64_MAX));
+        figure = sim_duration(multiply(value, ratio, SIM_MAX_SCENARIO_US));
     } else {
         return;
     }
     cJSON_SetValuestring(item, figure.text);
+}
+
+static bool is_timeout(const struct sim_key *key)
+{
+    return key == sim_key_find("raft.election_timeout") ||
+           key == sim_key_find("raft.heartbeat_interval");
 }
 
 /* NOLINTNEXTLINE(misc-no-recursion): JSON is nested. */
@@ -176,6 +183,11 @@ static void scale(cJSON *item, const struct sim_key *key, struct ratio ratio)
         sim_keys_below(key, &keys);
         for (size_t i = 0; i < keys.count; i++) {
             cJSON *value = member(item, keys.names[i]);
+            if (value != NULL && is_timeout(keys.rows[i])) {
+                value = new_default(keys.rows[i]);
+                cJSON_ReplaceItemInObjectCaseSensitive(item, keys.names[i],
+                                                       value);
+            }
             if (value != NULL) {
                 scale(value, keys.rows[i], ratio);
             }

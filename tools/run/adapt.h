@@ -11,7 +11,9 @@
 uint64_t adapt_usual_timeout_us(void);
 
 /* Multiplies all times of a valid scenario, defaults included, so that the
- * usual timeout becomes `timeout_us`. Rates and bandwidths are divided. */
+ * usual timeout becomes `timeout_us`. Rates and bandwidths are divided. The
+ * nodes are taken to have no other timeouts, so the usual ones replace those
+ * that the scenario names: checks go by them. */
 void adapt_scale(cJSON *scenario, uint64_t timeout_us);
 
 /* Leaves of a valid scenario what every correct Raft meets, whatever its speed

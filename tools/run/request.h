@@ -100,9 +100,10 @@ static const struct option_row run_request_rows[] = {
      .offset = offsetof(struct run_request, election_timeout_us),
      .reach = REACH_REPEATS,
      .commands = "run sweep shrink explain view",
-     .help = "Scale all times and rates of each scenario so that the default "
-             "election timeout, 150ms, becomes TIME. For an implementation "
-             "that has timeouts of its own."},
+     .help = "Adapt each scenario to an implementation that keeps its own "
+             "election timeout of about TIME. All times and rates are scaled "
+             "so that the default, 150ms, becomes TIME; other timeouts that "
+             "the scenario sets are dropped."},
     {.name = "max-steps",
      .letter = 'm',
      .value = "N",

@@ -9,6 +9,7 @@
 
 #include "sim/base/text.h"
 #include "sim/explain/why.h"
+#include "sim/faults/asks.h"
 #include "tools/cli/help.h"
 #include "tools/cli/input.h"
 #include "tools/cli/terminal.h"
@@ -17,6 +18,7 @@
 #include "tools/failure/died.h"
 #include "tools/failure/subject.h"
 #include "tools/report/explain_json.h"
+#include "tools/report/features.h"
 #include "tools/report/report.h"
 
 /* So many lines are read in a minute. */
@@ -287,6 +289,19 @@ static void print_decided(const struct decided *decided, FILE *out)
     }
 }
 
+/* That is often why an expectation was not met. */
+static void print_lacks(const struct subject *subject, FILE *out)
+{
+    struct sim_text names = {0};
+    features_add(&names, sim_scenario_asks(subject->scenario) &
+                             ~subject->runner.simulation.node_type->features);
+    if (names.bytes != NULL) {
+        fprintf(out, "  The node lacks what the scenario requires: %s.\n",
+                names.bytes);
+    }
+    free(names.bytes);
+}
+
 static void print_title(const struct explanation *explanation, FILE *out)
 {
     terminal_print(out, TERMINAL_TITLE, input_name(explanation->subject.path));
@@ -296,6 +311,7 @@ static void print_title(const struct explanation *explanation, FILE *out)
         terminal_wrap(out, explanation->subject.scenario->description, 2,
                       terminal_width(out));
     }
+    print_lacks(&explanation->subject, out);
 }
 
 /* A run without a story. */

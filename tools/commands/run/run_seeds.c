@@ -167,7 +167,11 @@ static uint64_t print_idle(const struct tour *tour, FILE *out)
         uint64_t own = remark_counts_failed(&tour->counts[i], runs);
         if (own > 0) {
             fprintf(out, "%s:\n", input_name(tour->files[i]));
-            remark_counts_print(&tour->counts[i], runs, out);
+            if (tour->run->request.strict) {
+                remark_counts_print(&tour->counts[i], runs, out);
+            } else {
+                remark_counts_print_briefly(&tour->counts[i], runs, out);
+            }
         }
         idle += own;
     }

@@ -6,6 +6,7 @@
 
 #include "sim/base/hash.h"
 #include "sim/base/memory.h"
+#include "sim/node/node_type.h"
 #include "tools/cli/help.h"
 #include "tools/cli/self.h"
 #include "tools/cli/shipped.h"
@@ -136,6 +137,21 @@ static uint64_t hash_settings(const struct test *test)
     return sum;
 }
 
+/* Those of features that it lacks have their topics. */
+static uint32_t hidden_properties(const struct sim_node_type *type)
+{
+    struct sim_node_type able = sim_node_type_complete(type);
+    uint32_t hidden = 0;
+    able.features = SIM_FEATURES_ALL;
+    able.classify = type->classify;
+    for (uint32_t i = 0; i < sim_property_count(); i++) {
+        if (sim_property_hidden((enum sim_property)i, &able) != NULL) {
+            hidden |= UINT32_C(1) << i;
+        }
+    }
+    return hidden;
+}
+
 static void begin(struct test *test)
 {
     struct test_verdict *verdict = &test->verdict;
@@ -146,6 +162,7 @@ static void begin(struct test *test)
     for (uint32_t topic = 0; topic < test_n_topics; topic++) {
         verdict->lacks |= test_topics[topic].needs & ~test->type->features;
     }
+    verdict->unchecked = hidden_properties(test->type);
     verdict->rules = test->request.rules;
     verdict->settings = hash_settings(test);
     verdict->shards = test->plan.shards;

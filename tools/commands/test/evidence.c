@@ -214,11 +214,9 @@ static void explain(struct test *test, struct test_example *example)
 static char *path_in(const char *folder, const struct test_example *example,
                      const char *ending)
 {
-    struct sim_text path = {0};
     size_t size;
     const char *name = artifact_name(example->saved, &size);
-    sim_text_add(&path, "%s/%.*s%s", folder, (int)size, name, ending);
-    return path.bytes;
+    return sim_format("%s/%.*s%s", folder, (int)size, name, ending);
 }
 
 /* Takes over `path`, which a command was to write, and its output. */
@@ -236,22 +234,21 @@ static char *if_written(char *path, char *output)
 static void shrink(struct test *test, struct test_example *example,
                    uint64_t time_us)
 {
-    struct sim_text folder = {0};
+    char *folder = sim_format("%s/shrunk", test->request.failures);
     char jobs[32];
     time_us = time_us < MAX_SHRINK_US ? time_us : MAX_SHRINK_US;
     const struct sim_figure time = sim_duration(time_us);
-    sim_text_add(&folder, "%s/shrunk", test->request.failures);
     snprintf(jobs, sizeof jobs, "%" PRIu32, test->plan.n_workers);
     if (time_us >= MIN_SHRINK_US &&
-        (mkdir(folder.bytes, 0777) == 0 || errno == EEXIST)) {
-        char *path = path_in(folder.bytes, example, ".json");
+        (mkdir(folder, 0777) == 0 || errno == EEXIST)) {
+        char *path = path_in(folder, example, ".json");
         const char *words[] = {"shrink",  "--jobs",   jobs, "--time",
                                time.text, "--output", path, NULL};
         example->shrunk =
             if_written(path, ask(test, words, example->saved,
                                  time_us + GRACE_US, "shrinking failures"));
     }
-    free(folder.bytes);
+    free(folder);
 }
 
 static void draw(struct test *test, struct test_example *example)

@@ -6,9 +6,9 @@ static const struct help_line description[] = {
      "Tests a Raft implementation without a scenario of yours. It goes from "
      "easy to hard on 3, 4 and 5 nodes: elections, replication, partitions, "
      "crashes, disks, determinism, then each feature that the node declares. "
-     "The rest of the time goes to the shipped swarms. A first run measures "
-     "the node's election timeout; if the node has one of its own, all times "
-     "are scaled to it."},
+     "The rest of the time goes to the shipped swarms. First it measures "
+     "whether the node keeps an election timeout of its own; if so, all times "
+     "are scaled to that."},
     {NULL,
      "Only properties, promises and rules are checked. Being slow or lacking a "
      "feature is not a failure."},

@@ -78,6 +78,14 @@ static void put_settings(struct sim_json_writer *json,
 {
     sim_json_put_text(json, "node", verdict->node);
     features_put(json, "lacks", verdict->lacks);
+    sim_json_open_list(json, "unchecked");
+    for (uint32_t i = 0; i < sim_property_count(); i++) {
+        if ((verdict->unchecked >> i & 1) != 0) {
+            sim_json_put_text(json, NULL,
+                              sim_property_name((enum sim_property)i));
+        }
+    }
+    sim_json_close_list(json);
     if (verdict->election_timeout_us > 0) {
         sim_json_put_number(json, "election_timeout_us",
                             verdict->election_timeout_us);
@@ -204,6 +212,21 @@ static bool read_shards(struct test_verdict *verdict, const cJSON *object)
     return shard > 0;
 }
 
+static uint32_t read_properties(const cJSON *list)
+{
+    uint32_t properties = 0;
+    const cJSON *item;
+    cJSON_ArrayForEach(item, list)
+    {
+        for (uint32_t i = 0; i < sim_property_count() && cJSON_IsString(item);
+             i++) {
+            const char *name = sim_property_name((enum sim_property)i);
+            properties |= (uint32_t)(strcmp(name, item->valuestring) == 0) << i;
+        }
+    }
+    return properties;
+}
+
 static bool read_verdict(struct test_verdict *verdict, const cJSON *object)
 {
     const cJSON *topics = json_member(object, "topics");
@@ -211,6 +234,7 @@ static bool read_verdict(struct test_verdict *verdict, const cJSON *object)
     const cJSON *item;
     verdict->node = copy_of(object, "node");
     verdict->lacks = features_read(json_member(object, "lacks"));
+    verdict->unchecked = read_properties(json_member(object, "unchecked"));
     verdict->rules = cJSON_IsTrue(json_member(object, "rules"));
     verdict->is_cut_short = cJSON_IsTrue(json_member(object, "cut_short"));
     json_number(json_member(object, "election_timeout_us"),

@@ -34,7 +34,8 @@ static const struct test_finding *failure_in(const struct test_verdict *verdict,
 {
     for (size_t i = 0; i < verdict->n_findings; i++) {
         const struct test_finding *finding = &verdict->findings[i];
-        if (finding->runs[topic] > 0 && test_finding_fails(verdict, finding)) {
+        if (test_finding_runs(finding, topic) > 0 &&
+            test_finding_fails(verdict, finding)) {
             return finding;
         }
     }

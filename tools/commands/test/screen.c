@@ -185,7 +185,10 @@ static void add_runs(struct sim_text *text, const struct test_verdict *verdict,
         const struct test_finding *cause = &verdict->findings[i];
         uint64_t runs = test_cause_runs(verdict, cause, topic);
         if (runs > 0) {
-            sim_text_add(text, "%s%" PRIu64 " with [%zu]", before, runs,
+            bool is_everywhere =
+                test_finding_runs(cause, topic) > cause->runs[topic];
+            sim_text_add(text, "%s%" PRIu64 "%s with [%zu]", before, runs,
+                         is_everywhere ? " of all topics" : "",
                          number_of(verdict, cause));
             before = ", ";
         }
@@ -212,6 +215,23 @@ static void print_topic(const struct test_verdict *verdict, uint32_t topic,
 
 /* --- the whole ------------------------------------------------------------ */
 
+static void print_unchecked(const struct test_verdict *verdict, FILE *out)
+{
+    const char *before = "Not checked, because the node does not show enough: ";
+    struct sim_text text = {0};
+    for (uint32_t i = 0; i < sim_property_count(); i++) {
+        if ((verdict->unchecked >> i & 1) != 0) {
+            sim_text_add(&text, "%s%s", before,
+                         sim_property_name((enum sim_property)i));
+            before = ", ";
+        }
+    }
+    if (text.bytes != NULL) {
+        terminal_wrap(out, text.bytes, 0, terminal_width(out));
+    }
+    free(text.bytes);
+}
+
 static void print_shards(const struct test_verdict *verdict, FILE *out)
 {
     const char *before = "This covers shard ";
@@ -227,11 +247,20 @@ static void print_shards(const struct test_verdict *verdict, FILE *out)
     fprintf(out, " of %" PRIu32 " only.\n", verdict->shards);
 }
 
+static void add_remark(struct sim_text *text, size_t count, const char *noun,
+                       const char *rest)
+{
+    if (count > 0) {
+        sim_text_add(text, "; %s %s", sim_count(count, noun).text, rest);
+    }
+}
+
 static void print_end(const struct test_verdict *verdict, FILE *out)
 {
     size_t failures = test_verdict_failures(verdict);
     size_t deviations = 0;
     size_t allowed = 0;
+    size_t unreached = 0;
     struct sim_text text = {0};
     for (size_t i = 0; i < verdict->n_findings; i++) {
         const struct test_finding *finding = &verdict->findings[i];
@@ -239,6 +268,10 @@ static void print_end(const struct test_verdict *verdict, FILE *out)
         deviations += !finding->is_allowed &&
                       !test_finding_fails(verdict, finding) &&
                       test_cause_of(verdict, finding) == finding;
+    }
+    for (uint32_t topic = 0; topic < test_n_topics; topic++) {
+        unreached += verdict->runs[topic] == 0 && verdict->shards == 1 &&
+                     (test_topics[topic].needs & verdict->lacks) == 0;
     }
     sim_text_put(&text, ": ");
     if (failures > 0) {
@@ -251,16 +284,9 @@ static void print_end(const struct test_verdict *verdict, FILE *out)
         terminal_print(out, TERMINAL_GOOD, "PASSED");
     }
     add_count(&text, test_sum(verdict->runs), "run");
-    if (deviations > 0) {
-        sim_text_put(&text, "; ");
-        add_count(&text, deviations, "deviation");
-        sim_text_put(&text, " from the paper");
-    }
-    if (allowed > 0) {
-        sim_text_put(&text, "; ");
-        add_count(&text, allowed, "check");
-        sim_text_put(&text, " waived by --allow");
-    }
+    add_remark(&text, deviations, "deviation", "from the paper");
+    add_remark(&text, allowed, "check", "waived by --allow");
+    add_remark(&text, unreached, "topic", "not reached");
     fprintf(out, "%s%s\n", text.bytes,
             verdict->is_cut_short ? "; the test was cut short" : "");
     free(text.bytes);
@@ -282,10 +308,11 @@ void test_print(const struct test_verdict *verdict, const char *program,
     fputc('\n', out);
     if (verdict->election_timeout_us > 0) {
         fprintf(out,
-                "The node's election timeout is about %s; all times were "
-                "scaled to it.\n",
+                "The node keeps its own election timeout, about %s; all times "
+                "were scaled to it.\n",
                 sim_duration(verdict->election_timeout_us).text);
     }
+    print_unchecked(verdict, out);
     print_shards(verdict, out);
     print_end(verdict, out);
 }

@@ -41,6 +41,11 @@ struct stage {
     bool is_late;
 };
 
+static uint64_t least(uint64_t a, uint64_t b)
+{
+    return a < b ? a : b;
+}
+
 uint64_t test_left_us(const struct test *test)
 {
     uint64_t gone_us = wall_clock_us() - test->bar.started_us;
@@ -63,10 +68,9 @@ static bool is_swarm(uint64_t place)
 struct plan_item test_item(const struct test *test, uint64_t place,
                            const char *name)
 {
-    struct sim_text path = {0};
-    sim_text_add(&path, "%s/%s%s.json", test->folder,
-                 is_swarm(place) ? "" : "test/", name);
-    struct plan_item item = {test->request, test->type, .path = path.bytes};
+    char *path = sim_format("%s/%s%s.json", test->folder,
+                            is_swarm(place) ? "" : "test/", name);
+    struct plan_item item = {test->request, test->type, .path = path};
     item.request.portable = true;
     item.request.rules = true;
     item.request.election_timeout_us = test->verdict.election_timeout_us;
@@ -81,21 +85,21 @@ struct plan_item test_item(const struct test *test, uint64_t place,
 static char *sentence_of(const struct outcome *outcome)
 {
     const struct outcome_failure *failure = outcome->failure;
-    struct sim_text text = {0};
-    if (failure->id.type == FAILURE_VIOLATION) {
-        sim_text_put(&text, failure->detail);
-    } else if (failure->id.type == FAILURE_EXPECTATION) {
-        sim_text_add(&text, "Nothing came of it, but %s.", failure->unmet);
-    } else if (failure->id.type == FAILURE_DIED) {
-        sim_text_add(&text, "The node %s: %s.",
-                     failure_is_hang(&failure->id) ? "hangs" : "died",
-                     failure->problem);
-    } else if (failure->id.type == FAILURE_CONTRACT) {
-        sim_text_add(&text, "The node %s.", failure->problem);
-    } else {
-        sim_text_add(&text, "The run is %s.", failure->problem);
+    enum failure_type type = failure->id.type;
+    if (type == FAILURE_VIOLATION) {
+        return sim_strdup(failure->detail);
     }
-    return text.bytes;
+    if (type == FAILURE_EXPECTATION) {
+        return sim_format("No property was violated, but %s.", failure->unmet);
+    }
+    if (type == FAILURE_DIED) {
+        return sim_format("The node %s: %s.",
+                          failure_is_hang(&failure->id) ? "hangs" : "died",
+                          failure->problem);
+    }
+    return sim_format("The %s %s.",
+                      type == FAILURE_CONTRACT ? "node" : "run is",
+                      failure->problem);
 }
 
 static uint64_t hash_of(const char *name, const struct outcome *outcome)
@@ -253,28 +257,31 @@ static void run_stage(struct stage *stage)
 /* --- the probe ------------------------------------------------------------ */
 
 /* In test/probe.json, so many leaders are elected, and at no other time is
- * there none. An election takes about 5/4 of the shortest timeout there. */
+ * there none. An election takes about 6/5 of the shortest timeout there. */
 #define PROBE_ELECTIONS 3u
-#define PROBE_SEEDS 3u
+#define PROBE_SEEDS 2u
+
+/* It runs with the usual timeout, and with one that is so many times longer. */
+#define PROBE_FACTOR 4u
 
 struct probe {
     struct stage stage;
-    uint64_t least_us; /* split votes only make it longer; 0: not known */
+    /* By item: the least, because split votes only add; 0: not known. */
+    uint64_t timeout_us[2];
 };
 
 /* A failure here is left to the topics, which explain it better. */
 static void take_probe(struct plan *self, const struct plan_batch *batch,
                        struct driver *driver)
 {
-    struct probe *probe = (struct probe *)self;
+    uint64_t *timeout_us = &((struct probe *)self)->timeout_us[batch->item];
     const struct outcome *outcome = &batch->outcomes[0];
     if (batch->n_outcomes > 0 && outcome->failure != NULL) {
         driver_stop(driver);
     } else if (batch->n_outcomes > 0 &&
                outcome->figures.elections == PROBE_ELECTIONS) {
-        uint64_t us = outcome->figures.leaderless_us / PROBE_ELECTIONS * 4 / 5;
-        probe->least_us =
-            probe->least_us == 0 || us < probe->least_us ? us : probe->least_us;
+        uint64_t us = outcome->figures.leaderless_us / PROBE_ELECTIONS * 5 / 6;
+        *timeout_us = *timeout_us == 0 ? us : least(us, *timeout_us);
     }
 }
 
@@ -288,32 +295,32 @@ static uint64_t round_us(uint64_t us)
     return us < unit ? unit : (us + unit / 2) / unit * unit;
 }
 
-/* The node's own election timeout; 0 if it is near to the one that it is given,
- * or cannot be found out. Every shard finds the same. */
+/* The node's own election timeout; 0 if it follows the one that it is given, or
+ * if that cannot be found out. Every shard finds the same. */
 static uint64_t find_timeout_us(struct test *test)
 {
-    struct probe probe = {.stage = new_stage(test, 1)};
-    uint64_t usual_us = adapt_usual_timeout_us();
-    add_item(&probe.stage, 0, "probe", 1, PROBE_SEEDS)->batch_size = 1;
-    probe.stage.items[0].request.portable = false;
-    probe.stage.items[0].request.rules = false;
+    struct probe probe = {.stage = new_stage(test, 2)};
+    for (uint32_t i = 0; i < 2; i++) {
+        struct plan_item *item =
+            add_item(&probe.stage, 0, "probe", 1, PROBE_SEEDS);
+        item->batch_size = 1;
+        item->request.portable = false;
+        item->request.rules = false;
+        item->request.election_timeout_us =
+            adapt_usual_timeout_us() * PROBE_FACTOR * i;
+    }
     probe.stage.plan.take = take_probe;
     probe.stage.plan.shards = 0;
     probe.stage.max_parts = PROBE_PARTS;
     be_impatient(&probe.stage);
     run_stage(&probe.stage);
     test->end = test->end == DRIVER_STOPPED ? DRIVER_DONE : test->end;
-    bool is_near =
-        probe.least_us > usual_us / 2 && probe.least_us < usual_us * 3 / 2;
-    return probe.least_us == 0 || is_near ? 0 : round_us(probe.least_us);
+    bool is_own = probe.timeout_us[1] > 0 &&
+                  probe.timeout_us[1] < probe.timeout_us[0] * PROBE_FACTOR / 2;
+    return is_own ? round_us(probe.timeout_us[0]) : 0;
 }
 
 /* --- topics and swarms ---------------------------------------------------- */
-
-static uint64_t least(uint64_t a, uint64_t b)
-{
-    return a < b ? a : b;
-}
 
 static bool is_possible(const struct test *test, uint32_t topic)
 {

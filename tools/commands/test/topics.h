@@ -19,6 +19,7 @@
 struct test_topic {
     const char *name;
     uint32_t needs; /* SIM_FEATURE_... */
+    const char *audit; /* the check that tries its feature after every run */
     bool twice;     /* each run is double-checked */
 };
 

@@ -186,14 +186,26 @@ const struct test_finding *test_cause_of(const struct test_verdict *verdict,
     return first;
 }
 
+uint64_t test_finding_runs(const struct test_finding *finding, uint32_t topic)
+{
+    for (uint32_t owner = 0; owner < test_n_topics; owner++) {
+        const char *audit = test_topics[owner].audit;
+        if (audit != NULL && strcmp(audit, finding->id.check) == 0) {
+            return owner == topic ? test_sum(finding->runs) : 0;
+        }
+    }
+    return finding->runs[topic];
+}
+
 uint64_t test_cause_runs(const struct test_verdict *verdict,
                          const struct test_finding *cause, uint32_t topic)
 {
     uint64_t runs = 0;
     for (size_t i = 0; i < verdict->n_findings; i++) {
         const struct test_finding *finding = &verdict->findings[i];
-        runs +=
-            test_cause_of(verdict, finding) == cause ? finding->runs[topic] : 0;
+        runs += test_cause_of(verdict, finding) == cause
+                    ? test_finding_runs(finding, topic)
+                    : 0;
     }
     return runs;
 }
@@ -207,7 +219,8 @@ enum test_result test_topic_result(const struct test_verdict *verdict,
         const struct test_finding *finding = &verdict->findings[i];
         enum test_result own =
             finding->is_allowed ? TEST_ALLOWED : finding->result;
-        worst = finding->runs[topic] > 0 && own > worst ? own : worst;
+        worst =
+            test_finding_runs(finding, topic) > 0 && own > worst ? own : worst;
     }
     return worst;
 }

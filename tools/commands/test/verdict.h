@@ -49,6 +49,7 @@ struct test_finding {
 struct test_verdict {
     char *node;
     uint32_t lacks;               /* SIM_FEATURE_... that topics need */
+    uint32_t unchecked; /* a bit for each property that the node hides */
     uint64_t election_timeout_us; /* that times were scaled to; 0: none */
     bool rules;                   /* a deviation fails */
     uint64_t settings; /* a hash of the options that shards have to share */
@@ -92,6 +93,11 @@ bool test_finding_fails(const struct test_verdict *verdict,
  * same broken rule led to both. */
 const struct test_finding *test_cause_of(const struct test_verdict *verdict,
                                          const struct test_finding *finding);
+
+/* The runs with the finding that count against a topic. The audit at the end of
+ * every run tries all features, and one that does not work counts against its
+ * own topic, whichever run showed it. */
+uint64_t test_finding_runs(const struct test_finding *finding, uint32_t topic);
 
 /* The runs of a topic that failed for this cause; 0 if it is not one. */
 uint64_t test_cause_runs(const struct test_verdict *verdict,

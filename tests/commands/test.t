@@ -1,0 +1,286 @@
+raftsim test: the plan, its verdicts, their evidence and their reports.
+
+  $ variants=../build/tests/variants tick=../build/tests/tick.so
+  $ follower='sh ../tests/nodes/follower.sh'
+  $ [ -d $variants ] || exit 80
+  $ python=$(python3 -c 'import sys; print(sys.executable)')
+  $ check() { raftsim test -q "$@" 2>&1; }
+
+`toy SCRIPT` builds the toy Raft, changed by sed, as toy.so.
+
+  $ toy() {
+  >   sed "$1" ../tests/nodes/tick_raft.c >toy.c
+  >   cc -shared -fPIC -O1 -I../tests/.. -I../tests/nodes ../tests/nodes/tick_node.c toy.c -o toy.so
+  > }
+
+The lines of causes, without the numbers that depend on the swarms.
+
+  $ causes() { pick '^\[[0-9]+\] [A-Za-z]+[: ]|^(PASSED|FAILED|UNDECIDED)' | sed 's/, in [0-9]* runs*//'; }
+
+## The library passes every topic, and nothing is left behind
+
+  $ check --runs 120
+  elections        passed      4 runs
+  replication      passed      4 runs
+  partitions       passed      4 runs
+  crashes          passed      3 runs
+  disks            passed      3 runs
+  determinism      passed      3 runs
+  pre-vote         passed      3 runs
+  check-quorum     passed      3 runs
+  snapshots        passed      3 runs
+  sessions         passed      3 runs
+  reads            passed      3 runs
+  leases           passed      3 runs
+  transfers        passed      3 runs
+  members          passed      3 runs
+  joint-consensus  passed      3 runs
+  witnesses        passed      3 runs
+  priorities       passed      3 runs
+  back-pressure    passed      3 runs
+  little-memory    passed      3 runs
+  swarms           passed      60 runs
+  
+  PASSED: 120 runs
+  $ ls
+
+## Each topic has 3, 4 and 5 nodes with its first seeds, and all its parts act
+
+  $ for topic in ../scenarios/test/*.json; do
+  >   [ "${topic##*/}" = probe.json ] ||
+  >     raftsim run "$topic" --seeds 1..3 --json | pick -o '"nodes":[0-9]+' | xargs
+  > done | sort -u
+  nodes:3 nodes:4 nodes:5
+  $ slow; raftsim run ../scenarios/test --seeds 1..25 --strict -q
+  500 of 500 runs as expected
+
+## What a node lacks is not tested, and is no failure
+
+  $ check --node $tick --runs 30 | pick '^(disks|pre-vote|joint|swarms|PASSED)'
+  disks passed 3 runs
+  pre-vote not tested the node does not declare pre_vote
+  joint-consensus not tested the node does not declare members, joint_consensus
+  swarms passed 12 runs
+  PASSED: 30 runs
+
+## Rafts of another make pass
+
+  $ for right in late-acknowledgement refusal-at-once; do
+  >   check --node $variants/$right.so --runs 40 --no-shrink | tail -n 1
+  > done
+  PASSED: 40 runs
+  PASSED: 40 runs
+
+## A feature that does not work counts against its own topic
+
+This Raft declares changes of members, but has no learners.
+
+  $ check --node $variants/configuration-begins-a-term.so --runs 21 --no-shrink |
+  > pick '^\[|^(elections|members)'
+  [1] STALLS: progress.change_does_not_work, in 18 runs
+  elections passed 3 runs
+  members STALLS 3 runs: 18 of all topics with [1]
+  [1]
+
+## What a node hides is named
+
+  $ check --node $variants/vote-not-saved-and-mute.so --runs 1 | sed -n '/^Not checked/,$p' | unwrap
+  Not checked, because the node does not show enough: election_safety, leader_append_only, leader_completeness, one_vote_per_term, monotonic_term, monotonic_commit, durable_before_acknowledged, one_change_at_a_time, configuration_matches_log PASSED: 1 run; 6 topics not reached
+
+## An unsafe Raft has a cause with files, and commands that work
+
+  $ check --node $variants/logged-twice.so --runs 8 >out
+  [1]
+  $ pick '^\[|^(saved|shrunk|explain|view|elections|FAILED)' <out
+  [1] UNSAFE: exactly_once.logged_without_request, in 8 runs
+  saved raftsim-failures/elections-1.json
+  shrunk raftsim-failures/shrunk/elections-1.json
+  explain raftsim explain raftsim-failures/shrunk/elections-1.json --node ../build/tests/variants/logged-twice.so
+  view raftsim view raftsim-failures/shrunk/elections-1.json --node ../build/tests/variants/logged-twice.so
+  elections UNSAFE 2 runs: 2 with [1]
+  FAILED: 1 cause in 8 runs; 1 topic not reached
+  $ eval "$(sed -n 's/^ *explain  //p' out)" | pick 'The rule$'
+  The rule
+  $ raftsim replay raftsim-failures/*.json | pick '^STILL'
+  STILL FAILING in the same way
+  [1]
+
+## A Raft stalls, and one defect does not hide another
+
+  $ check --node $variants/leader-ignores-higher-terms.so --runs 60 --no-shrink | causes
+  [1] STALLS: progress.not_recovered_in_time
+  [2] deviates from the paper: higher_term_wins
+  FAILED: 1 cause in 60 runs; 1 deviation from the paper
+  [1]
+
+## Checks that fail for the same broken rule are one cause
+
+This one votes for any log.
+
+  $ toy 's/free_to && recent;/free_to; (void)recent;/'
+  $ check --node ./toy.so --runs 6 | pick -o '^\[[^,]*|^With the same cause: [a-z_.]*|^The rule [a-z_]*|^FAILED: 1 cause'
+  [1] UNSAFE: leader_completeness.new_leader_lacks_entry
+  The rule vote_for_newer_log
+  With the same cause: vote_for_newer_log
+  FAILED: 1 cause
+  [1]
+
+## A broken rule alone is a deviation, unless --rules is given
+
+  $ ignores() { check --node $variants/leader-ignores-higher-terms.so --runs 6 --no-shrink "$@" | causes; }
+  $ ignores
+  [1] deviates from the paper: higher_term_wins
+  PASSED: 6 runs; 1 deviation from the paper; 1 topic not reached
+  $ ignores --rules
+  [1] deviates from the paper: higher_term_wins
+  FAILED: 1 cause in 6 runs; 1 topic not reached
+  [1]
+
+## A program with timeouts of its own passes, in scaled scenarios
+
+  $ sed 's/randint(least, most)/randint(20_000_000, 40_000_000)/; s/self.start\["heartbeat_interval_us"\]/5_000_000/' \
+  >   ../tools/nodes/template.py >slow.py
+  $ check --node "$python slow.py" --runs 1 | pick '^(elections|The node|PASSED)'
+  elections passed 1 run
+  The node keeps its own election timeout, about 19s; all times were scaled to it.
+  PASSED: 1 run; 6 topics not reached
+
+## A node that dies is broken, and the test goes on
+
+  $ export STRANGE=abort
+  $ check --node ../build/tests/dies.so --runs 6 --no-shrink | pick '^\[|died:|^saved|^(disks|FAILED)'
+  [1] BROKEN: died, in 6 runs
+  The node died: killed by SIGABRT.
+  saved raftsim-failures/elections-1.json
+  disks BROKEN 1 run: 1 with [1]
+  FAILED: 1 cause in 6 runs; 14 topics not reached
+  [3]
+  $ pick -c '"last_steps": \[$' <raftsim-failures/*.json
+  1
+  $ check --node ../build/tests/dies.so --runs 6 --allow died | causes
+  [1] allowed: died
+  PASSED: 6 runs; 1 check waived by --allow; 14 topics not reached
+
+## A broken contract and a hang are broken too
+
+  $ DOES='echo nonsense' check --node "$follower" --runs 1 --no-shrink | causes
+  [1] BROKEN: contract.step_refused_input
+  FAILED: 1 cause in 1 run; 6 topics not reached
+  [3]
+  $ DOES='sleep 60' check --node "$follower" --runs 1 --max-wall-time 300ms | pick '^\[|hangs|^replay'
+  [1] BROKEN: died, in 1 run
+  The node hangs: no sign of life for 0.300 s.
+  replay raftsim replay raftsim-failures/elections-1-died.json --node 'sh ../tests/nodes/follower.sh'
+  [3]
+
+## The time holds even if no run ends
+
+  $ SECONDS=0; DOES='sleep 60' check --node "$follower" --time 1s | tail -n 1
+  UNDECIDED: 0 runs; 7 topics not reached
+  [1]
+  $ [ $SECONDS -lt 15 ]
+
+## A run that is not reproducible is found
+
+  $ ln -s ../scenarios raftsim-scenarios; cp ../build/tests/raftsim-unrepeatable .
+  $ ./raftsim-unrepeatable test -q --runs 6 | pick '^\[|^determinism'
+  [1] BROKEN: not_repeatable, in 1 run
+  determinism BROKEN 1 run: 1 with [1]
+  [3]
+
+## --allow waives a check or its property, visibly
+
+  $ twice() { check --node $variants/logged-twice.so --runs 6 --no-shrink "$@"; }
+  $ twice --allow exactly_once.logged_without_request | pick '^\[|^elections|^PASSED'
+  [1] allowed: exactly_once.logged_without_request, in 6 runs
+  elections allowed 1 run: 1 with [1]
+  PASSED: 6 runs; 1 check waived by --allow; 1 topic not reached
+  $ ls
+  $ twice --allow exactly_once --allow one_vote | tail -n 1
+  PASSED: 6 runs; 1 check waived by --allow; 1 topic not reached
+  $ twice --allow exactly_once.logged_different_request | tail -n 1
+  FAILED: 1 cause in 6 runs; 1 topic not reached
+  [1]
+  $ refused raftsim test --allow exactly_one
+  raftsim: --allow 'exactly_one': no such check; did you mean 'exactly_once'?
+  $ refused raftsim sweep swarm --allow ''
+  raftsim: --allow '': no such check; give its name as a failure prints it, or one of 'raftsim help properties' or 'raftsim help rules'
+
+## --stop-after ends the search at that run
+
+  $ check --node $variants/logged-twice.so --runs 1000 --stop-after 2 --no-shrink | tail -n 1
+  FAILED: 1 cause in 2 runs; 6 topics not reached
+  [1]
+  $ ls raftsim-failures
+  elections-1.json
+
+## A budget in runs gives the same report for any -j, and in shards
+
+  $ report() { check --node $variants/batches.so --runs 60 --no-shrink --json "$@" >/dev/null; }
+  $ report one.json -j 1; report three.json -j 3; cmp one.json three.json
+  $ for i in 1 2 3; do report $i.json --shard $i/3; done; raftsim merge 3.json 1.json 2.json --json all.json | tail -n 1
+  PASSED: 60 runs; 1 deviation from the paper
+  $ cmp one.json all.json
+  $ report other.json --start-from 1001; cat one.json other.json | members digest | uniq | wc -l
+  2
+
+## Shards that are missing or do not fit are not a verdict
+
+  $ for i in 1 2; do check --node $tick --runs 12 --shard $i/2 --json $i.json; done | pick '^(elections|This|PASSED)'
+  elections passed 2 runs
+  This covers shard 1 of 2 only.
+  PASSED: 12 runs
+  elections not tested left to other shards
+  This covers shard 2 of 2 only.
+  PASSED: 0 runs
+  $ raftsim merge 1.json | tail -n 2
+  This covers shard 1 of 2 only.
+  UNDECIDED: 12 runs
+  [1]
+  $ refused raftsim merge 1.json 1.json
+  raftsim: 1.json: one of its shards is in another report too; give each shard once
+  $ check --node $tick --runs 13 --shard 2/2 --json 2.json >/dev/null; refused raftsim merge 1.json 2.json
+  raftsim: 2.json: its test had other options (--runs, --start-from, --rules, --allow) than those of the other reports
+  $ head -c 300 1.json >cut.json; refused raftsim merge cut.json
+  raftsim: cut.json: a damaged report
+  $ scenario >s.json; refused raftsim merge 1.json s.json
+  raftsim: s.json: not a report of 'raftsim test', as the first one is
+
+## Reports for programs, JUnit, pages and GitHub
+
+  $ [ -z "$(left_out view)" ] || exit 80
+  $ export GITHUB_ACTIONS=true GITHUB_STEP_SUMMARY=summary.md
+  $ raftsim test --node $variants/logged-twice.so --runs 2 --json - --junit junit.xml --html pages 2>err |
+  > members verdict exit_code check allowed fails saved shrunk page
+  "verdict":"failed"
+  "exit_code":1
+  "check":"exactly_once.logged_without_request"
+  "allowed":false
+  "fails":true
+  "saved":"raftsim-failures/elections-1.json"
+  "shrunk":"raftsim-failures/shrunk/elections-1.json"
+  "page":"pages/elections-1.html"
+  [1]
+  $ python3 - <<END
+  > from xml.etree.ElementTree import parse
+  > for case in list(parse("junit.xml").iter("testcase"))[1:7:5]:
+  >     print(case.get("name"), case[0].tag, case[0].get("type") or case[0].get("message"))
+  > END
+  replication failure unsafe
+  pre-vote skipped the node does not declare pre_vote
+  $ ls pages; pick -o '^::error title=[a-z_.]*' <err; pick '^#|^FAILED' <summary.md
+  elections-1.html
+  ::error title=exactly_once.logged_without_request
+  ### raftsim test
+  FAILED: 1 cause in 2 runs; 5 topics not reached
+
+## Wrong usage
+
+  $ refused raftsim test swarm
+  raftsim: test takes no file; name your Raft with --node, or run a scenario with 'raftsim sweep'
+  $ refused raftsim test --runs 0
+  raftsim: --runs '0': expected a number from 1 to 9007199254740991, decimal or 0x hexadecimal
+  $ scenario >mine.json; refused raftsim test --json mine.json
+  raftsim: --json mine.json would overwrite a file that is not a report of 'raftsim test'; choose another name, or remove the file first
+  $ refused raftsim test --failures mine.json
+  raftsim: cannot keep failures in 'mine.json': Not a directory
