@@ -228,6 +228,7 @@ static const struct {
     [SIM_CHECK_TIMEOUT_TOO_LONG] = {"settings_obeyed.timeout_too_long", NULL},
     [SIM_CHECK_HEARTBEAT_LATE] = {"settings_obeyed.heartbeat_late", NULL},
     [SIM_CHECK_PRE_VOTE_IGNORED] = {"settings_obeyed.pre_vote_ignored", NULL},
+    [SIM_CHECK_PRE_VOTE_DISTURBS] = {"settings_obeyed.pre_vote_disturbs", NULL},
     [SIM_CHECK_QUORUM_NOT_CHECKED] = {"settings_obeyed.quorum_not_checked",
                                       NULL},
     [SIM_CHECK_LEADS_WITHOUT_DISK] = {"settings_obeyed.leads_without_disk",

@@ -29,7 +29,8 @@ struct node {
         written_id;   /* the latest that it gave, and was told of */
     uint64_t disk_us; /* since when it has waited for the next of them */
 
-    uint64_t heard_leader_us;
+    uint32_t leader;          /* that it knows, */
+    uint64_t heard_leader_us; /* and when it last heard from one */
     struct sim_set pre_votes; /* since it last campaigned */
     bool may_campaign;        /* by those, or because a leader told it to */
     uint64_t campaign_term;
@@ -472,6 +473,7 @@ void sim_settings_step(struct sim_settings *settings,
     struct node *node = &settings->nodes[seen->node];
     node->now_us = seen->input->now_us;
     node->tip = seen->tip_after;
+    node->leader = seen->after->leader;
     if (seen->message != NULL) {
         take_message(node, seen);
     } else if (seen->input->kind == SIM_INPUT_TIMER) {
@@ -525,6 +527,25 @@ static void check_campaign(struct sim_settings *settings, uint32_t id,
     node->may_campaign = false;
 }
 
+static void check_pre_vote(struct sim_settings *settings, uint32_t id,
+                           uint32_t to)
+{
+    const struct node *node = &settings->nodes[id];
+    uint64_t since_us = node->now_us - node->heard_leader_us;
+    if (fails(settings,
+              node->leader != SIM_NONE && node->leader != id &&
+                  node->leader != to &&
+                  since_us < node->options->election_timeout_min_us)) {
+        checker__violate(
+            settings->checker, SIM_CHECK_PRE_VOTE_DISTURBS, id, to,
+            "node %" PRIu32 " grants node %" PRIu32
+            " a pre-vote %s after it heard from its leader, but "
+            "\"election_timeout\" begins at %s.",
+            id, to, sim_duration(since_us).text,
+            sim_duration(node->options->election_timeout_min_us).text);
+    }
+}
+
 /* A single entry, and a single message, may exceed any number of bytes. */
 static void check_append(struct sim_settings *settings, uint32_t id,
                          struct peer *peer, const struct sim_message *message)
@@ -568,6 +589,9 @@ void sim_settings_send(struct sim_settings *settings, uint32_t from,
         message->term > node->campaign_term &&
         has(settings, SIM_FEATURE_PRE_VOTE)) {
         check_campaign(settings, from, message->term);
+    } else if (message->kind == SIM_MESSAGE_PRE_VOTE_RESPONSE &&
+               message->granted && promises(settings, SIM_PROMISES_TIMEOUTS)) {
+        check_pre_vote(settings, from, to);
     } else if (message->kind == SIM_MESSAGE_APPEND_REQUEST &&
                message->n_entries > 0 &&
                promises(settings, SIM_PROMISES_MESSAGE_LIMITS |

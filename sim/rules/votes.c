@@ -115,6 +115,7 @@ static bool has_unrequested_vote(const struct rule_step *s)
                       has.vote);
 }
 
+/* A leader that steps down may drop commands that it had only collected. */
 static bool votes_for_older_log(const struct rule_step *s)
 {
     struct sim_hard_state had = s->before->hard_state;
@@ -123,6 +124,7 @@ static bool votes_for_older_log(const struct rule_step *s)
            (had.term != has.term || had.vote != has.vote) &&
            has.vote == s->input->from &&
            sim_position_compare(s->input->message.place, s->before->last) < 0 &&
+           sim_position_compare(s->input->message.place, s->after->last) < 0 &&
            rules__say(s->how, ", though its own log is more up-to-date");
 }
 

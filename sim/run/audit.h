@@ -46,7 +46,8 @@ struct sim_audit {
     uint64_t attempt_elections;
     uint64_t mark;  /* an index, a count or a number, as the trial needs it */
     bool was_taken; /* a read: the node did not reject it at once */
-    struct sim_action request; /* to the operator */
+    struct sim_action request; /* to the operator, */
+    uint64_t refusals;         /* who had counted so many before */
 
     /* What trials leave for later ones. */
     uint32_t subject;   /* the node that leaves the members and comes back */

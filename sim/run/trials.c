@@ -321,6 +321,7 @@ static void request(struct sim_audit *audit, enum sim_action_kind kind)
     struct sim_reach reach = {.nodes = {{audit->subject}, 1}};
     audit->request = (struct sim_action){
         .kind = kind, .joint = joint ? SIM_JOINT_ALWAYS : SIM_JOINT_NEVER};
+    audit->refusals = sim_operator_count(audit->op).refused;
     audit->mark = sim_operator_wish(audit->op, &audit->request, &reach, false);
 }
 
@@ -358,6 +359,15 @@ static enum trial_state is_changed(struct sim_audit *audit)
         return TRIAL_AGAIN;
     }
     return is_settled(audit) ? TRIAL_PASSED : TRIAL_WAITS;
+}
+
+/* A Raft may have no learners, and new voters are learners first. */
+static enum trial_state is_changed_or_refused(struct sim_audit *audit)
+{
+    bool is_refused = sim_operator_count(audit->op).refused > audit->refusals;
+    return is_refused && !promises(audit, SIM_PROMISES_CATCH_UP)
+               ? TRIAL_PASSED
+               : is_changed(audit);
 }
 
 /* --- the pace ------------------------------------------------------------- */
@@ -481,13 +491,13 @@ const struct trial audit__trials[] = {
      .attempt = read_by_lease, .state = is_served_by_lease,
      .check = SIM_CHECK_LEASES_DO_NOT_WORK},
     {"make a voter a learner", .applies = can_change, .attempt = demote,
-     .state = is_changed, .check = SIM_CHECK_CHANGE_DOES_NOT_WORK,
+     .state = is_changed_or_refused, .check = SIM_CHECK_CHANGE_DOES_NOT_WORK,
      .topic = SIM_TOPIC_MEMBERS, .outlasts_leader = true},
-    {"remove a learner", .applies = has_subject, .attempt = remove_subject,
+    {"remove a member", .applies = has_subject, .attempt = remove_subject,
      .state = is_changed, .check = SIM_CHECK_CHANGE_DOES_NOT_WORK,
      .topic = SIM_TOPIC_MEMBERS, .outlasts_leader = true},
     {"add a voter and bring it up to date", .applies = has_subject,
-     .attempt = add_subject, .state = is_changed,
+     .attempt = add_subject, .state = is_changed_or_refused,
      .check = SIM_CHECK_CHANGE_DOES_NOT_WORK, .topic = SIM_TOPIC_MEMBERS,
      .outlasts_leader = true},
     {0},

@@ -78,6 +78,19 @@ static bool ignore_late_answers(struct broken_node *self,
            !hears(input, SIM_MESSAGE_APPEND_RESPONSE);
 }
 
+static void grant_pre_votes(struct broken_node *self,
+                            const struct sim_input *input)
+{
+    (void)input;
+    struct raft_message message;
+    struct sim_output *output = broken__output(self, SIM_OUTPUT_SEND);
+    if (output != NULL &&
+        broken__says(output, RAFT_MESSAGE_PRE_VOTE_RESPONSE, &message)) {
+        message.vote_response.granted = true;
+        output->send.bytes = broken__encode(self, &message, &output->send.size);
+    }
+}
+
 static void refuse_changes(struct broken_node *self,
                            const struct sim_input *input)
 {
@@ -129,6 +142,7 @@ static const struct broken_type never_forwarded = {.input =
 static const struct broken_type never_transfers = {.input = ignore_orders};
 static const struct broken_type never_chooses = {.input = ignore_choice};
 static const struct broken_type resigns = {.input = ignore_late_answers};
+static const struct broken_type disturbs = {.outputs = grant_pre_votes};
 static const struct broken_type never_changes = {
     .outputs = refuse_changes, .deaf_to = 1u << SIM_INPUT_CHANGE};
 static const struct broken_type never_gives_up = {.outputs = drop_rejections};
@@ -196,6 +210,8 @@ static const struct row {
      BUSY ", 'faults': [{'at': '700ms', 'disk': {'nodes': 'leader', 'fsync': "
           "'2s'}, 'for': '1200ms'}]",
      0},
+    {&disturbs, SIM_CHECK_PRE_VOTE_DISTURBS,
+     QUIET ", 'faults': [{'at': '1s', 'expire_timer': 'a follower'}]", 0},
     {&never_changes, SIM_CHECK_CHANGE_DOES_NOT_WORK, QUIET, SIM_PROMISES_ALL},
     {&never_gives_up, SIM_CHECK_REQUEST_NOT_ANSWERED,
      READING ", 'faults': [{'at': '1s', 'link': {'from': 'all', 'to': 'all', "
