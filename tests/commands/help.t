@@ -134,6 +134,8 @@ A trace for etcd's specification holds one run; JSON Lines hold many.
   |---|---|---|---|
   | `every` | number | ... | required |
   | `keep` | number | ... | `0` |
+  | `save` | distribution | ... | `"0s"` |
+  | `restore` | distribution | ... | `"0s"` |
   $ raftsim help --table scenario snapshot 2>&1 | cut -d ' ' -f 1-11
   raftsim: name one of the tables of 'scenario': distributions nodes top
   [2]
