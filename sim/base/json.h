@@ -69,6 +69,7 @@ struct sim_json {
     size_t n_values, capacity;
     struct sim_json_problem *problems;
     size_t n_problems, problems_capacity;
+    bool is_foreign;
 };
 
 /* Whether two keys are the same. Most differ in their first letter: no call is
@@ -85,6 +86,11 @@ bool sim_json_open(struct sim_json *json, const char *text, size_t size);
 /* The same for texts that no hand has written, of up to `most` bytes. */
 bool sim_json_open_large(struct sim_json *json, const char *text, size_t size,
                          size_t most);
+
+/* The same for what a program printed, of any size. Its strings may hold a NUL
+ * or half of a surrogate pair, which are read as U+FFFD. */
+bool sim_json_open_foreign(struct sim_json *json, const char *text,
+                           size_t size);
 
 /* Notes a problem of `value`: a sentence without a newline, as for printf(). */
 void sim_json_refuse(struct sim_json *json, const struct sim_json_value *value,

@@ -102,6 +102,12 @@ static const struct {
         {"durable_before_acknowledged.term_not_durable",
          "a message of term _ from node _ to node _ left, but its disk holds "
          "_."},
+    [SIM_CHECK_TERM_FORGOTTEN] = {"durable_before_acknowledged.term_forgotten",
+                                  NULL},
+    [SIM_CHECK_VOTE_FORGOTTEN] = {"durable_before_acknowledged.vote_forgotten",
+                                  NULL},
+    [SIM_CHECK_ENTRIES_FORGOTTEN] =
+        {"durable_before_acknowledged.entries_forgotten", NULL},
     [SIM_CHECK_ACKNOWLEDGED_IN_OLD_TERM] =
         {"durable_before_acknowledged.acknowledged_in_old_term",
          "node _ acknowledged entries to node _ in term _, but its disk holds "

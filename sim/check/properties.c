@@ -4,6 +4,7 @@
 #include <assert.h>
 
 #include "sim/check/internal.h"
+#include "sim/node/program.h"
 
 /* --- why a type's nodes cannot be checked; NULL: they can ----------------- */
 
@@ -54,6 +55,39 @@ static const char *hides_snapshots(const struct sim_node_type *type)
     return takes ? NULL : "it does not take snapshots";
 }
 
+static const char *hides_log(const struct sim_node_type *type)
+{
+    const struct sim_program *program = sim_program_of(type);
+    return program != NULL && program->hides_log ? "it does not show its log"
+                                                 : NULL;
+}
+
+static const char *hides_leaders_log(const struct sim_node_type *type)
+{
+    return hides_log(type) != NULL ? hides_log(type) : hides_leaders(type);
+}
+
+static const char *hides_vote(const struct sim_node_type *type)
+{
+    const struct sim_program *program = sim_program_of(type);
+    return program != NULL && program->hides_vote ? "it does not show its vote"
+                                                  : hides_messages(type);
+}
+
+static const char *hides_storage(const struct sim_node_type *type)
+{
+    return sim_program_of(type) != NULL && !sim_has_own_data(type)
+               ? "raftsim does the storing for it"
+               : hides_messages(type);
+}
+
+static const char *hides_images(const struct sim_node_type *type)
+{
+    return sim_program_of(type) != NULL && hides_snapshots(type) == NULL
+               ? "raftsim cannot see into its snapshots"
+               : hides_snapshots(type);
+}
+
 /* --- checks of a whole step ----------------------------------------------- */
 
 static void check_applied(struct sim_checker *checker, enum sim_property self,
@@ -92,16 +126,16 @@ static const struct {
                                 "Leader Append-Only (paper, Figure 3)",
                                 "A leader never overwrites or deletes entries "
                                 "in its log; it only appends new ones.",
-                                .hidden = hides_leaders},
+                                .hidden = hides_leaders_log},
     [SIM_LOG_MATCHING] = {"log_matching", "Log Matching (paper, Figure 3)",
                           "If two logs have an entry with the same index and "
                           "term, they are identical up to it.",
-                          .hidden = NULL},
+                          .hidden = hides_log},
     [SIM_LEADER_COMPLETENESS] = {"leader_completeness",
                                  "Leader Completeness (paper, Figure 3)",
                                  "An entry that is committed in a term is in "
                                  "the logs of the leaders of all later terms.",
-                                 .hidden = hides_leaders},
+                                 .hidden = hides_leaders_log},
     [SIM_STATE_MACHINE_SAFETY] =
         {"state_machine_safety", "State Machine Safety (paper, Figure 3)",
          "All servers apply the same entry at an index, in the same order.",
@@ -110,7 +144,7 @@ static const struct {
     [SIM_ONE_VOTE_PER_TERM] =
         {"one_vote_per_term", "One Vote per Term (paper, 5.2)",
          "A server votes at most once in a term, even across crashes.",
-         .hidden = hides_messages},
+         .hidden = hides_vote},
     [SIM_MONOTONIC_TERM] =
         {"monotonic_term", "Monotonic Term (paper, 5.1)",
          "A server's term never goes back, even across crashes.",
@@ -125,14 +159,14 @@ static const struct {
          "Durable before Acknowledged (paper, Figure 2)",
          "A server sends a vote or an acknowledgement only when what it "
          "promises is durable.",
-         .hidden = hides_messages},
+         .hidden = hides_storage},
     [SIM_COMMITTED_ON_QUORUM] =
         {"committed_on_quorum", "Committed on a Quorum (paper, 5.3)",
          "An entry that a server has committed is durable on a majority of the "
          "voters in its log, on both majorities of a joint configuration, and "
          "on at least one voter that is not a witness. A server that has it "
          "never drops it in the term of the commit or a later one.",
-         .hidden = NULL},
+         .hidden = hides_log},
     [SIM_ONE_CHANGE_AT_A_TIME] =
         {"one_change_at_a_time", "One Change at a Time (dissertation, 4.1)",
          "A leader changes the voters only when the previous change of voters "
@@ -157,7 +191,7 @@ static const struct {
         {"snapshot_equals_replay", "Snapshot Equals Replay (dissertation, 5.1)",
          "A snapshot has the state and the members that replaying the log up "
          "to it gives, from the moment at which it is written.",
-         .hidden = hides_snapshots},
+         .hidden = hides_images},
     [SIM_EXACTLY_ONCE] =
         {"exactly_once", "Exactly Once (dissertation, 6.3)",
          "A client's command is in the log as it was sent, once for each time "

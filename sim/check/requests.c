@@ -118,6 +118,42 @@ SIM_RARE static bool report_different(struct sim_checker *checker, uint32_t id,
         id, sim_words_place(position).text, what);
 }
 
+static bool was_taken(const struct sim_checker *checker,
+                      const struct sim_entry *entry)
+{
+    uint64_t digest = digest_of(entry);
+    size_t i = checker->n_taken;
+    while (i > 0 && checker->taken[i - 1].digest != digest) {
+        i--;
+    }
+    return i > 0;
+}
+
+/* Of a program's step: commands that it takes, or rejects after all. */
+SIM_RARE static void note_taken(struct sim_checker *checker,
+                                const struct sim_observation *seen)
+{
+    for (size_t i = 0; i < seen->outputs->count; i++) {
+        const struct sim_output *output = &seen->outputs->items[i];
+        if (output->kind == SIM_OUTPUT_ACCEPTED &&
+            output->accepted.position.index == 0 &&
+            seen->input->kind == SIM_INPUT_PROPOSAL) {
+            struct sim_entry entry = entry_of(seen->input);
+            checker->taken =
+                sim_grow(checker->taken, &checker->taken_capacity,
+                         checker->n_taken + 1, sizeof *checker->taken);
+            checker->taken[checker->n_taken++] =
+                (struct checker_taken){output->accepted.tag, digest_of(&entry)};
+        }
+        for (size_t k = 0;
+             output->kind == SIM_OUTPUT_REJECTED && k < checker->n_taken; k++) {
+            if (checker->taken[k].tag == output->rejected.tag) {
+                checker->taken[k].digest = 0;
+            }
+        }
+    }
+}
+
 bool checker__is_requested(struct sim_checker *checker, uint32_t id,
                            sim_tip tip)
 {
@@ -134,7 +170,7 @@ bool checker__is_requested(struct sim_checker *checker, uint32_t id,
     size_t place = promise_place(checker, position);
     if (place == checker->n_promises ||
         !checker__is_same(checker->promises[place].position, position)) {
-        return report_unasked(checker, id, tip);
+        return was_taken(checker, &entry) || report_unasked(checker, id, tip);
     }
     struct checker_promise promise = checker->promises[place];
     checker->n_promises--;
@@ -180,6 +216,9 @@ void checker__take_request(struct sim_checker *checker,
 {
     checker->request = checker->is_told_all ? seen->input : NULL;
     checker->accepts = false;
+    if (checker->of_programs) {
+        note_taken(checker, seen);
+    }
     if (checker->request != NULL && seen->input->kind == SIM_INPUT_CHANGE) {
         note_postponed(checker, seen);
     }
@@ -203,8 +242,9 @@ void checker__take_request(struct sim_checker *checker,
             (struct checker_change){.term = checker->accepted.term,
                                     .members = *seen->input->change.members};
     }
-    checker->accepts = seen->input->kind == SIM_INPUT_PROPOSAL ||
-                       seen->input->kind == SIM_INPUT_SESSION;
+    checker->accepts = (seen->input->kind == SIM_INPUT_PROPOSAL ||
+                        seen->input->kind == SIM_INPUT_SESSION) &&
+                       (checker->accepted.index > 0 || !checker->of_programs);
 }
 
 bool checker__accepts(struct sim_checker *checker, uint32_t id)

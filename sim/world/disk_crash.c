@@ -185,6 +185,9 @@ static void keep_up_to_an_entry(struct sim_disk *disk, struct sim_prng *prng)
 void sim_disk_crash(struct sim_disk *disk, enum sim_unfinished unfinished,
                     struct sim_prng *prng)
 {
+    if (disk->count > 0 && disk->writes[disk->head].is_sync) {
+        disk__forget_from(disk, 0);
+    }
     uint64_t parts = count_parts(disk, disk->count, false);
     disk->generation++;
     disk->has_failed = false;

@@ -49,6 +49,8 @@ void observers__hard_state_written(struct sim_cluster *cluster, uint32_t node,
                                    uint64_t write_id);
 
 /* The disk has lost what it had reported as durable. */
+void observers__recovery(struct sim_cluster *cluster, uint32_t node,
+                         sim_tip tip, struct sim_hard_state hard_state);
 void observers__loss(struct sim_cluster *cluster, uint32_t node);
 
 /* It has a corrupted record now, or none any more. */

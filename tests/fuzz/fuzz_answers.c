@@ -1,7 +1,8 @@
-/* Any lines as the answers of three nodes that are programs, in the order in
- * which they are asked. They are refused or judged, and the run can be traced
- * and explained; raftsim itself does not fail. No process is started: the
- * functions of program_child.h are these. */
+/* Any lines as the declaration and the answers of three nodes that are
+ * programs, in the order in which they are asked. They are refused or judged,
+ * and the run can be traced and explained; raftsim itself does not fail. No
+ * process is started: the functions of program_child.h are these. */
+#include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -16,10 +17,15 @@
 
 int LLVMFuzzerTestOneInput(const uint8_t *bytes, size_t size);
 
+/* tests/fuzz/run.sh records seeds with the same one. */
 static const char scenario_text[] =
-    "{\"description\": \"x\", \"duration\": \"400ms\", \"workload\": "
+    "{\"description\": \"x\", \"duration\": \"600ms\", \"workload\": "
     "{\"clients\": 1, \"rate\": \"20/s\", \"start\": \"300ms\"},"
-    "\"faults\": [{\"at\": \"350ms\", \"restart\": 2}]}";
+    "\"snapshots\": {\"every\": 2, \"keep\": 0},"
+    "\"expect\": {\"keeps_rules\": true, \"keeps_promises\": true},"
+    "\"faults\": [{\"at\": \"350ms\", \"crash\": 2, \"for\": \"100ms\"},"
+    "{\"at\": \"460ms\", \"restart\": 1}, {\"at\": \"500ms\", \"remove\": 3},"
+    "{\"at\": \"550ms\", \"transfer\": 2}]}";
 
 /* The lines that are left. */
 static char *rest;
@@ -47,9 +53,48 @@ bool program_child_ask(struct program_child *child, const char *text,
     return true;
 }
 
+bool program_child_fail(struct program_child *child, const char *format, ...)
+{
+    va_list arguments;
+    va_start(arguments, format);
+    vsnprintf(child->problem, sizeof child->problem, format, arguments);
+    va_end(arguments);
+    return false;
+}
+
+bool program_child_give_up(struct program_child *child)
+{
+    return program_child_fail(child, "silent");
+}
+
+void program_child_crashed(struct program_child *child, const char *crash)
+{
+    program_child_fail(child, "%s", crash);
+}
+
+void program_child_abandon(struct program_child *child)
+{
+    program_child_fail(child, "error");
+}
+
+bool program_child_wake(struct program_child *child)
+{
+    (void)child;
+    return false;
+}
+
+void program_child_rest(struct program_child *child)
+{
+    (void)child;
+}
+
 void program_child_end(struct program_child *child)
 {
     (void)child;
+}
+
+void program_child_end_resting(void)
+{
 }
 
 static void drop_line(struct sim_trace_sink *self, const char *text,
@@ -60,33 +105,43 @@ static void drop_line(struct sim_trace_sink *self, const char *text,
     (void)size;
 }
 
-int LLVMFuzzerTestOneInput(const uint8_t *bytes, size_t size)
+static void run(const struct sim_scenario *scenario,
+                const struct sim_node_type *type)
 {
-    static const struct sim_node_type *type;
-    static struct sim_scenario *scenario;
-    struct sim_scenario_problems problems = {0};
     struct sim_trace_sink sink = {drop_line};
     struct sim_why_story story;
-    if (type == NULL) {
-        type = program_type("/bin/sh", true);
-        scenario = sim_scenario_parse(scenario_text, sizeof scenario_text - 1,
-                                      NULL, &problems);
-    }
     struct sim_options options = {.seed = 1,
                                   .node_type = type,
                                   .checks = true,
                                   .explain = true,
                                   .trace = &sink,
                                   .max_steps = SIM_UNLIMITED};
-    char *lines = sim_calloc(size + 1, 1);
-    memcpy(lines, bytes, size);
-    rest = lines;
     struct sim_simulation *simulation = sim_simulation_new(scenario, &options);
     if (sim_simulation_advance(simulation, EVENTS) != SIM_VERDICT_RUNNING &&
         sim_simulation_tell_why(simulation, 24, &story)) {
         sim_why_story_free(&story);
     }
     sim_simulation_free(simulation);
+}
+
+int LLVMFuzzerTestOneInput(const uint8_t *bytes, size_t size)
+{
+    static struct sim_scenario *scenario;
+    struct sim_scenario_problems problems = {0};
+    struct arguments argv = {0};
+    if (scenario == NULL) {
+        scenario = sim_scenario_parse(scenario_text, sizeof scenario_text - 1,
+                                      NULL, &problems);
+    }
+    char *lines = sim_calloc(size + 1, 1);
+    memcpy(lines, bytes, size);
+    rest = lines;
+    arguments_add(&argv, "sh");
+    const struct sim_node_type *type = program_type("sh", argv);
+    if (type != NULL) {
+        run(scenario, type);
+    }
+    program_forget();
     free(lines);
     return 0;
 }

@@ -33,15 +33,25 @@ static struct arguments list_folders(void)
     return folders;
 }
 
-char *adapters_find(const char *word)
+static void add_names(struct arguments *all, const char *folder,
+                      const char *suffix)
 {
-    if (strchr(word, '/') != NULL) {
-        return sim_strdup(word);
+    struct arguments names;
+    folder_stems(folder, suffix, &names);
+    for (size_t i = 0; i < names.count; i++) {
+        if (strcmp(names.argv[i], "go") != 0) { /* it builds folders */
+            arguments_add(all, "%s", names.argv[i]);
+        }
     }
+    arguments_free(&names);
+}
+
+char *adapters_file(const char *name, const char *suffix)
+{
     struct arguments folders = list_folders();
     char *path = NULL;
     for (size_t i = 0; i < folders.count && path == NULL; i++) {
-        path = sim_format("%s/%s.so", folders.argv[i], word);
+        path = sim_format("%s/%s%s", folders.argv[i], name, suffix);
         if (access(path, R_OK) != 0) {
             free(path);
             path = NULL;
@@ -51,18 +61,20 @@ char *adapters_find(const char *word)
     return path;
 }
 
+char *adapters_find(const char *word)
+{
+    return strchr(word, '/') != NULL ? sim_strdup(word)
+                                     : adapters_file(word, ".so");
+}
+
 struct arguments adapters_names(void)
 {
     struct arguments folders = list_folders();
     struct arguments all = {0};
     arguments_add(&all, "%s", NODE_BUILTIN);
     for (size_t i = 0; i < folders.count; i++) {
-        struct arguments names;
-        folder_stems(folders.argv[i], ".so", &names);
-        for (size_t k = 0; k < names.count; k++) {
-            arguments_add(&all, "%s", names.argv[k]);
-        }
-        arguments_free(&names);
+        add_names(&all, folders.argv[i], ".so");
+        add_names(&all, folders.argv[i], ".kit");
     }
     arguments_free(&folders);
     return all;

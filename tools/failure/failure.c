@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "sim/base/text.h"
+#include "sim/check/checks.h"
 #include "tools/cli/terminal.h"
 
 /* Saved failures and reports hold the texts of these two tables: never change
@@ -30,6 +31,8 @@ static const char *const deaths[] = {
 };
 
 static const char rules_place[] = "/expect/keeps_rules";
+
+static const char crashed[] = "contract.program_crashed";
 
 static void set(struct failure *failure, enum failure_type type,
                 const char *what, const char *check, const char *kind)
@@ -79,6 +82,10 @@ void failure_of(struct failure *failure, const struct sim_result *result,
         set(failure, type, whats[type], result->check, result->contract_kind);
     } else {
         set(failure, type, whats[type], "", "");
+    }
+    if (type == FAILURE_CONTRACT && result->crash[0] != '\0') {
+        snprintf(failure->check, sizeof failure->check, "%s: %s", crashed,
+                 result->crash);
     }
     if (type == FAILURE_EXPECTATION) {
         put_places(failure->kind, result);
@@ -164,6 +171,16 @@ static bool both_known(const char *a, const char *b)
     return a[0] != '\0' && b[0] != '\0';
 }
 
+bool failure_is_crash(const struct failure *failure)
+{
+    return strncmp(failure->check, crashed, sizeof crashed - 1) == 0;
+}
+
+static bool may_be_crash(const struct failure *failure)
+{
+    return sim_check_named(failure->check) == SIM_CHECK_STEP_REFUSED_INPUT;
+}
+
 bool failure_equal(const struct failure *a, const struct failure *b)
 {
     if (strcmp(a->what, b->what) != 0 ||
@@ -171,7 +188,9 @@ bool failure_equal(const struct failure *a, const struct failure *b)
         return false;
     }
     if (both_known(a->check, b->check)) {
-        return strcmp(a->check, b->check) == 0;
+        return strcmp(a->check, b->check) == 0 ||
+               (may_be_crash(a) && failure_is_crash(b)) ||
+               (may_be_crash(b) && failure_is_crash(a));
     }
     return !both_known(a->kind, b->kind) || strcmp(a->kind, b->kind) == 0;
 }

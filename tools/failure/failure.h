@@ -16,6 +16,10 @@
  * kind, which is why new failures still come with that. No kind depends on the
  * words of a message.
  *
+ * The check of a program that crashed is "contract.program_crashed: " and what
+ * tells that crash from others. Earlier revisions saved it as
+ * "contract.step_refused_input", which therefore matches every crash.
+ *
  * An expectation with "/expect/keeps_rules" among its places also has the name
  * of the rule that was broken. One that was saved without it matches every
  * rule.
@@ -79,6 +83,9 @@ void failure_of_death(struct failure *failure, const struct child_end *end);
 
 /* Whether the process did not end by itself, but was ended for its time. */
 bool failure_is_hang(const struct failure *failure);
+
+/* Whether a node that is a program crashed. */
+bool failure_is_crash(const struct failure *failure);
 
 /* The one of its unmet expectations that stands for it: a broken rule, or else
  * the first. */

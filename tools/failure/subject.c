@@ -62,7 +62,10 @@ enum exit_code subject_read(struct subject *subject,
     }
     text.bytes = bytes;
     bool is_failure = artifact_is_one(&text);
-    if (!is_failure) {
+    enum exit_code code = EXIT_AS_EXPECTED;
+    if (!is_failure) { /* a portable scenario depends on its node */
+        code = run_request_load(&subject->request, NULL, subject->path, line,
+                                &simulation->node_type);
         bytes = run_request_edit(&subject->request, bytes, &text.size);
         text.bytes = bytes;
     }
@@ -72,9 +75,10 @@ enum exit_code subject_read(struct subject *subject,
     if (!good) {
         return EXIT_BAD_INPUT;
     }
-    enum exit_code code =
-        run_request_load(&subject->request, subject->artifact.node,
-                         subject->path, line, &simulation->node_type);
+    if (is_failure) {
+        code = run_request_load(&subject->request, subject->artifact.node,
+                                subject->path, line, &simulation->node_type);
+    }
     subject->runner.node = subject->request.node;
     return code;
 }

@@ -17,20 +17,23 @@
 #include "tools/cli/input.h"
 #include "tools/cli/quoting.h"
 #include "tools/cli/terminal.h"
+#include "tools/load/launch.h"
 
 #define SPACES " \t\n"
 
 /* In place of a folder: the node counts in all. */
 #define ANYWHERE ""
 
-/* Of the built-in node, or of an adapter that is installed. */
+/* Of the built-in node, or of an adapter or a kit that is installed. A bare
+ * word can also be a script or a folder that came with the file. */
 static bool is_name(const char *node)
 {
     char *plain = sim_strdup(node);
     terminal_make_plain(plain, TERMINAL_ONE_LINE);
     bool is = strpbrk(node, "/" SPACES) == NULL && strcmp(plain, node) == 0;
+    enum launch_kind kind = launch_kind_of(node);
     free(plain);
-    return is;
+    return is && (kind == LAUNCH_NONE || kind == LAUNCH_KIT);
 }
 
 /* Whether it means the same in every folder, as far as one can tell: it is a

@@ -7,7 +7,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 #include "sim/base/memory.h"
@@ -16,6 +15,7 @@
 #include "tools/cli/adapters.h"
 #include "tools/cli/quoting.h"
 #include "tools/load/consent.h"
+#include "tools/load/launch.h"
 #include "tools/load/program.h"
 #include "tools/process/pool.h"
 
@@ -35,10 +35,11 @@ static enum exit_code complain(const char *path, const char *problem)
     return EXIT_BROKEN;
 }
 
-static enum exit_code run_program(const char *word, bool is_path,
+static enum exit_code run_program(const char *word, enum launch_kind kind,
                                   const struct sim_node_type **type)
 {
-    *type = program_type(word, is_path);
+    struct arguments argv = launch_words(word, kind);
+    *type = argv.count > 0 ? program_type(word, argv) : NULL;
     return *type == NULL ? EXIT_BAD_INPUT : EXIT_AS_EXPECTED;
 }
 
@@ -48,29 +49,24 @@ static bool is_named_as_library(const char *path)
     return size >= 3 && strcmp(path + size - 3, ".so") == 0;
 }
 
-/* Whether a file that cannot be loaded is there to be run. */
-static bool is_program(const char *path)
-{
-    struct stat file;
-    return stat(path, &file) == 0 && S_ISREG(file.st_mode) &&
-           access(path, X_OK) == 0 && !is_named_as_library(path);
-}
-
 static enum exit_code load(const char *path, const struct sim_node_type **type)
 {
     char problem[SIM_NODE_TYPE_PROBLEM_SIZE];
     void *library = dlopen(path, RTLD_NOW | RTLD_LOCAL);
-    if (library == NULL && is_program(path)) {
-        return run_program(path, true, type);
+    if (library == NULL && launch_kind_of(path) == LAUNCH_FILE) {
+        return run_program(path, LAUNCH_FILE, type);
+    }
+    if (library == NULL && !is_named_as_library(path)) {
+        fprintf(stderr,
+                "raftsim: --node %s: it is not a shared object. If it is a "
+                "program, make it executable, or give it with its interpreter, "
+                "as in --node 'ruby my_raft.rb'.\n",
+                path);
+        return EXIT_BAD_INPUT;
     }
     if (library == NULL) {
         /* The linker's words begin with the path, most of the time. */
         fprintf(stderr, "raftsim: cannot load %s: %s\n", path, dlerror());
-        if (!is_named_as_library(path)) {
-            fputs("If it is a program, make it executable, or give it with its "
-                  "interpreter, as in --node 'python3 my_raft.py'.\n",
-                  stderr);
-        }
         return EXIT_BROKEN;
     }
     const struct sim_node_type *found = dlsym(library, SYMBOL);
@@ -111,8 +107,9 @@ static enum exit_code choose(const char *word,
     if (node_is_builtin(word)) {
         return EXIT_AS_EXPECTED;
     }
-    if (program_is_command(word)) {
-        return run_program(word, false, type);
+    enum launch_kind kind = launch_kind_of(word);
+    if (kind != LAUNCH_NONE && kind != LAUNCH_FILE) {
+        return run_program(word, kind, type);
     }
     char *path = adapters_find(word);
     if (path == NULL && access(word, R_OK) == 0) {

@@ -11,8 +11,8 @@ bool node_is_builtin(const char *word);
 /* Sets `*type` to the implementation that the word of --node names:
  * "builtin"; the path of a shared object or of a program, with a '/' in it; the
  * name of a shared object, NAME.so in one of the directories of RAFTSIM_NODES
- * (a list with ':'), or that came with the command; or a command line, with a
- * space in it. It stays loaded. EXIT_AS_EXPECTED; or, after saying so on
+ * (a list with ':'), or that came with the command; or a program in one of the
+ * ways of launch.h. It stays loaded. EXIT_AS_EXPECTED; or, after saying so on
  * stderr, EXIT_BAD_INPUT if there is no such file, and EXIT_BROKEN if it is no
  * adapter that can be used. The word is one that the user gave. */
 enum exit_code node_load(const char *word, const struct sim_node_type **type);

@@ -1,14 +1,8 @@
-/* XOPEN: wordexp(). */
-#define _XOPEN_SOURCE 700
-
 #include "tools/load/program.h"
 
-#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
-#include <wordexp.h>
 
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
@@ -17,122 +11,133 @@
 /* Java starts in a second, on a machine that does nothing else. */
 #define PATIENCE_S 20u
 
-struct program {
-    struct sim_node_type type;
-    char name[SIM_NODE_NAME_MAX + 1];
-    char **argv;
-    struct program *before;
-};
+#define MAX_SPEED (UINT64_C(1) << 30)
 
 /* create() gets nothing that could lead to its type. */
 static struct program *latest;
 static bool shows_errors;
 
-/* --- its life ------------------------------------------------------------- */
+/* --- a question ----------------------------------------------------------- */
 
-static void put_entries(struct sim_json_writer *line,
-                        const struct sim_image *image)
+static bool start_child(struct program_node *node)
 {
-    sim_json_open_list(line, "log");
-    for (uint64_t i = 0; i < image->n_entries; i++) {
-        const struct sim_entry *entry = &image->entries[i];
-        sim_json_open_object(line, NULL);
-        sim_json_put_number(line, "term", entry->term);
-        if (entry->kind == SIM_ENTRY_COMMAND) {
-            sim_json_put_bytes(line, "command", entry->data, entry->size);
-        }
-        sim_json_close_object(line);
+    const struct program *program = node->program;
+    node->child.quiet = !shows_errors;
+    if (program->is_silent) {
+        return program_child_give_up(&node->child);
     }
-    sim_json_close_list(line);
+    return (program->stays_alive && program_child_wake(&node->child)) ||
+           program_child_start(&node->child,
+                               (char *const *)program->words.argv);
 }
 
-/* The first input, which is completed in its step. */
+/* Sends `node->line`, and takes the answer. */
+static void ask(struct program_node *node, const struct sim_input *input)
+{
+    char *answer;
+    node->child.quiet = !shows_errors;
+    node->has_failed = (input->kind == SIM_INPUT_START && !start_child(node)) ||
+                       !program_child_ask(&node->child, node->line.text,
+                                          node->line.size, &answer) ||
+                       !program__take_answer(node, input, answer);
+}
+
+/* --- its life ------------------------------------------------------------- */
+
 static struct sim_node *create(const struct sim_node_options *options,
                                const struct sim_image *image)
 {
     struct program_node *node = sim_calloc(1, sizeof *node);
-    struct sim_json_writer *line = &node->line;
+    (void)image; /* begin() gets it, too */
     node->base.type = &latest->type;
+    node->program = latest;
+    node->options = *options;
     node->child.patience_s = PATIENCE_S;
-    node->id = options->id;
-    node->hard_state = image->hard_state;
-    sim_answers_init(&node->answers, image, true);
-    sim_json_open_object(line, NULL);
-    sim_json_put_text(line, "input", "start");
-    sim_json_put_number(line, "node", options->id);
-    sim_json_put_number(line, "nodes", options->n_nodes);
-    /* Up to here a number is the same for every reader of JSON. */
-    sim_json_put_number(line, "seed", options->random_seed >> 11);
-    sim_json_put_number(line, "election_timeout_min_us",
-                        options->election_timeout_min_us);
-    sim_json_put_number(line, "election_timeout_max_us",
-                        options->election_timeout_max_us);
-    sim_json_put_number(line, "heartbeat_interval_us",
-                        options->heartbeat_interval_us);
-    sim_json_put_number(line, "max_entries_per_message",
-                        options->max_entries_per_message);
-    sim_json_put_bool(line, "pre_vote", options->pre_vote);
-    sim_json_put_bool(line, "check_quorum", options->check_quorum);
-    sim_json_put_number(line, "term", image->hard_state.term);
-    sim_json_put_number(line, "vote", image->hard_state.vote);
-    put_entries(line, image);
+    node->speed = PROGRAM_SPEED;
     return &node->base;
+}
+
+/* All nodes of a run have one speed, at which the program's own election
+ * timeout is on average that of the scenario. */
+static uint64_t speed_of(const struct program *program,
+                         const struct sim_node_options *usual)
+{
+    uint64_t speed =
+        program->timeouts_us * PROGRAM_SPEED /
+        (usual->election_timeout_min_us + usual->election_timeout_max_us);
+    return program->timeouts_us == 0 ? PROGRAM_SPEED
+           : speed == 0              ? 1
+           : speed < MAX_SPEED       ? speed
+                                     : MAX_SPEED;
+}
+
+/* With data of its own, a program is started here: the simulator has to know
+ * what it recovers before the first step. */
+static bool begin(struct sim_node *base, const struct sim_program_start *start,
+                  struct sim_image *found)
+{
+    struct program_node *node = (struct program_node *)base;
+    bool is_lent = node->program->traits.storage == SIM_STORAGE_LENT;
+    node->first_members = *start->first_members;
+    node->logs = start->logs;
+    node->speed = speed_of(node->program, start->usual);
+    node->hard_state = start->image->hard_state;
+    sim_answers_init(&node->answers,
+                     is_lent ? start->image
+                             : &(struct sim_image){.first_index = 1},
+                     is_lent);
+    program__put_start(node, start);
+    if (is_lent) {
+        program__load_log(node, start->image);
+        return false;
+    }
+    sim_answers_begin(&node->answers);
+    ask(node, &(struct sim_input){.kind = SIM_INPUT_START});
+    node->has_started = true;
+    if (!node->has_failed) {
+        *found = program__recovered(node);
+    }
+    return !node->has_failed;
 }
 
 static void destroy(struct sim_node *base)
 {
     struct program_node *node = (struct program_node *)base;
+    if (node->program->stays_alive && !node->has_failed) {
+        program_child_rest(&node->child);
+    }
     program_child_end(&node->child);
+    program__free_log(node);
     sim_answers_free(&node->answers);
     sim_json_writer_clear(&node->line);
+    free(node->requests);
+    free(node->changes);
     free(node);
 }
 
 /* --- a step --------------------------------------------------------------- */
 
-/* A command's tag stays here: it is answered at once. */
-static void put_input(struct sim_json_writer *line,
-                      const struct sim_input *input)
-{
-    if (input->kind != SIM_INPUT_START) {
-        sim_json_rewind(line);
-        sim_json_open_object(line, NULL);
-        sim_json_put_text(line, "input",
-                          input->kind == SIM_INPUT_PROPOSAL
-                              ? "command"
-                              : sim_input_name(input->kind));
-    }
-    sim_json_put_number(line, "now_us", input->now_us);
-    if (input->kind == SIM_INPUT_MESSAGE) {
-        sim_json_put_number(line, "from", input->message.from);
-        sim_json_put_raw(line, "message", (const char *)input->message.bytes,
-                         input->message.size);
-    } else if (input->kind == SIM_INPUT_PROPOSAL) {
-        sim_json_put_bytes(line, "command", input->proposal.data,
-                           input->proposal.size);
-    }
-    sim_json_close_object(line);
-    sim_json_end_line(line);
-}
-
-/* False, with the reason in `node->child.problem`, if the program did not do
- * its part. */
-static bool ask(struct program_node *node, const struct sim_input *input)
-{
-    char *answer;
-    put_input(&node->line, input);
-    node->child.quiet = !shows_errors;
-    return (input->kind != SIM_INPUT_START ||
-            program_child_start(&node->child, latest->argv)) &&
-           program_child_ask(&node->child, node->line.text, node->line.size,
-                             &answer) &&
-           program__take_answer(node, input, answer);
-}
-
 /* The only member of a cluster leads by its own vote: once that is durable. */
 static bool waits_for_vote(const struct program_node *node)
 {
-    return node->role == SIM_LEADER && !sim_answers_has_voted(&node->answers);
+    return node->role == SIM_LEADER && node->answers.waits &&
+           !sim_answers_has_voted(&node->answers);
+}
+
+static void take_input(struct program_node *node, const struct sim_input *input)
+{
+    uint64_t tag;
+    sim_answers_begin(&node->answers);
+    node->n_changes = 0;
+    node->sync = 0;
+    if (input->kind == SIM_INPUT_WRITTEN && node->answers.waits) {
+        sim_answers_written(&node->answers, input->written.write_id);
+    } else if (waits_for_vote(node) && sim_input_asks(input, &tag)) {
+        sim_answers_reject(&node->answers, tag, SIM_LATER, SIM_NONE);
+    } else {
+        program__put_input(node, input);
+        ask(node, input);
+    }
 }
 
 static enum sim_node_status step(struct sim_node *base,
@@ -140,28 +145,41 @@ static enum sim_node_status step(struct sim_node *base,
                                  struct sim_outputs *outputs)
 {
     struct program_node *node = (struct program_node *)base;
-    sim_answers_begin(&node->answers);
-    if (input->kind == SIM_INPUT_WRITTEN) {
-        sim_answers_written(&node->answers, input->written.write_id);
-    } else if (input->kind == SIM_INPUT_PROPOSAL && waits_for_vote(node)) {
-        sim_answers_reject(&node->answers, input->proposal.tag, SIM_LATER,
-                           SIM_NONE);
-    } else if (!ask(node, input)) {
+    if (!node->has_started && !node->has_failed) {
+        take_input(node, input);
+    }
+    node->has_started = false;
+    if (node->has_failed) {
         return SIM_NODE_REFUSED;
     }
-    sim_answers_end(&node->answers, outputs);
+    program__end_step(node, outputs);
     return SIM_NODE_OK;
 }
 
 static void inspect(const struct sim_node *base, struct sim_view *view)
 {
     const struct program_node *node = (const struct program_node *)base;
-    view->role = waits_for_vote(node) ? SIM_CANDIDATE : node->role;
+    view->role = node->has_started      ? SIM_FOLLOWER
+                 : waits_for_vote(node) ? SIM_CANDIDATE
+                                        : node->role;
+    view->commit_index = node->shown_commit;
+}
+
+static struct sim_data_changes changes(const struct sim_node *base)
+{
+    const struct program_node *node = (const struct program_node *)base;
+    return (struct sim_data_changes){node->changes, node->n_changes,
+                                     node->sync};
 }
 
 static const char *reason(const struct sim_node *base)
 {
     return ((const struct program_node *)base)->child.problem;
+}
+
+static struct sim_program_end end(const struct sim_node *base)
+{
+    return ((const struct program_node *)base)->child.end;
 }
 
 void program_show_errors(bool shows)
@@ -180,6 +198,8 @@ static const struct sim_node_type functions = {
     .inspect = inspect,
     .destroy = destroy,
     .classify = program__classify,
+    .configuration = program__read_members,
+    .snapshot_configuration = program__read_members,
     .describe = program__describe,
     .reason = reason,
 };
@@ -189,29 +209,9 @@ bool program_is_type(const struct sim_node_type *type)
     return type->create == create;
 }
 
-bool program_is_command(const char *word)
+struct program_limits program_limits(void)
 {
-    return strpbrk(word, " \t\n") != NULL && access(word, F_OK) != 0;
-}
-
-/* Whether there is such a program: a path, or a name along PATH. */
-static bool can_be_run(const char *program)
-{
-    const char *list = getenv("PATH");
-    bool found = strchr(program, '/') != NULL && access(program, X_OK) == 0;
-    if (strchr(program, '/') != NULL) {
-        return found;
-    }
-    while (list != NULL && !found) {
-        size_t size = strcspn(list, ":");
-        struct sim_text path = {0};
-        sim_text_add(&path, "%.*s/%s", size == 0 ? 1 : (int)size,
-                     size == 0 ? "." : list, program);
-        found = access(path.bytes, X_OK) == 0;
-        free(path.bytes);
-        list = list[size] == ':' ? list + size + 1 : NULL;
-    }
-    return found;
+    return latest != NULL ? latest->limits : (struct program_limits){0};
 }
 
 /* The names of its words without folders, as a name of a type can be: the end
@@ -219,9 +219,9 @@ static bool can_be_run(const char *program)
 static void name_it(struct program *program)
 {
     struct sim_text name = {0};
-    for (char **word = program->argv; *word != NULL; word++) {
+    for (const char **word = program->words.argv; *word != NULL; word++) {
         const char *slash = strrchr(*word, '/');
-        sim_text_put(&name, word == program->argv ? "" : "-");
+        sim_text_put(&name, word == program->words.argv ? "" : "-");
         sim_text_put(&name, slash == NULL ? *word : slash + 1);
     }
     static const char good[] =
@@ -231,48 +231,66 @@ static void name_it(struct program *program)
             *at = '-';
         }
     }
-    const char *end = name.bytes;
-    while (strlen(end) > SIM_NODE_NAME_MAX || *end == '-') {
-        end++;
+    const char *last = name.bytes;
+    while (strlen(last) > SIM_NODE_NAME_MAX || *last == '-') {
+        last++;
     }
     snprintf(program->name, sizeof program->name, "%s",
-             *end == '\0' ? "program" : end);
+             *last == '\0' ? "program" : last);
     free(name.bytes);
 }
 
-/* NULL, after saying so, if it is more than one command, or none. */
-static char **words_of(const char *line)
+/* The question is a "start" that any program can answer. One that fails here
+ * declares nothing, and its first run shows what is wrong with it. */
+static bool ask_declaration(struct program *program)
 {
-    wordexp_t words;
-    if (wordexp(line, &words, WRDE_NOCMD) != 0 || words.we_wordc == 0) {
-        fprintf(stderr,
-                "raftsim: --node '%s': not a single command; put anything "
-                "more into a script\n",
-                line);
-        return NULL;
-    }
-    return words.we_wordv;
+    struct program_node node = {
+        .program = program,
+        .options = {.id = 1,
+                    .n_nodes = 3,
+                    .election_timeout_min_us = 150000,
+                    .election_timeout_max_us = 300000,
+                    .heartbeat_interval_us = 50000,
+                    .max_entries_per_message = 64},
+        .speed = PROGRAM_SPEED,
+        .child = {.patience_s = PATIENCE_S, .quiet = true, .hints = true}};
+    char *answer;
+    program__put_start(&node, NULL);
+    bool answers =
+        program_child_start(&node.child, (char *const *)program->words.argv) &&
+        program_child_ask(&node.child, node.line.text, node.line.size, &answer);
+    bool good = !answers || program__take_declaration(program, answer);
+    program->is_silent = node.child.end.is_silent;
+    program_child_end(&node.child);
+    sim_json_writer_clear(&node.line);
+    return good;
 }
 
-const struct sim_node_type *program_type(const char *word, bool is_path)
+const struct sim_node_type *program_type(const char *word,
+                                         struct arguments argv)
 {
-    char **argv = is_path ? sim_calloc(2, sizeof *argv) : words_of(word);
-    if (argv == NULL) {
-        return NULL;
-    }
-    if (is_path) {
-        argv[0] = sim_strdup(word);
-    }
     struct program *program = sim_calloc(1, sizeof *program);
-    *program =
-        (struct program){.type = functions, .argv = argv, .before = latest};
+    *program = (struct program){.type = functions,
+                                .traits = {.takes_initial = true,
+                                           .begin = begin,
+                                           .changes = changes,
+                                           .end = end},
+                                .word = sim_strdup(word),
+                                .words = argv,
+                                .before = latest};
     latest = program;
-    if (!can_be_run(argv[0])) {
-        fprintf(stderr, "raftsim: --node '%s': there is no program %s\n", word,
-                argv[0]);
-        return NULL;
-    }
-    name_it(program);
     program->type.name = program->name;
-    return &program->type;
+    program->type.program = &program->traits;
+    name_it(program);
+    program_child_end_resting();
+    return ask_declaration(program) ? &program->type : NULL;
+}
+
+void program_forget(void)
+{
+    struct program *program = latest;
+    latest = program->before;
+    arguments_free(&program->words);
+    free(program->word);
+    free(program);
 }

@@ -1,27 +1,40 @@
-/* Nodes that are programs: each start of a node starts a process, which gets a
- * line of JSON for each input and prints a line for each answer. The page
- * tools/nodes/README.md has the protocol. */
+/* Nodes that are programs: each life of a node has a process, which gets a line
+ * of JSON for each input and prints a line for each answer. The page
+ * tools/nodes/PROTOCOL.md has the protocol. */
 #ifndef TOOLS_PROGRAM_H
 #define TOOLS_PROGRAM_H
 
 #include <stdbool.h>
 
 #include "sim/node.h"
+#include "tools/cli/help.h"
 
-/* Whether --node with this word means a command line: it has a space in it, and
- * is not the name of a file. */
-bool program_is_command(const char *word);
+/* The type of nodes that run `argv`, which it takes over. The program is
+ * started once, to ask what it declares. The type is there until the process
+ * ends; only nodes of the last one can be created. NULL, after saying so on
+ * stderr, if the declaration is refused. `word` is that of --node. */
+const struct sim_node_type *program_type(const char *word,
+                                         struct arguments argv);
 
-/* The type of nodes that run this command line, with quotes as in a shell, or
- * if `is_path`, this file without arguments. It is there until the process
- * ends. Only nodes of the type that was asked for last can be created. NULL,
- * after saying so on stderr, if there is no such program. */
-const struct sim_node_type *program_type(const char *word, bool is_path);
+/* Frees the last type, of which no node is left. */
+void program_forget(void);
 
 bool program_is_type(const struct sim_node_type *type);
+
+/* What the last program can bear, as it declares; 0: anything. */
+struct program_limits {
+    uint64_t min_nodes, max_commands, max_value_bytes;
+};
+
+struct program_limits program_limits(void);
 
 /* Whether what nodes print on their standard error goes to this process's: not
  * if a run is only made again, to learn more of it. False at first. */
 void program_show_errors(bool shows);
+
+/* The keys of a declaration and of an answer, with what they mean. No others
+ * are accepted. */
+extern const struct help_line program_declaration_keys[];
+extern const struct help_line program_answer_keys[];
 
 #endif

@@ -2,196 +2,486 @@
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "sim/base/memory.h"
 #include "sim/base/problems.h"
 #include "sim/scenario/scenario.h"
+#include "tools/cli/command.h"
 #include "tools/load/program_internal.h"
 
-static const char *const members[] = {
-    "role", "term",  "vote",     "truncate", "append",
-    "send", "apply", "accepted", "rejected", "deadline_us",
+/* Of a line that is refused, so many bytes are quoted. */
+#define QUOTED_SIZE 80
+
+const struct help_line program_answer_keys[] = {
+    {"role", "Always: follower, pre-candidate, candidate or leader."},
+    {"leads", "In place of role, if nothing more is known: true or false."},
+    {"term", "Always."},
+    {"vote", "Always: the node that it voted for in this term, or 0."},
+    {"truncate", "Removes the entries from this index on, which may be the end "
+                 "of the log plus 1."},
+    {"append", "Adds a list of entries to the end of the log, after truncate."},
+    {"send", "A list of messages, each with to and kind."},
+    {"commit", "Its commit index, if the first answer or the declaration shows "
+               "it."},
+    {"apply",
+     "The list of what its state machine gets: entries, which may have "
+     "an index in place of the term, and {\"restore\": INDEX} for the "
+     "state after that entry."},
+    {"applied", "In place of apply: its log is applied up to this index."},
+    {"accepted", "To a command: the index at which this answer appends it, or "
+                 "true if that is not known yet. To a change or a transfer: "
+                 "true."},
+    {"rejected", "To a request that is not accepted: the leader to ask instead "
+                 "(0: unknown), \"later\" or \"never\"."},
+    {"ready", "The ids of the reads that may be answered from what is applied "
+              "now."},
+    {"refused", "A list of {\"id\", \"leader\"}: earlier reads, and accepted "
+                "commands that are certainly in no log."},
+    {"snapshot", "{\"index\", \"term\"} of a snapshot that it has taken or "
+                 "installed, and optionally keep_from and data."},
+    {"store", "A list of changes of its own data."},
+    {"sync", "A number that grows: make all changes so far durable, then send "
+             "synced."},
+    {"deadline_us", "When to send timer, by the clock of now_us. There is one "
+                    "deadline, which stays until another answer replaces it."},
+    {"crashed", "Alone: the Raft has crashed. The text tells crashes apart."},
+    {"error", "Alone: it cannot be run, and the Raft is not at fault. raftsim "
+              "prints the text and ends with exit code 2."},
+    {"declare", "What the program has and needs. It counts only in the answer "
+                "to the first question."},
+    {NULL, NULL},
 };
 
-#define N_MEMBERS (sizeof members / sizeof *members)
-
-static void refuse_unknown(struct sim_json *json,
-                           const struct sim_json_value *top)
+static const struct sim_json_value *member(const struct program_answer *answer,
+                                           const char *name)
 {
-    for (const struct sim_json_value *each = sim_json_first(json, top);
-         each != NULL; each = sim_json_next(json, each)) {
-        size_t i = 0;
-        while (i < N_MEMBERS && strcmp(sim_json_key(each), members[i]) != 0) {
-            i++;
+    return program__member(answer->json, answer->top, name);
+}
+
+/* --- its own data --------------------------------------------------------- */
+
+static void take_change(const struct program_answer *answer,
+                        const struct sim_json_value *value, bool is_joined)
+{
+    struct program_node *node = answer->node;
+    struct sim_json *json = answer->json;
+    const struct sim_json_value *key = sim_json_member(json, value, "key");
+    const struct sim_json_value *set = sim_json_member(json, value, "set");
+    const struct sim_json_value *add = sim_json_member(json, value, "add");
+    const struct sim_json_value *given = set != NULL ? set : add;
+    bool deletes = program__member(json, value, "delete") != NULL;
+    if (key == NULL || key->string == NULL ||
+        (set != NULL) + (add != NULL) + deletes != 1) {
+        sim_json_unfit(
+            json, value, "a change",
+            "give a text as \"key\", and one of \"set\", \"add\" and "
+            "\"delete\"");
+        return;
+    }
+    struct sim_data change = {
+        .key = sim_answers_own(&node->answers, sim_strdup(key->string)),
+        .kind = deletes       ? SIM_DATA_DELETE
+                : set != NULL ? SIM_DATA_SET
+                              : SIM_DATA_ADD,
+        .is_joined = is_joined};
+    if (given != NULL) {
+        change.size = 1 + given->end - given->begin;
+        uint8_t *bytes =
+            sim_answers_own(&node->answers, sim_calloc(change.size, 1));
+        bytes[0] = ',';
+        memcpy(bytes + 1, json->text + given->begin, change.size - 1);
+        change.bytes = bytes;
+    }
+    node->changes = sim_grow(node->changes, &node->changes_capacity,
+                             node->n_changes + 1, sizeof *node->changes);
+    node->changes[node->n_changes++] = change;
+}
+
+static void take_data(const struct program_answer *answer)
+{
+    struct program_node *node = answer->node;
+    struct sim_json *json = answer->json;
+    PROGRAM_FOR_EACH(item, json, answer->top, "store")
+    {
+        if (item->kind != SIM_JSON_LIST) {
+            take_change(answer, item, false);
+            continue;
         }
-        if (i == N_MEMBERS) {
-            const char *near =
-                sim_json_nearest(sim_json_key(each), members, N_MEMBERS);
-            sim_json_refuse_key(json, each, "unknown key%s%s%s",
-                                near == NULL ? "" : "; did you mean \"",
-                                near == NULL ? "" : near,
-                                near == NULL ? "" : "\"?");
-        }
-    }
-}
-
-/* --- entries -------------------------------------------------------------- */
-
-static int digit_of(char letter)
-{
-    static const char digits[] = "0123456789abcdef";
-    const char *at = letter == '\0' ? NULL : strchr(digits, letter);
-    return at == NULL ? -1 : (int)(at - digits);
-}
-
-/* As in the input; its bytes belong to the answers. */
-static struct sim_entry entry_of(struct sim_json *json,
-                                 const struct sim_json_value *value,
-                                 struct sim_answers *answers)
-{
-    struct sim_entry entry = {.term = program__number(json, value, "term")};
-    const struct sim_json_value *command =
-        sim_json_member(json, value, "command");
-    const char *text = command == NULL ? "" : sim_json_string(command);
-    if (command == NULL) {
-        return entry;
-    }
-    size_t size = text == NULL ? 1 : strlen(text);
-    uint8_t *bytes = sim_answers_own(answers, sim_calloc(size / 2 + 1, 1));
-    bool good = size % 2 == 0;
-    for (size_t i = 0; good && i < size; i++) {
-        int digit = digit_of(text[i]);
-        good = digit >= 0;
-        bytes[i / 2] = (uint8_t)(bytes[i / 2] << 4 | (good ? digit : 0));
-    }
-    if (!good) {
-        sim_json_unfit(json, command, "a command",
-                       "give each back as it came in the input");
-    }
-    entry.kind = SIM_ENTRY_COMMAND;
-    entry.data = bytes;
-    entry.size = (uint32_t)(size / 2);
-    return entry;
-}
-
-static void take_entries(struct sim_json *json,
-                         const struct sim_json_value *top, const char *name,
-                         struct sim_answers *answers)
-{
-    const struct sim_json_value *list = program__list(json, top, name);
-    const struct sim_json_value *each =
-        list == NULL ? NULL : sim_json_first(json, list);
-    bool is_log = strcmp(name, "append") == 0;
-    for (; each != NULL; each = sim_json_next(json, each)) {
-        struct sim_entry entry = entry_of(json, each, answers);
-        if (is_log) {
-            sim_answers_append(answers, &entry);
-        } else {
-            sim_answers_apply(answers, &entry);
+        for (const struct sim_json_value *part = sim_json_first(json, item);
+             part != NULL; part = sim_json_next(json, part)) {
+            take_change(answer, part, sim_json_next(json, part) != NULL);
         }
     }
+    node->sync = program__number_or(json, answer->top, "sync", 0);
+    if (member(answer, "sync") != NULL && node->sync <= node->last_sync) {
+        sim_json_refuse(json, member(answer, "sync"),
+                        "it has to be above %" PRIu64, node->last_sync);
+    }
+    node->last_sync = node->sync > 0 ? node->sync : node->last_sync;
+    if (node->answers.waits && (node->n_changes > 0 || node->sync > 0)) {
+        sim_json_refuse(json, answer->top,
+                        "\"store\" and \"sync\" need a declared \"storage\"");
+    }
 }
 
-/* --- the disk ------------------------------------------------------------- */
+/* --- role, term and vote -------------------------------------------------- */
 
-static void take_writes(struct program_node *node, struct sim_json *json,
-                        const struct sim_json_value *top)
+/* A vote in `term` that the messages of the answer give away. */
+static uint32_t vote_sent(const struct program_answer *answer, uint64_t term)
 {
+    const struct program_node *node = answer->node;
+    uint32_t vote =
+        term == node->hard_state.term ? node->hard_state.vote : SIM_NONE;
+    PROGRAM_FOR_EACH(item, answer->json, answer->top, "send")
+    {
+        struct sim_message message;
+        program__message(answer->json, item, &message);
+        if (message.term == term && message.kind == SIM_MESSAGE_VOTE_REQUEST) {
+            vote = node->options.id;
+        } else if (message.term == term && message.granted &&
+                   message.kind == SIM_MESSAGE_VOTE_RESPONSE) {
+            vote = (uint32_t)program__number(answer->json, item, "to");
+        }
+    }
+    return vote;
+}
+
+/* One that does not lead campaigns from its own vote in a new term, until it
+ * hears the leader of that term. */
+static enum sim_role role_by_vote(const struct program_answer *answer,
+                                  struct sim_hard_state state)
+{
+    const struct program_node *node = answer->node;
+    const struct sim_input *input = answer->input;
+    struct sim_message got = {.kind = SIM_MESSAGE_OTHER};
+    if (state.vote != node->options.id || input->kind == SIM_INPUT_START) {
+        return SIM_FOLLOWER;
+    }
+    if (state.term != node->hard_state.term ||
+        state.vote != node->hard_state.vote) {
+        return SIM_CANDIDATE;
+    }
+    if (node->role == SIM_CANDIDATE && input->kind == SIM_INPUT_MESSAGE) {
+        program__classify(input->message.bytes, input->message.size, &got);
+    }
+    bool yields =
+        got.term == state.term && (got.kind == SIM_MESSAGE_APPEND_REQUEST ||
+                                   got.kind == SIM_MESSAGE_INSTALL_REQUEST);
+    return node->role == SIM_CANDIDATE && !yields ? SIM_CANDIDATE
+                                                  : SIM_FOLLOWER;
+}
+
+static enum sim_role role_of(const struct program_answer *answer,
+                             struct sim_hard_state state)
+{
+    const char *roles[] = {
+        sim_role_name(SIM_FOLLOWER), sim_role_name(SIM_PRE_CANDIDATE),
+        sim_role_name(SIM_CANDIDATE), sim_role_name(SIM_LEADER)};
+    if (member(answer, "role") != NULL) {
+        return (enum sim_role)program__word(answer->json,
+                                            member(answer, "role"), roles, 4);
+    }
+    if (member(answer, "leads") != NULL) {
+        return program__boolean(answer->json, answer->top, "leads")
+                   ? SIM_LEADER
+                   : role_by_vote(answer, state);
+    }
+    if ((answer->node->base.type->shows & SIM_SHOWS_ROLE) != 0) {
+        sim_json_refuse(answer->json, answer->top, "\"role\" is missing");
+    }
+    return SIM_FOLLOWER;
+}
+
+/* A thread that waits for a sync may have raised the term, and not yet have
+ * come to the role and the vote. Until that sync is over, what is left of the
+ * old term is not believed. */
+static void settle(struct program_node *node, enum sim_role *role,
+                   struct sim_hard_state *state)
+{
+    if (state->term > node->hard_state.term) {
+        node->settled_by = node->last_sync;
+        node->old_vote = node->shown_vote;
+        node->has_led = node->role == SIM_LEADER;
+    }
+    node->shown_vote = state->vote;
+    node->has_led = node->has_led && *role == SIM_LEADER;
+    node->old_vote = state->vote == node->old_vote ? state->vote : SIM_NONE;
+    if (node->settled_by <= node->last_synced) {
+        return;
+    }
+    *role = node->has_led ? SIM_FOLLOWER : *role;
+    if (node->old_vote != SIM_NONE && *role == SIM_FOLLOWER) {
+        state->vote = SIM_NONE;
+    }
+}
+
+static void take_state(const struct program_answer *answer)
+{
+    struct program_node *node = answer->node;
+    struct sim_json *json = answer->json;
+    bool hides_vote = node->program->traits.hides_vote;
     struct sim_hard_state state = {
-        .term = program__number(json, top, "term"),
-        .vote = (uint32_t)program__number(json, top, "vote")};
+        .term = program__number(json, answer->top, "term")};
+    if (!hides_vote && sim_json_member(json, answer->top, "vote") == NULL) {
+        sim_json_refuse(json, answer->top, "\"vote\" is missing");
+    }
+    state.vote = hides_vote ? vote_sent(answer, state.term)
+                            : program__node(json, member(answer, "vote"),
+                                            node->options.n_nodes);
+    enum sim_role role = role_of(answer, state);
+    if (answer->input->kind != SIM_INPUT_START) {
+        struct sim_hard_state shown = state;
+        settle(node, &role, &state);
+        /* A message with that vote proves it. */
+        if (state.vote != shown.vote &&
+            vote_sent(answer, state.term) == shown.vote) {
+            state = shown;
+        }
+    }
+    node->role = role;
+    if (hides_vote && role == SIM_LEADER) {
+        state.vote = node->options.id;
+    }
     if (state.term != node->hard_state.term ||
         state.vote != node->hard_state.vote) {
         sim_answers_hard_state(&node->answers, state.term, state.vote);
         node->hard_state = state;
     }
-    if (sim_json_member(json, top, "truncate") != NULL) {
-        uint64_t from = program__number(json, top, "truncate");
-        if (from == 0) {
-            sim_json_refuse(json, sim_json_member(json, top, "truncate"),
-                            "the first entry has the index 1");
-        } else {
-            sim_answers_truncate(&node->answers, from);
-        }
-    }
-    take_entries(json, top, "append", &node->answers);
 }
 
-/* --- messages and clients ------------------------------------------------- */
+/* --- messages and the timer ----------------------------------------------- */
 
-static void take_messages(struct sim_answers *answers, struct sim_json *json,
-                          const struct sim_json_value *top)
+static void take_messages(const struct program_answer *answer)
 {
-    const struct sim_json_value *list = program__list(json, top, "send");
-    const struct sim_json_value *each =
-        list == NULL ? NULL : sim_json_first(json, list);
-    for (; each != NULL; each = sim_json_next(json, each)) {
+    struct program_node *node = answer->node;
+    struct sim_json *json = answer->json;
+    PROGRAM_FOR_EACH(item, json, answer->top, "send")
+    {
+        const struct sim_json_value *to = program__member(json, item, "to");
         struct sim_message message;
-        program__message(json, each, &message);
-        sim_answers_send(answers, (uint32_t)program__number(json, each, "to"),
-                         (const uint8_t *)json->text + each->begin,
-                         each->end - each->begin);
+        program__message(json, item, &message);
+        if (to == NULL) {
+            sim_json_refuse(json, item, "\"to\" is missing");
+        }
+        sim_answers_send(
+            &node->answers, program__node(json, to, node->options.n_nodes),
+            (const uint8_t *)json->text + item->begin, item->end - item->begin);
     }
 }
 
-/* The command of this input is the entry at `index`, which this answer
- * appends. */
-static void accept(struct sim_answers *answers, uint64_t tag,
-                   struct sim_json *json, const struct sim_json_value *top)
+/* Rounded up, so that it is never early by the program's clock. */
+static void take_deadline(const struct program_answer *answer)
 {
-    uint64_t index = program__number(json, top, "accepted");
-    uint64_t first = answers->end - answers->n_written + 1;
-    if (!answers->has_write || index < first || index > answers->end) {
-        sim_json_refuse(json, sim_json_member(json, top, "accepted"),
-                        "this answer appends no entry %" PRIu64, index);
+    const struct sim_json_value *value = member(answer, "deadline_us");
+    uint64_t speed = answer->node->speed;
+    uint64_t us = 0;
+    if (value == NULL) {
         return;
     }
-    uint64_t term = answers->written[index - first].term;
-    sim_answers_accept(answers, tag, (struct sim_position){term, index});
+    if (value->kind != SIM_JSON_NUMBER || value->is_integer) {
+        us = program__number(answer->json, answer->top, "deadline_us");
+    } else {
+        double exact = strtod(answer->json->text + value->begin, NULL);
+        exact = exact < (double)SIM_JSON_MAX_INTEGER
+                    ? exact
+                    : (double)SIM_JSON_MAX_INTEGER;
+        us = exact > 0 ? (uint64_t)exact : 0;
+        us += (double)us < exact;
+    }
+    sim_answers_timer(&answer->node->answers,
+                      (us * PROGRAM_SPEED + speed - 1) / speed);
 }
 
-static void take_verdict(struct sim_answers *answers,
-                         const struct sim_input *input, struct sim_json *json,
-                         const struct sim_json_value *top)
+/* --- requests ------------------------------------------------------------- */
+
+static void accept(const struct program_answer *answer, uint64_t tag)
 {
-    bool accepts = sim_json_member(json, top, "accepted") != NULL;
-    bool rejects = sim_json_member(json, top, "rejected") != NULL;
-    if (input->kind != SIM_INPUT_PROPOSAL) {
+    struct program_node *node = answer->node;
+    struct sim_answers *answers = &node->answers;
+    const struct sim_json_value *value = member(answer, "accepted");
+    if (sim_json_true(value) || answer->input->kind != SIM_INPUT_PROPOSAL ||
+        node->program->traits.hides_log) {
+        sim_answers_accept(answers, tag,
+                           (struct sim_position){node->hard_state.term, 0});
+        return;
+    }
+    uint64_t index = program__number(answer->json, answer->top, "accepted");
+    uint64_t n = answers->has_write ? answers->n_written : 0;
+    uint64_t first = answers->end - n + 1;
+    if (n == 0) {
+        sim_json_refuse(
+            answer->json, value,
+            "this answer appends no entry; write true if that comes later");
+    } else if (index < first || index > answers->end) {
+        sim_json_refuse(answer->json, value,
+                        "this answer appends entry %" PRIu64 ", not %" PRIu64
+                        "; the first entry has the index 1",
+                        index < first ? first : answers->end, index);
+    } else {
+        sim_answers_accept(
+            answers, tag,
+            (struct sim_position){answers->written[index - first].term, index});
+    }
+}
+
+static void reject(const struct program_answer *answer, uint64_t tag)
+{
+    static const char *const words[] = {"later", "never"};
+    struct program_node *node = answer->node;
+    const struct sim_json_value *value = member(answer, "rejected");
+    if (value != NULL && value->kind == SIM_JSON_STRING) {
+        bool is_later = program__word(answer->json, value, words, 2) == 0;
+        sim_answers_reject(&node->answers, tag,
+                           is_later ? SIM_LATER : SIM_NEVER_SO, SIM_NONE);
+    } else {
+        sim_answers_reject(
+            &node->answers, tag, SIM_NOT_LEADER,
+            program__node(answer->json, value, node->options.n_nodes));
+    }
+    if (node->n_requests > 0) {
+        node->requests[node->n_requests - 1].is_open = false;
+    }
+}
+
+static void take_verdict(const struct program_answer *answer)
+{
+    const struct sim_json_value *accepted = member(answer, "accepted");
+    bool accepts = accepted != NULL && (accepted->kind != SIM_JSON_BOOLEAN ||
+                                        sim_json_true(accepted));
+    bool rejects = member(answer, "rejected") != NULL;
+    bool is_read = answer->input->kind == SIM_INPUT_READ;
+    uint64_t tag;
+    if (!sim_input_asks(answer->input, &tag)) {
         if (accepts || rejects) {
-            sim_json_refuse(json, top,
+            sim_json_refuse(answer->json, answer->top,
                             "\"accepted\" and \"rejected\" answer a command, "
                             "and this input is none");
         }
-    } else if (accepts == rejects) {
-        sim_json_refuse(json, top,
-                        "a command needs \"accepted\" or \"rejected\"");
-    } else if (accepts) {
-        accept(answers, input->proposal.tag, json, top);
-    } else {
-        sim_answers_reject(answers, input->proposal.tag, SIM_NOT_LEADER,
-                           (uint32_t)program__number(json, top, "rejected"));
+    } else if (is_read ? rejects
+                       : !accepts && sim_json_member(answer->json, answer->top,
+                                                     "rejected") != NULL) {
+        reject(answer, tag); /* null is a leader that is not known */
+    } else if (!is_read && accepts == rejects) {
+        sim_json_refuse(answer->json, answer->top,
+                        "a request needs either \"accepted\" or \"rejected\"");
+    } else if (!is_read) {
+        accept(answer, tag);
+    }
+}
+
+/* The request with this id, which is closed now; NULL if it is not open. */
+static const struct program_request *
+close_request(const struct program_answer *answer, uint64_t id)
+{
+    struct program_node *node = answer->node;
+    if (id == 0 || id > node->n_requests || !node->requests[id - 1].is_open) {
+        return NULL;
+    }
+    node->requests[id - 1].is_open = false;
+    return &node->requests[id - 1];
+}
+
+static void take_late_answers(const struct program_answer *answer)
+{
+    struct program_node *node = answer->node;
+    struct sim_json *json = answer->json;
+    PROGRAM_FOR_EACH(item, json, answer->top, "ready")
+    {
+        const struct program_request *request = close_request(
+            answer, item->is_integer ? (uint64_t)item->integer : 0);
+        if (request == NULL || request->kind != SIM_INPUT_READ) {
+            sim_json_unfit(json, item, "the id of a read that is waiting",
+                           "answer each read once");
+        } else {
+            sim_answers_ready(&node->answers, request->tag, node->log.applied);
+        }
+    }
+    PROGRAM_FOR_EACH(item, json, answer->top, "refused")
+    {
+        const struct program_request *request =
+            close_request(answer, program__number(json, item, "id"));
+        uint32_t leader = program__node(
+            json, program__member(json, item, "leader"), node->options.n_nodes);
+        uint64_t tag = 0;
+        sim_input_asks(answer->input, &tag);
+        if (request != NULL &&
+            (request->kind == SIM_INPUT_READ ||
+             (request->kind == SIM_INPUT_PROPOSAL && request->tag != tag))) {
+            sim_answers_reject(&node->answers, request->tag, SIM_NOT_LEADER,
+                               leader);
+        }
     }
 }
 
 /* --- all of it ------------------------------------------------------------ */
 
-static void take_object(struct program_node *node,
-                        const struct sim_input *input, struct sim_json *json,
-                        const struct sim_json_value *top)
+static void take_object(const struct program_answer *answer)
 {
-    const char *roles[] = {
-        sim_role_name(SIM_FOLLOWER), sim_role_name(SIM_PRE_CANDIDATE),
-        sim_role_name(SIM_CANDIDATE), sim_role_name(SIM_LEADER)};
-    refuse_unknown(json, top);
-    node->role = (enum sim_role)program__word(json, top, "role", roles, 4);
-    take_writes(node, json, top);
-    take_messages(&node->answers, json, top);
-    take_entries(json, top, "apply", &node->answers);
-    take_verdict(&node->answers, input, json, top);
-    if (sim_json_member(json, top, "deadline_us") != NULL) {
-        sim_answers_timer(&node->answers,
-                          program__number(json, top, "deadline_us"));
+    program__refuse_unknown(answer->json, answer->top, program_answer_keys);
+    take_data(answer);
+    take_state(answer);
+    program__take_log(answer);
+    take_messages(answer);
+    program__take_applied(answer);
+    take_verdict(answer);
+    take_late_answers(answer);
+    take_deadline(answer);
+}
+
+static const char *text_of(const struct sim_json *json, const char *name)
+{
+    const struct sim_json_value *value =
+        program__member(json, sim_json_top(json), name);
+    return value != NULL ? sim_json_string(value) : NULL;
+}
+
+bool program__tell_error(const struct program *program,
+                         const struct sim_json *json)
+{
+    const char *error = text_of(json, "error");
+    /* A line with more keys is a stray one, such as a record of a log. */
+    if (error == NULL || sim_json_top(json)->n_values > 1) {
+        return false;
     }
+    fprintf(stderr, "raftsim: --node '%s': %s\n", program->word, error);
+    return true;
+}
+
+/* The first problem in the line, with the part of the line where it is. */
+static void tell_invalid(struct program_child *child, const char *line,
+                         const struct sim_json *json, bool is_answer)
+{
+    const struct sim_json_problem *first = &json->problems[0];
+    if (!is_answer) {
+        program_child_fail(child,
+                           "printed a line that is no answer: %.*s; print "
+                           "anything else to standard error",
+                           QUOTED_SIZE, line);
+        return;
+    }
+    for (size_t i = 1; i < json->n_problems; i++) {
+        first = json->problems[i].offset < first->offset ? &json->problems[i]
+                                                         : first;
+    }
+    size_t from = first->offset > QUOTED_SIZE / 2 && json->size > QUOTED_SIZE
+                      ? first->offset - QUOTED_SIZE / 4
+                      : 0;
+    program_child_fail(
+        child, "gave an invalid answer: %s%s%s; it printed: %s%.*s%s",
+        first->pointer, first->pointer[0] == '\0' ? "" : ": ", first->message,
+        from > 0 ? "..." : "", QUOTED_SIZE, line + from,
+        json->size > from + QUOTED_SIZE ? "..." : "");
+}
+
+static bool has_known_key(const struct sim_json *json)
+{
+    const struct help_line *key = program_answer_keys;
+    while (key->term != NULL &&
+           sim_json_member(json, sim_json_top(json), key->term) == NULL) {
+        key++;
+    }
+    return key->term != NULL;
 }
 
 bool program__take_answer(struct program_node *node,
@@ -199,25 +489,25 @@ bool program__take_answer(struct program_node *node,
 {
     struct sim_scenario_problems problems;
     struct sim_json json;
-    size_t size = strlen(line);
-    if (sim_json_open_large(&json, line, size, size)) {
-        const struct sim_json_value *top = sim_json_top(&json);
-        if (top->kind == SIM_JSON_OBJECT) {
-            take_object(node, input, &json, top);
-        } else {
-            sim_json_unfit(&json, top, "an answer", "write an object in { }");
-        }
+    bool is_json = sim_json_open_foreign(&json, line, strlen(line));
+    const char *crash = is_json ? text_of(&json, "crashed") : NULL;
+    if (is_json && program__tell_error(node->program, &json)) {
+        program_child_abandon(&node->child);
+    }
+    if (crash != NULL) {
+        program_child_crashed(&node->child, crash);
+    } else if (is_json && sim_json_top(&json)->kind == SIM_JSON_OBJECT) {
+        take_object(
+            &(struct program_answer){node, input, &json, sim_json_top(&json)});
+    } else if (is_json) {
+        sim_json_refuse(&json, sim_json_top(&json), "not an object");
+    }
+    if (json.n_problems > 0) {
+        tell_invalid(&node->child, line, &json,
+                     is_json ? has_known_key(&json)
+                             : strncmp(line, "{\"", 2) == 0);
     }
     sim_json_close(&json, &problems);
-    bool good = problems.count == 0;
-    if (!good) {
-        const struct sim_scenario_problem *first = &problems.items[0];
-        snprintf(
-            node->child.problem, sizeof node->child.problem,
-            "the program gave an invalid answer: %s%s%s; it printed: %.100s",
-            first->pointer, first->pointer[0] == '\0' ? "" : ": ",
-            first->message, line);
-    }
     sim_scenario_problems_free(&problems);
-    return good;
+    return node->child.problem[0] == '\0';
 }

@@ -6,8 +6,11 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "sim/base/memory.h"
+#include "tools/cli/command.h"
+#include "tools/cli/terminal.h"
 #include "tools/cli/wall_clock.h"
 
 #define CHUNK_SIZE ((size_t)65536)
@@ -18,12 +21,22 @@
 /* How long a program that has closed its output may take to end. */
 #define END_MS 1000
 
-/* Of a program that prints each line by itself, the second comes later. */
-#define TWO_LINES "printed more than one line for one input: %.80s"
+/* After this time without an answer, a program may get a hint. */
+#define HINT_US UINT64_C(2000000)
 
-/* Notes what the program did. False. */
-__attribute__((format(printf, 2, 3))) static bool
-fail(struct program_child *child, const char *format, ...)
+#define FLUSH "it must end each answer with a newline, and flush its output"
+
+/* More than two runs of a usual cluster need. */
+#define MAX_RESTING 32u
+
+/* Processes between two lives. A copy of this process has no use for them. */
+static struct {
+    struct child processes[MAX_RESTING];
+    size_t count;
+    pid_t owner;
+} resting;
+
+bool program_child_fail(struct program_child *child, const char *format, ...)
 {
     va_list arguments;
     int size = snprintf(child->problem, sizeof child->problem, "the program ");
@@ -45,12 +58,10 @@ bool program_child_start(struct program_child *child, char *const *argv)
                                           .err = CHILD_PIPE,
                                           .own_group = true,
                                           .memory_bytes = CHILD_ALL_MEMORY};
-    *child = (struct program_child){.quiet = child->quiet,
-                                    .patience_s = child->patience_s,
-                                    .started = true};
+    child->started = true;
     return child_start(&child->process, &options) ||
-           fail(child, "%.100s could not be started: %s", argv[0],
-                strerror(child->process.end.code));
+           program_child_fail(child, "%.100s could not be started: %s", argv[0],
+                              strerror(child->process.end.code));
 }
 
 /* --- reading -------------------------------------------------------------- */
@@ -70,8 +81,13 @@ static bool tells_error(const char *line)
 static void end_line(struct program_child *child)
 {
     bool tells = tells_error(child->line);
+    char function[64];
+    if (sscanf(child->line, " File \"%*[^\"]\", line %*u, in %63s", function) ==
+        1) {
+        snprintf(child->place, sizeof child->place, "%.40s", function);
+    }
     if (child->n_line > 0 && (tells || !child->words_tell)) {
-        memcpy(child->words, child->line, sizeof child->words);
+        memcpy(child->words, child->line, sizeof child->words - 1);
         child->words_tell = tells;
     }
     child->n_line = 0;
@@ -116,6 +132,24 @@ static char *read_answer(struct program_child *child)
 
 /* --- what went wrong ------------------------------------------------------ */
 
+/* "KeyError in on_vote": the values in an error differ from run to run. */
+static void note_crash(struct program_child *child)
+{
+    const char *words = child->words + strspn(child->words, " \t");
+    size_t size = strcspn(words, ":0123456789'\"");
+    if (strncmp(words, "panic: ", 7) == 0) {
+        size = strcspn(words, "[0123456789'\"");
+    }
+    while (size > 0 && words[size - 1] == ' ') {
+        size--;
+    }
+    struct sim_text text =
+        sim_text_in(child->end.crash, sizeof child->end.crash);
+    sim_text_add(&text, "%.*s%s%s", (int)size, words,
+                 child->place[0] != '\0' ? " in " : "", child->place);
+    terminal_make_plain(child->end.crash, TERMINAL_ONE_LINE);
+}
+
 /* Its output is closed: how it ended. */
 static bool fail_by_end(struct program_child *child)
 {
@@ -136,8 +170,48 @@ static bool fail_by_end(struct program_child *child)
         child_add_signal(&how, end->code);
     }
     end_line(child);
-    return fail(child, "%s%s%s", words, child->words[0] == '\0' ? "" : ": ",
-                child->words);
+    if (child->words_tell) {
+        note_crash(child);
+    }
+    return program_child_fail(child, "%s%s%s", words,
+                              child->words[0] == '\0' ? "" : ": ",
+                              child->words);
+}
+
+bool program_child_give_up(struct program_child *child)
+{
+    child->end.is_silent = true;
+    return program_child_fail(child, "did not answer within %u s; " FLUSH,
+                              child->patience_s);
+}
+
+void program_child_crashed(struct program_child *child, const char *crash)
+{
+    struct sim_text text =
+        sim_text_in(child->end.crash, sizeof child->end.crash);
+    sim_text_put(&text, crash[0] != '\0' ? crash : "no reason given");
+    terminal_make_plain(child->end.crash, TERMINAL_ONE_LINE);
+    pass_on_errors(child);
+    program_child_fail(child, "crashed: %s", crash);
+}
+
+void program_child_abandon(struct program_child *child)
+{
+    program_child_end(child);
+    fflush(NULL);
+    _exit(EXIT_BAD_INPUT);
+}
+
+/* One that uses the processor is only slow. */
+static void hint(struct program_child *child)
+{
+    uint64_t cpu_us = child_cpu_us(&child->process);
+    struct pollfd polled = {child->process.out, POLLIN, 0};
+    if (poll(&polled, 1, (int)(HINT_US / 4000u)) == 0 &&
+        child_cpu_us(&child->process) == cpu_us) {
+        fputs("raftsim: the program has not answered yet; " FLUSH "\n", stderr);
+        child->hints = false;
+    }
 }
 
 /* --- a question ----------------------------------------------------------- */
@@ -148,21 +222,24 @@ static char *exchange(struct program_child *child, const char *text,
 {
     uint64_t until_us = wall_clock_us() + child->patience_s * UINT64_C(1000000);
     const struct child *process = &child->process;
+    uint64_t hint_us = wall_clock_us() + HINT_US;
     char *end = NULL;
-    size_t sent = 0;
+    size_t sent = size > 0 ? child_write(process, text, size, false) : 0;
     while (end == NULL) {
         uint64_t now_us = wall_clock_us();
         struct pollfd polled[] = {{sent < size ? process->in : -1, POLLOUT, 0},
                                   {process->out, POLLIN, 0},
                                   {process->err, POLLIN, 0}};
         if (now_us >= until_us) {
-            fail(child,
-                 "did not answer within %u s; it must end each answer with a "
-                 "newline, and flush its output",
-                 child->patience_s);
+            program_child_give_up(child);
             return NULL;
         }
-        poll(polled, 3, (int)((until_us - now_us) / 1000u) + 1);
+        if (child->hints && now_us >= hint_us) {
+            hint(child);
+        }
+        poll(polled, 3,
+             (int)((child->hints ? HINT_US / 4 : until_us - now_us) / 1000u) +
+                 1);
         if (polled[0].revents != 0) {
             sent += child_write(process, text + sent, size - sent, false);
         }
@@ -177,36 +254,40 @@ static char *exchange(struct program_child *child, const char *text,
             return NULL;
         }
         if (child->size > LINE_MAX_SIZE) {
-            fail(child, "printed a line of more than %zu MiB",
-                 LINE_MAX_SIZE >> 20);
+            program_child_fail(child, "printed a line of more than %zu MiB",
+                               LINE_MAX_SIZE >> 20);
             return NULL;
         }
     }
     return end;
 }
 
+/* A second line is found only now, whether it came with the first or later. So
+ * a stray line before an answer is always the one that is named. */
 bool program_child_ask(struct program_child *child, const char *text,
                        size_t size, char **line)
 {
     child->words_tell = false;
-    child->size = 0;
+    child->place[0] = '\0';
     read_answer(child);
-    if (child->size > 0) {
+    if (child->size > child->answered) {
+        char *stray = child->text + child->answered;
         child->text[child->size] = '\0';
-        return fail(child, TWO_LINES, child->text);
+        return program_child_fail(
+            child,
+            "printed more than one line for one input: %.*s; print anything "
+            "else to standard error",
+            (int)(strcspn(stray, "\n") < 80 ? strcspn(stray, "\n") : 80),
+            stray);
     }
+    child->size = child->answered = 0;
     char *end = exchange(child, text, size);
     if (end == NULL) {
         return false;
     }
     *end = '\0';
     *line = child->text;
-    if (end + 1 != child->text + child->size) {
-        child->text[child->size] = '\0';
-        /* One of them is an answer, perhaps. */
-        return fail(child, TWO_LINES,
-                    child->text[0] == '{' ? end + 1 : child->text);
-    }
+    child->answered = (size_t)(end + 1 - child->text);
     return true;
 }
 
@@ -217,5 +298,61 @@ void program_child_end(struct program_child *child)
         child_finish(&child->process, CHILD_STOPPED);
     }
     free(child->text);
-    *child = (struct program_child){.started = false};
+    *child = (struct program_child){.patience_s = child->patience_s,
+                                    .quiet = child->quiet};
+}
+
+/* --- between two lives ---------------------------------------------------- */
+
+static void own_resting(void)
+{
+    for (; resting.owner != getpid() && resting.count > 0; resting.count--) {
+        struct child *process = &resting.processes[resting.count - 1];
+        child_close(&process->in);
+        child_close(&process->out);
+        child_close(&process->err);
+    }
+    resting.owner = getpid();
+}
+
+void program_child_rest(struct program_child *child)
+{
+    static const char stop[] = "{\"input\":\"stop\"}\n";
+    own_resting();
+    if (child->started && child->size == child->answered &&
+        resting.count < MAX_RESTING) {
+        pass_on_errors(child);
+        child_write(&child->process, stop, sizeof stop - 1, true);
+        resting.processes[resting.count++] = child->process;
+        child->started = false;
+    }
+}
+
+/* The one that has rested longest has most likely answered. One that does
+ * anything else than that is not used again. */
+bool program_child_wake(struct program_child *child)
+{
+    own_resting();
+    while (resting.count > 0) {
+        child->process = resting.processes[0];
+        child->started = true;
+        memmove(resting.processes, resting.processes + 1,
+                --resting.count * sizeof *resting.processes);
+        char *end = exchange(child, "", 0);
+        if (end != NULL && end + 1 == child->text + child->size &&
+            strncmp(child->text, "{}", 2) == 0) {
+            child->size = 0;
+            return true;
+        }
+        program_child_end(child);
+    }
+    return false;
+}
+
+void program_child_end_resting(void)
+{
+    own_resting();
+    while (resting.count > 0) {
+        child_finish(&resting.processes[--resting.count], CHILD_STOPPED);
+    }
 }

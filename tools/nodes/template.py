@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """A Raft node for raftsim: elections and replication (paper, section 5).
 
-Each process is one node. README.md describes the lines that it reads and prints.
+A process is one node at a time. PROTOCOL.md describes the lines that it reads and prints.
 """
 import json
 import random
@@ -143,8 +143,16 @@ class Node:
         return int(self.log[index - 1]["term"]) if 0 < index <= len(self.log) else 0
 
 
-node = None
+encode = json.JSONEncoder(separators=(",", ":")).encode
 for line in sys.stdin:
     event = json.loads(line)
-    node = node or Node(event)
-    print(json.dumps(node.step(event), separators=(",", ":")), flush=True)
+    if event["input"] == "start" and "life" not in event:
+        answer: Json = {"declare": {"stays_alive": True}}
+    elif event["input"] == "stop":
+        answer = {}
+    else:
+        if event["input"] == "start":
+            node = Node(event)
+        answer = node.step(event)
+    sys.stdout.write(encode(answer) + "\n")
+    sys.stdout.flush()

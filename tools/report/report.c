@@ -204,7 +204,10 @@ static void print_reasons(FILE *out, const struct report *report)
     const struct sim_result *result = &report->outcome->result;
     unsigned width = terminal_width(out);
     if (result->verdict == SIM_VERDICT_CONTRACT) {
-        fputs("\n  The contract between node and simulator was broken:\n", out);
+        fputs(result->crash[0] != '\0'
+                  ? "\n  A node crashed:\n"
+                  : "\n  The contract between node and simulator was broken:\n",
+              out);
         terminal_wrap(out, result->contract, 4, width);
     }
     if (result->violated) {
@@ -314,9 +317,12 @@ static void print_verdict(FILE *out, const struct report *report)
         }
         break;
     case SIM_VERDICT_CONTRACT:
-        terminal_print(out, TERMINAL_BAD,
-                       "FAILED: the contract between node and simulator was "
-                       "broken");
+        terminal_print(
+            out, TERMINAL_BAD,
+            result->crash[0] != '\0'
+                ? "FAILED: the program crashed"
+                : "FAILED: the contract between node and simulator was "
+                  "broken");
         break;
     case SIM_VERDICT_STEP_LIMIT:
         terminal_print(out, TERMINAL_CAUTION,

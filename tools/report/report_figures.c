@@ -196,7 +196,8 @@ static const char *print_features(FILE *out, const char *before,
 static void print_lacks(FILE *out, const struct report *report)
 {
     uint32_t has = report->options->simulation.node_type->features;
-    uint32_t required = sim_scenario_asks(report->scenario) & ~has;
+    uint32_t required = sim_scenario_lacks(
+        report->scenario, report->options->simulation.node_type);
     uint32_t optional = sim_scenario_uses(report->scenario) & ~has;
     if ((required | optional) == 0) {
         return;

@@ -140,7 +140,9 @@ static void put_waits(struct sim_json_writer *json,
 static void put_lacks(struct sim_json_writer *json, const struct report *report)
 {
     uint32_t has = report->options->simulation.node_type->features;
-    features_put(json, "lacks", sim_scenario_asks(report->scenario) & ~has);
+    features_put(json, "lacks",
+                 sim_scenario_lacks(report->scenario,
+                                    report->options->simulation.node_type));
     features_put(json, "is_without",
                  sim_scenario_uses(report->scenario) & ~has);
 }

@@ -25,7 +25,9 @@ void report_problem(const struct report *report, char text[REPORT_PROBLEM_SIZE])
     } else if (report->differs) {
         snprintf(text, room, "not reproducible");
     } else if (result->verdict == SIM_VERDICT_CONTRACT) {
-        snprintf(text, room, "broke the contract: %s", result->contract);
+        snprintf(text, room, "%s%s",
+                 result->crash[0] != '\0' ? "" : "broke the contract: ",
+                 result->contract);
     } else if (result->verdict == SIM_VERDICT_STEP_LIMIT) {
         snprintf(text, room, "undecided, stopped by --max-steps");
     } else if (result->verdict == SIM_VERDICT_TIME_LIMIT) {

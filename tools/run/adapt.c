@@ -228,3 +228,92 @@ void adapt_make_portable(cJSON *scenario)
         cJSON_DeleteItemFromObjectCaseSensitive(network, "fifo");
     }
 }
+
+/* --- limits --------------------------------------------------------------- */
+
+/* The head of a loop over a value, or over the alternatives of its "one_of". */
+#define FOR_EACH_DRAW(each, item)                                              \
+    for (cJSON * (each) = first_draw(item); (each) != NULL;                    \
+         (each) = (each) == (item) ? NULL : (each)->next)
+
+static cJSON *first_draw(cJSON *item)
+{
+    cJSON *drawn = cJSON_IsObject(item) ? member(item, "one_of") : NULL;
+    return drawn != NULL ? drawn->child : item;
+}
+
+static void limit_rate(cJSON *scenario, cJSON *workload, uint64_t commands)
+{
+    cJSON *duration = member(scenario, "duration");
+    cJSON *rate = member(workload, "rate");
+    uint64_t longest_us = 1;
+    uint64_t value;
+    FOR_EACH_DRAW(each, duration)
+    {
+        if (cJSON_IsString(each) &&
+            sim_read_duration(each->valuestring, UINT64_MAX, &value) &&
+            value > longest_us) {
+            longest_us = value;
+        }
+    }
+    if (duration == NULL) {
+        longest_us = sim_key_find("duration")->usual;
+    }
+    uint64_t most = multiply(commands, (struct ratio){1000000000, longest_us},
+                             MAX_TIMES_IN_1000_S);
+    if (rate == NULL && sim_key_find("workload.rate")->usual > most) {
+        cJSON_AddStringToObject(workload, "rate", frequency_text(most).text);
+    }
+    FOR_EACH_DRAW(each, rate)
+    {
+        if (cJSON_IsString(each) && /* "max" is no frequency */
+            (!sim_read_frequency(each->valuestring, UINT64_MAX, &value) ||
+             value > most)) {
+            cJSON_SetValuestring(each, frequency_text(most).text);
+        }
+    }
+}
+
+static void limit_values(cJSON *workload, uint64_t most)
+{
+    cJSON *size = member(workload, "value_bytes");
+    uint64_t bytes;
+    FOR_EACH_DRAW(each, size)
+    {
+        if (cJSON_IsNumber(each) && each->valuedouble > (double)most) {
+            cJSON_SetNumberValue(each, (double)most);
+        } else if (cJSON_IsString(each) &&
+                   sim_read_size(each->valuestring, UINT64_MAX, &bytes) &&
+                   bytes > most) {
+            cJSON_SetValuestring(each, sim_words("%" PRIu64 "B", most).text);
+        }
+    }
+}
+
+void adapt_to_limits(cJSON *scenario, struct program_limits limits)
+{
+    cJSON *nodes = member(scenario, "nodes");
+    if (nodes == NULL && limits.min_nodes > sim_key_find("nodes")->usual) {
+        cJSON_AddNumberToObject(scenario, "nodes", (double)limits.min_nodes);
+    }
+    FOR_EACH_DRAW(each, nodes)
+    {
+        if (cJSON_IsNumber(each) &&
+            each->valuedouble < (double)limits.min_nodes) {
+            cJSON_SetNumberValue(each, (double)limits.min_nodes);
+        }
+    }
+    if (limits.max_commands == 0 && limits.max_value_bytes == 0) {
+        return;
+    }
+    cJSON *workloads = object_at(scenario, "workload");
+    FOR_EACH_DRAW(workload, workloads)
+    {
+        if (limits.max_commands > 0) {
+            limit_rate(scenario, workload, limits.max_commands);
+        }
+        if (limits.max_value_bytes > 0) {
+            limit_values(workload, limits.max_value_bytes);
+        }
+    }
+}

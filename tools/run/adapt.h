@@ -1,4 +1,4 @@
-/* A scenario, rewritten for an implementation that it was not written for. Both
+/* A scenario, rewritten for an implementation that it was not written for. All
  * changes go by the table of keys, and move no value to another place, so a
  * seed draws the same alternatives as before. */
 #ifndef TOOLS_ADAPT_H
@@ -6,6 +6,8 @@
 
 #include <cjson/cJSON.h>
 #include <stdint.h>
+
+#include "tools/load/program.h"
 
 /* The shortest election timeout of a scenario that names none. */
 uint64_t adapt_usual_timeout_us(void);
@@ -19,5 +21,9 @@ void adapt_scale(cJSON *scenario, uint64_t timeout_us);
 /* Leaves of a valid scenario what every correct Raft meets, whatever its speed
  * and its features: properties and promises. */
 void adapt_make_portable(cJSON *scenario);
+
+/* Makes its clusters no smaller, and its load no higher, than a program can
+ * bear. Doing that again changes nothing. */
+void adapt_to_limits(cJSON *scenario, struct program_limits limits);
 
 #endif

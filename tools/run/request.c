@@ -274,6 +274,7 @@ static char *adapt(const struct run_request *request, char *bytes, size_t *size)
     }
     if (request->portable) {
         adapt_make_portable(tree);
+        adapt_to_limits(tree, program_limits());
     }
     if (request->election_timeout_us > 0) {
         adapt_scale(tree, request->election_timeout_us);

@@ -168,11 +168,6 @@ static enum exit_code find_failure(struct shrinking *shrinking,
     if (scenario == NULL) {
         return EXIT_BAD_INPUT;
     }
-    enum exit_code code = choose_node(shrinking, NULL, path);
-    if (code != EXIT_AS_EXPECTED) {
-        sim_scenario_free(scenario);
-        return code;
-    }
     shrinking->seed = seed->given ? seed->value : scenario->seed;
     struct trial_result found;
     struct failure failure;
@@ -225,8 +220,12 @@ static enum exit_code read_input(struct shrinking *shrinking, const char *path)
     text.bytes = bytes;
     shrinking->file = input_name(path);
     if (!artifact_is_one(&text)) {
-        bytes = run_request_edit(&shrinking->request, bytes, &text.size);
-        code = find_failure(shrinking, path, bytes, text.size);
+        /* First, because a portable scenario depends on its node. */
+        code = choose_node(shrinking, NULL, path);
+        if (code == EXIT_AS_EXPECTED) {
+            bytes = run_request_edit(&shrinking->request, bytes, &text.size);
+            code = find_failure(shrinking, path, bytes, text.size);
+        }
     } else if (run_request_fits_failure(&shrinking->request, path)) {
         code = take_artifact(shrinking, path, &text);
     }

@@ -14,8 +14,8 @@
 #include "tools/cli/adapters.h"
 #include "tools/cli/command.h"
 #include "tools/cli/self.h"
+#include "tools/load/launch.h"
 #include "tools/load/node.h"
-#include "tools/load/program.h"
 #include "tools/process/child.h"
 
 /* No control takes longer, in time of a processor. */
@@ -25,7 +25,8 @@ static bool is_node(const char *word)
 {
     static const char end[] = ".so";
     size_t size = strlen(word);
-    if (node_is_builtin(word) || program_is_command(word)) {
+    enum launch_kind kind = launch_kind_of(word);
+    if (node_is_builtin(word) || (kind != LAUNCH_NONE && kind != LAUNCH_FILE)) {
         return true;
     }
     if (strchr(word, '/') != NULL) {

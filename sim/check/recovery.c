@@ -1,0 +1,112 @@
+/* Programs with data of their own (sim/node/program.h). Nobody sees what of it
+ * is durable, so the checker takes what they show for their disk. After a crash
+ * a node may show less, but not less than it has promised: in a message that
+ * can be read, by leading, or by a vote that a leader needed. That a majority
+ * keeps each committed entry is checked as for any disk. */
+#include <inttypes.h>
+
+#include "sim/check/internal.h"
+
+void checker__promise(struct sim_checker *checker, uint32_t id, uint64_t term,
+                      uint32_t vote)
+{
+    struct checker_node *node = &checker->nodes[id];
+    if (term > node->promised.term ||
+        (term == node->promised.term && vote != SIM_NONE)) {
+        node->promised = (struct sim_hard_state){term, vote};
+    }
+}
+
+void checker__promise_log(struct sim_checker *checker, uint32_t id,
+                          sim_tip entry)
+{
+    struct checker_node *node = &checker->nodes[id];
+    if (!sim_log_tree_contains(checker->tree, node->promised_log, entry)) {
+        node->promised_log = entry;
+    }
+}
+
+void checker__release_log(struct sim_checker *checker, uint32_t id, sim_tip tip)
+{
+    const struct sim_log_tree *tree = checker->tree;
+    sim_tip *log = &checker->nodes[id].promised_log;
+    *log =
+        sim_log_tree_ancestor(tree, tip, sim_log_tree_common(tree, tip, *log));
+}
+
+/* A later term takes the place of any vote. */
+static bool covers(const struct sim_checker *checker,
+                   struct sim_hard_state found, struct sim_hard_state wanted)
+{
+    return found.term > wanted.term ||
+           (found.term == wanted.term &&
+            (wanted.vote == SIM_NONE || found.vote == wanted.vote ||
+             checker->hides_vote));
+}
+
+/* Node `id` has forgotten the last vote that it showed, which may never have
+ * left it. If the others are too few to explain the election, it has. */
+static void withdraw_vote(struct sim_checker *checker, uint32_t id)
+{
+    struct checker_node *node = &checker->nodes[id];
+    struct sim_hard_state vote = node->vote;
+    struct checker_node *candidate = &checker->nodes[vote.vote];
+    const struct checker_election *election =
+        checker__election(checker, vote.term);
+    node->vote = node->promised;
+    if (candidate->votes_term != vote.term) {
+        return;
+    }
+    sim_set_add(&candidate->withdrawn, id);
+    if (election == NULL || election->node != vote.vote ||
+        checker->members_at_commit || checker->hides_vote) {
+        return;
+    }
+    struct sim_set votes = checker__votes(checker, vote.vote, vote.term);
+    const struct sim_configuration *members =
+        sim_memberships_of(checker->memberships, election->elected_tip);
+    votes = sim_set_without(&votes, &candidate->withdrawn);
+    if (members != NULL && !sim_configuration_is_quorum(members, &votes)) {
+        checker__promise(checker, id, vote.term, vote.vote);
+    }
+}
+
+static void judge(struct sim_checker *checker, uint32_t id, sim_tip tip,
+                  struct sim_hard_state found)
+{
+    const struct checker_node *node = &checker->nodes[id];
+    struct sim_hard_state promised = node->promised;
+    if (found.term < promised.term) {
+        checker__violate(checker, SIM_CHECK_TERM_FORGOTTEN, id, SIM_NONE,
+                         "node %" PRIu32 " restarted in term %" PRIu64
+                         ", but others had relied on it in term %" PRIu64 ".",
+                         id, found.term, promised.term);
+    } else if (!covers(checker, found, promised)) {
+        checker__violate(checker, SIM_CHECK_VOTE_FORGOTTEN, id, promised.vote,
+                         "node %" PRIu32 " restarted with %s, but it had given "
+                         "its vote in that term to node %" PRIu32 ".",
+                         id, checker__hard_state(found).text, promised.vote);
+    } else if (!sim_log_tree_contains(checker->tree, tip, node->promised_log)) {
+        checker__violate(checker, SIM_CHECK_ENTRIES_FORGOTTEN, id, SIM_NONE,
+                         "node %" PRIu32 " restarted without %s, which it had "
+                         "acknowledged: its log %s.",
+                         id, checker__entry(checker, node->promised_log).text,
+                         checker__end(checker, tip).text);
+    }
+}
+
+void sim_checker_recover(struct sim_checker *checker, uint32_t id, sim_tip tip,
+                         struct sim_hard_state found)
+{
+    struct checker_node *node = &checker->nodes[id];
+    if (checker->violated) {
+        return;
+    }
+    if (node->vote.vote != SIM_NONE && !covers(checker, found, node->vote)) {
+        withdraw_vote(checker, id);
+    }
+    checker->n_recoveries += node->promised.term > 0;
+    judge(checker, id, tip, found);
+    node->hard_state = (struct sim_hard_state){.term = 0};
+    node->had_snapshot = 0;
+}

@@ -1,0 +1,109 @@
+/* What the simulator knows of nodes that are programs, beyond sim/node.h. Their
+ * adapter is part of the command (tools/load/), so this is not installed and
+ * may change.
+ *
+ * Such a node may
+ *   - answer a PROPOSAL or a CHANGE with ACCEPTED at index 0: it has taken the
+ *     request, and does not know where. The client is answered when this node
+ *     applies the command, or REJECTS its tag in a later step;
+ *   - keep its own data on the simulated disk. Its WRITEs then only show what
+ *     is in its memory. They count as stored at once and are never reported;
+ *     WRITTEN reports a sync. A new life shows what it has recovered, and that
+ *     is held against what the node had promised (sim/check/recovery.c).
+ */
+#ifndef SIM_PROGRAM_H
+#define SIM_PROGRAM_H
+
+#include "sim/node.h"
+
+enum sim_storage {
+    SIM_STORAGE_LENT, /* its adapter stores what it shows, and waits for that */
+    /* Its own data, of which a crash leaves */
+    SIM_STORAGE_IMMEDIATE, /* everything; */
+    SIM_STORAGE_SYNCED,    /* what was synced, and a prefix of the rest; */
+    SIM_STORAGE_FILES,     /* the same with /disk/loses_unsynced, else all. */
+};
+
+enum sim_data_kind {
+    SIM_DATA_SET,
+    SIM_DATA_ADD, /* to the end of the bytes that the key has */
+    SIM_DATA_DELETE,
+};
+
+/* The bytes of a key, or a change of them. */
+struct sim_data {
+    const char *key;
+    const uint8_t *bytes;
+    size_t size;
+    enum sim_data_kind kind;
+    bool is_joined; /* to the next change: a crash leaves both or neither */
+};
+
+/* What a step did to a node's own data. */
+struct sim_data_changes {
+    const struct sim_data *items;
+    size_t count;
+    uint64_t sync; /* to be reported when all so far is durable; 0: none */
+};
+
+/* The logs of a run. None of them is let go while programs run. */
+struct sim_logs {
+    /* Entries 1 to `last.index` of the log that ends at `last`, valid for the
+     * run; to be freed. NULL if no node has such a log. */
+    struct sim_entry *(*read)(const struct sim_logs *logs,
+                              struct sim_position last);
+    const void *cluster;
+    uint32_t node; /* whose own log is searched first */
+};
+
+/* What a life begins with, beside the options and the image of create(). */
+struct sim_program_start {
+    uint64_t now_us;
+    uint32_t life; /* from 1 */
+    const struct sim_configuration *first_members;
+    const struct sim_node_options *usual; /* /raft without its exceptions */
+    uint64_t snapshot_every, snapshot_keep;
+    const struct sim_image *image;
+    const struct sim_data *data; /* its own, by key */
+    size_t n_data;
+    struct sim_logs logs;
+};
+
+#define SIM_CAUSE_SIZE 48u
+
+/* Why a step was SIM_NODE_REFUSED, as far as that tells failures apart. */
+struct sim_program_end {
+    char crash[SIM_CAUSE_SIZE]; /* "KeyError at raft.py:120"; or empty */
+    bool is_silent;             /* it did not answer in time */
+};
+
+struct sim_program {
+    enum sim_storage storage;
+    bool hides_vote; /* it is concluded from messages, where they can be read */
+    bool hides_log;  /* what it applies stands in for it */
+    bool takes_initial; /* it can be started from /initial */
+
+    /* Directly after create(). True if the node has recovered from its own
+     * data: `*found` is that, with all entries from index 1 on. */
+    bool (*begin)(struct sim_node *node, const struct sim_program_start *start,
+                  struct sim_image *found);
+    /* Of the last step; valid until the next. */
+    struct sim_data_changes (*changes)(const struct sim_node *node);
+    struct sim_program_end (*end)(const struct sim_node *node);
+};
+
+/* NULL if the type's nodes are not programs. */
+static inline const struct sim_program *
+sim_program_of(const struct sim_node_type *type)
+{
+    return type->size > offsetof(struct sim_node_type, program) ? type->program
+                                                                : NULL;
+}
+
+static inline bool sim_has_own_data(const struct sim_node_type *type)
+{
+    const struct sim_program *program = sim_program_of(type);
+    return program != NULL && program->storage != SIM_STORAGE_LENT;
+}
+
+#endif

@@ -1,0 +1,123 @@
+/* Machines whose nodes are programs (sim/node/program.h): what a life begins
+ * with, and data of their own. */
+#include "sim/base/memory.h"
+#include "sim/world/cluster_internal.h"
+#include "sim/world/store.h"
+
+/* --- a start -------------------------------------------------------------- */
+
+static struct sim_entry *read_log(const struct sim_logs *logs,
+                                  struct sim_position last)
+{
+    const struct sim_cluster *cluster = logs->cluster;
+    sim_tip tip = cluster__find_log(cluster, logs->node, last);
+    if (tip == SIM_NO_TIP) {
+        return NULL;
+    }
+    struct sim_entry *entries =
+        sim_calloc((size_t)last.index + 1, sizeof *entries);
+    for (uint64_t i = last.index; i > 0; i--) {
+        entries[i - 1] = sim_log_tree_entry(cluster->tree, tip);
+        tip = sim_log_tree_parent(cluster->tree, tip);
+    }
+    return entries;
+}
+
+/* The disk stands for what the program shows, so it becomes what was found. */
+static void take_recovery(struct sim_cluster *cluster, uint32_t node,
+                          const struct sim_image *found)
+{
+    sim_snapshot_number snapshot = SIM_NO_SNAPSHOT;
+    sim_tip tip = SIM_ROOT;
+    for (uint64_t i = 0; i < found->n_entries; i++) {
+        tip = sim_log_tree_append(cluster->tree, tip, &found->entries[i], NULL);
+        if (i + 1 == found->snapshot.position.index) {
+            snapshot = sim_archive_put(cluster->archive, tip, &found->snapshot);
+        }
+    }
+    sim_disk_preload(cluster->machines[node].disk, snapshot, tip,
+                     found->hard_state);
+    sim_archive_release(cluster->archive, snapshot);
+    observers__recovery(cluster, node, tip, found->hard_state);
+}
+
+bool cluster__begin_program(struct sim_cluster *cluster, uint32_t node,
+                            const struct sim_image *image)
+{
+    struct sim_machine *machine = &cluster->machines[node];
+    struct sim_program_start start = {
+        .now_us =
+            sim_clock_local_from_virtual(&machine->clock, cluster->now_us),
+        .life = machine->lives + 1,
+        .first_members = &cluster->initial,
+        .usual = &cluster->scenario->raft,
+        .snapshot_every = cluster->scenario->snapshots.every,
+        .snapshot_keep = cluster->scenario->snapshots.keep,
+        .image = image,
+        .logs = {read_log, cluster, node}};
+    struct sim_image found;
+    if (machine->store != NULL) {
+        start.data = sim_store_read(machine->store, &start.n_data);
+    }
+    if (!cluster->type->program->begin(machine->node, &start, &found)) {
+        return false;
+    }
+    take_recovery(cluster, node, &found);
+    return true;
+}
+
+/* --- data of its own ------------------------------------------------------ */
+
+static bool loses_unsynced(const struct sim_cluster *cluster)
+{
+    enum sim_storage storage = cluster->type->program->storage;
+    return storage == SIM_STORAGE_SYNCED ||
+           (storage == SIM_STORAGE_FILES && cluster->scenario->loses_unsynced);
+}
+
+static void note_stored(struct sim_cluster *cluster, uint32_t node)
+{
+    sim_tip tip = cluster->machines[node].tip;
+    cluster__note(
+        cluster, &(struct sim_happening){
+                     .kind = SIM_EVENT_STORED,
+                     .node = node,
+                     .index = sim_log_tree_position(cluster->tree, tip).index});
+}
+
+void cluster__take_data(struct sim_cluster *cluster,
+                        const struct sim_observation *seen)
+{
+    uint32_t node = seen->node;
+    struct sim_machine *machine = &cluster->machines[node];
+    struct sim_data_changes changes =
+        cluster->type->program->changes(machine->node);
+    uint64_t completes_us;
+    sim_store_change(machine->store, &changes);
+    if (!loses_unsynced(cluster) || seen->input->kind == SIM_INPUT_START) {
+        sim_store_sync(machine->store, UINT64_MAX);
+    }
+    if (changes.sync > 0 && sim_disk_sync(machine->disk, cluster->now_us,
+                                          changes.sync, &completes_us)) {
+        sim_event_queue_push(cluster->queue, completes_us, SIM_QUEUE_DISK, node,
+                             sim_disk_generation(machine->disk));
+    }
+    if (sim_observation_has(seen, SIM_OUTPUT_WRITE)) {
+        observers__disk(cluster, node);
+        if (!sim_disk_has_unfinished(machine->disk)) {
+            note_stored(cluster, node);
+        }
+    }
+}
+
+void cluster__walk_syncs(struct sim_cluster *cluster, uint32_t node)
+{
+    struct sim_machine *machine = &cluster->machines[node];
+    struct sim_disk_write write;
+    while (sim_disk_next_durable(machine->disk, &write)) {
+        cluster->writes++;
+        machine->durable_write_id = write.id;
+        sim_store_sync(machine->store, write.id);
+        note_stored(cluster, node);
+    }
+}

@@ -1,0 +1,396 @@
+#!/usr/bin/env python3
+"""A Raft that uses all of the protocol of programs: data of its own, late answers,
+snapshots, members, transfers, reads, and timeouts that are constants.
+
+Its arguments are the words of VARIANTS, which are correct, and of DEFECTS.
+"""
+import json
+import random
+import sys
+
+VARIANTS = {
+    "files", "immediate", "raftsim",  # its storage, in place of "synced"
+    "opaque",  # all messages are of the kind "other"
+    "no-role", "no-vote", "no-log",  # what it does not show
+    "initial",  # it takes initial logs
+}
+DEFECTS = {
+    "forgets-vote", "forgets-term", "acks-early", "never-syncs", "splits-snapshot",
+    "skips-entry", "restores-old", "commit-goes-back", "reads-at-once", "refuses-logged",
+    "changes-at-once",
+}
+ARGS = set(sys.argv[1:])
+assert ARGS <= VARIANTS | DEFECTS, ARGS - VARIANTS - DEFECTS
+STORAGE = min(ARGS & {"files", "immediate", "raftsim"} or {"synced"})
+ELECTION_US, HEARTBEAT_US, MOST_ENTRIES = (1_000_000, 2_000_000), 300_000, 40
+DECLARATION = {
+    "name": "complete",
+    "features": ["snapshots", "transfer", "reads"] + ["members"] * ("no-log" not in ARGS),
+    "assumes": ["late_messages"],
+    "shows": [what for what in ("role", "vote", "log") if "no-" + what not in ARGS]
+    + ["commit"] * ("no-log" not in ARGS),
+    "storage": STORAGE,
+    "takes_initial": "initial" in ARGS,
+    "election_timeout_us": ELECTION_US,
+    "min_nodes": 2,
+    "max_commands": 200,
+    "max_value_bytes": 64,
+    "stays_alive": True,
+}
+
+
+class Node:
+    def __init__(self, start):
+        self.id, self.random = start["node"], random.Random(start["seed"])
+        self.most = start["max_entries_per_message"]
+        self.role, self.leader, self.heard = "follower", 0, None
+        self.commit = self.applied = self.sync = self.synced = self.durable = 0
+        self.waiting, self.ends, self.queue, self.reads = [], {}, [], []
+        self.votes, self.next, self.match, self.acked = set(), {}, {}, {}
+        self.round, self.heir = 0, None
+        first = {"index": 0, "term": 0, "members": start["members"]}
+        data = start.get("data", {})
+        self.term, self.vote = data.get("state", [[start["term"], start["vote"]]])[0]
+        self.snapshot = data.get("snapshot", [start.get("snapshot", first)])[0]
+        self.log = start["log"]  # entry i is log[i - 1 - self.base]
+        for index, entries in data.get("log", []):
+            self.log[index - 1 - self.base:] = entries
+        if "forgets-vote" in ARGS:
+            self.vote = 0
+        if "forgets-term" in ARGS:
+            self.term, self.vote = self.term_at(self.last), 0
+        self.stored = None if start["life"] == 1 else (self.term, self.vote)
+
+    # --- the log and the disk
+
+    @property
+    def base(self):
+        return self.snapshot["index"]
+
+    @property
+    def last(self):
+        return self.base + len(self.log)
+
+    def term_at(self, index):
+        if index == self.base:
+            return self.snapshot["term"]
+        return self.log[index - 1 - self.base]["term"] if index <= self.last else None
+
+    def members_at(self, index):
+        for i in range(index, self.base, -1):
+            if "members" in self.log[i - 1 - self.base]:
+                return i, self.log[i - 1 - self.base]["members"]
+        return 0, self.snapshot["members"]
+
+    def find_members(self):
+        self.changed, self.members = self.members_at(self.last)
+        self.voters = self.members["voters"]
+        self.others = [n for n in self.voters + self.members["learners"] if n != self.id]
+
+    def write(self, index, entries):
+        self.log[index - 1 - self.base:] = entries
+        self.shown = min(self.shown, index)
+        self.durable = min(self.durable, index - 1)
+        self.ends = {sync: min(end, index - 1) for sync, end in self.ends.items()}
+        self.store.append({"key": "log", "add": [index, entries]})
+        self.find_members()
+
+    def save(self, snapshot):
+        index = snapshot["index"]
+        keeps = self.term_at(index) == snapshot["term"]
+        if keeps and self.shown <= self.last:
+            self.show_log()
+        self.log, self.snapshot = self.log[index - self.base:] if keeps else [], snapshot
+        self.answer["snapshot"] = {"index": index, "term": snapshot["term"]}
+        changes = [{"key": "log", "set": [index + 1, self.log[:]]},
+                   {"key": "snapshot", "set": snapshot}]
+        if "splits-snapshot" in ARGS:
+            self.store += [{"key": "log", "delete": True}] + changes[::-1]
+        else:
+            self.store.append(changes)
+        self.find_members()
+
+    def show_log(self):
+        self.answer["truncate"] = self.shown
+        self.answer["append"] = self.log[self.shown - 1 - self.base:]
+        self.shown = 2**62
+
+    def flush(self):
+        if self.stored != (self.term, self.vote):
+            self.stored = self.term, self.vote
+            self.store.insert(0, {"key": "state", "set": self.stored})
+        if self.store and STORAGE != "raftsim":
+            self.answer["store"] = self.answer.get("store", []) + self.store
+        if self.store and STORAGE in ("synced", "files") and "never-syncs" not in ARGS:
+            self.answer["sync"] = self.sync = self.sync + 1
+            self.ends[self.sync] = self.last
+        elif self.sync == self.synced:
+            self.durable = self.last
+        self.store = []
+
+    def on_synced(self, event):
+        self.synced = event["sync"]
+        self.durable = self.ends[self.synced]
+        self.ends = {sync: end for sync, end in self.ends.items() if sync > self.synced}
+
+    # --- a step
+
+    def step(self, event):
+        self.now, self.shown = event["now_us"], 2**62
+        self.answer, self.store, self.out = {"apply": [], "refused": []}, [], []
+        getattr(self, "on_" + event["input"])(event)
+        self.flush()
+        self.advance()
+        self.flush()
+        self.waiting += [(0 if "acks-early" in ARGS else self.sync, m) for m in self.out]
+        send = [m for sync, m in self.waiting if sync <= self.synced]
+        self.waiting = [(sync, m) for sync, m in self.waiting if sync > self.synced]
+        if "opaque" in ARGS:
+            send = [{"to": m["to"], "kind": "other", "label": m["kind"], "inner": m,
+                     "text": f"term {m['term']}"} for m in send]
+        if self.shown < 2**62:
+            self.show_log()
+        self.answer.update(term=self.term, vote=self.vote, send=send)
+        if "no-log" not in ARGS:
+            self.answer["commit"] = self.commit
+        if "no-role" not in ARGS:
+            self.answer["leads"] = self.role == "leader"
+        return self.answer
+
+    def send(self, to, kind, **more):
+        self.out.append({"to": to, "kind": kind, "term": self.term, **more})
+
+    def wait(self):
+        self.answer["deadline_us"] = self.now + self.random.uniform(*ELECTION_US)
+
+    def on_start(self, event):
+        self.find_members()
+        self.commit = self.applied = self.base
+        self.durable = self.last
+        if STORAGE != "raftsim":
+            self.answer["snapshot"] = {k: self.snapshot[k] for k in ("index", "term")}
+            self.answer["apply"].append({"restore": self.base})
+            self.shown = self.base + 1
+        if event["life"] == 1 and self.log:
+            self.write(1, self.log[:])
+        self.wait()
+
+    def on_timer(self, event):
+        if self.role == "leader":
+            self.heir = self.heir if self.heir and self.heir[1] > self.now else None
+            self.lead_with(self.queue)
+        else:
+            self.campaign()
+
+    def on_message(self, event):
+        m = event["message"].get("inner", event["message"])
+        is_served = self.role == "leader" or (
+            self.heard is not None and self.now < self.heard + ELECTION_US[0])
+        if m["kind"] == "vote_request" and is_served and not m["transfer"] and (
+                event["from"] not in self.voters):
+            return  # one that was removed (dissertation, 4.2.3)
+        if m["term"] > self.term:
+            self.follow(0)
+            self.term, self.vote = m["term"], 0
+        getattr(self, "on_" + m["kind"])(event["from"], m)
+
+    def follow(self, leader):
+        if self.role == "leader" or leader:
+            self.wait()
+        self.answer["refused"] += [{"id": waits[0]} for waits in self.queue + self.reads]
+        self.role, self.leader, self.heir = "follower", leader, None
+        self.queue, self.reads = [], []
+        self.heard = self.now if leader else None
+
+    # --- elections
+
+    def campaign(self, transfer=False):
+        self.wait()
+        if self.id not in self.voters and self.changed <= self.commit:
+            return
+        self.role, self.leader, self.votes = "candidate", 0, {self.id}
+        self.term, self.vote, self.heard = self.term + 1, self.id, None
+        for n in self.others:
+            self.send(n, "vote_request", last_term=self.term_at(self.last),
+                      last_index=self.last, transfer=transfer)
+
+    def on_vote_request(self, sender, m):
+        granted = (m["term"] == self.term and self.vote in (0, sender) and (
+            m["last_term"], m["last_index"]) >= (self.term_at(self.last), self.last))
+        if granted:
+            self.vote = sender
+            self.wait()
+        self.send(sender, "vote_response", granted=granted)
+
+    def on_vote_response(self, sender, m):
+        if m["term"] == self.term and m["granted"]:
+            self.votes.add(sender)
+
+    def on_timeout_now(self, sender, m):
+        if m["term"] == self.term:
+            self.campaign(transfer=True)
+
+    def majority(self, values, own):
+        values = sorted(own if n == self.id else values.get(n, 0) for n in self.voters)
+        return values[(len(values) - 1) // 2]
+
+    # --- a follower
+
+    def on_append_request(self, sender, m):
+        before, entries, granted, match = m["prev_index"], m["own"], False, 0
+        if m["term"] == self.term:
+            self.follow(sender)
+            granted = before < self.base or self.term_at(before) == m["prev_term"]
+            match = before + len(entries) if granted else min(self.last, before - 1)
+        if granted:
+            for i, entry in enumerate(entries, before + 1):
+                if i > self.base and self.term_at(i) != entry["term"]:
+                    self.write(i, entries[i - before - 1:])
+                    break
+            known = min(m["commit"], match)
+            self.commit = known if "commit-goes-back" in ARGS else max(self.commit, known)
+        self.send(sender, "append_response", granted=granted, match=match,
+                  round=m["round"] if m["term"] == self.term else 0)
+
+    def on_install_request(self, sender, m):
+        index = m["last_index"]
+        if m["term"] == self.term:
+            self.follow(sender)
+            if index > self.commit:
+                self.save(m["snapshot"])
+            if index > self.commit or "restores-old" in ARGS:
+                self.answer["apply"].append({"restore": index})
+                self.commit, self.applied = max(self.commit, index), index
+        self.send(sender, "install_response", granted=m["term"] == self.term,
+                  match=index, round=0)
+
+    # --- a leader
+
+    def lead_with(self, queue, own=None):
+        entries = [{"term": self.term, "command": command} for _, command in queue]
+        if entries or own is not None:
+            self.write(self.last + 1,
+                       entries + [{"term": self.term, **(own or {})}] * (own is not None))
+        if "refuses-logged" in ARGS:
+            self.answer["refused"] += [{"id": request} for request, _ in queue]
+        self.queue, self.round = [], self.round + 1
+        self.answer["deadline_us"] = self.now + HEARTBEAT_US
+        for n in self.others:
+            self.send_entries(n)
+
+    def send_entries(self, n):
+        before = self.next.setdefault(n, self.last + 1) - 1
+        if before < self.base:
+            return self.send(n, "install_request", last_index=self.base,
+                             last_term=self.snapshot["term"], snapshot=self.snapshot)
+        entries = self.log[before - self.base:][:self.most]
+        self.send(n, "append_request", prev_index=before, prev_term=self.term_at(before),
+                  entries=len(entries), own=entries, commit=self.commit, round=self.round)
+
+    def on_append_response(self, sender, m):
+        if self.role != "leader" or m["term"] < self.term:
+            return
+        self.acked[sender] = max(self.acked.get(sender, 0), m["round"])
+        match = self.match.get(sender, 0)
+        if m["granted"] and m["match"] > match:
+            self.match[sender] = m["match"]
+        elif m["granted"] or not match <= m["match"] < self.next[sender] - 1:
+            return
+        self.next[sender] = m["match"] + 1
+        if m["match"] < self.last:
+            self.send_entries(sender)
+
+    on_install_response = on_append_response
+
+    def advance(self):
+        if self.role == "candidate" and self.synced == self.sync and self.majority(
+                dict.fromkeys(self.votes, 1), 1):
+            self.role, self.leader = "leader", self.id
+            self.next = dict.fromkeys(self.others, self.last + 1)
+            self.match, self.acked = {}, {}
+            self.lead_with([], {})
+            self.flush()
+        if self.role == "leader":
+            index = self.majority(self.match, self.durable)
+            if index > self.commit and self.term_at(index) == self.term:
+                self.commit = index
+        self.apply()
+        if self.role == "leader":
+            self.serve()
+
+    def apply(self):
+        for index in range(self.applied + 1, self.commit + 1):
+            entry = self.log[index - 1 - self.base]
+            if "command" in entry and not ("skips-entry" in ARGS and index == 5):
+                self.answer["apply"].append({"index": index, "command": entry["command"]})
+            elif index == self.commit:
+                self.answer["apply"].append({"index": index})
+            self.applied = index
+        if self.applied > self.base + MOST_ENTRIES:
+            self.on_snapshot({"index": self.applied})
+
+    def serve(self):
+        if self.reads and self.term_at(self.commit) == self.term:
+            sure = self.majority(self.acked, self.round)
+            self.answer["ready"] = [read for read, round in self.reads if round <= sure]
+            self.reads = [read for read in self.reads if read[1] > sure]
+        if self.heir and self.match.get(self.heir[0]) == self.last and not self.heir[2]:
+            self.send(self.heir[0], "timeout_now")
+            self.heir[2] = True
+        if self.id not in self.voters and self.commit >= self.changed:
+            self.follow(0)
+
+    # --- requests
+
+    def takes(self, is_possible=True, is_time=True):
+        if self.role != "leader":
+            self.answer["rejected"] = self.leader
+        elif not is_possible or not is_time:
+            self.answer["rejected"] = "later" if is_possible else "never"
+        return "rejected" not in self.answer
+
+    def on_command(self, event):
+        if self.takes(is_time=not self.heir):  # it is logged by the next timer
+            self.answer.update(accepted=True, deadline_us=self.now)
+            self.queue.append((event["id"], event["command"]))
+
+    def on_read(self, event):
+        if self.takes() and "reads-at-once" in ARGS:
+            self.answer["ready"] = [event["id"]]
+        elif self.takes():
+            self.lead_with(self.queue)
+            self.reads.append((event["id"], self.round))
+
+    def on_change(self, event):
+        is_time = self.changed <= self.commit and self.term_at(self.commit) == self.term
+        if self.takes(is_time=is_time or "changes-at-once" in ARGS):
+            self.answer["accepted"] = True
+            self.lead_with(self.queue, {"members": event["members"]})
+
+    def on_transfer(self, event):
+        voters = [n for n in self.voters if n != self.id]
+        to = event["to"] or max(voters, key=lambda n: self.match.get(n, 0), default=0)
+        if self.takes(is_possible=to in voters):
+            self.answer["accepted"] = True
+            self.heir = [to, self.now + ELECTION_US[0], False]
+
+    def on_snapshot(self, event):
+        index = event["index"]
+        if index > self.base:
+            self.save({"index": index, "term": self.term_at(index),
+                       "members": self.members_at(index)[1]})
+
+
+encode = json.JSONEncoder(separators=(",", ":")).encode
+for line in sys.stdin:
+    event = json.loads(line)
+    if event["input"] == "start" and "life" not in event:
+        answer = {"declare": DECLARATION}
+    elif event["input"] == "stop":
+        answer = {}
+    else:
+        if event["input"] == "start":
+            node = Node(event)
+        answer = node.step(event)
+    sys.stdout.write(encode(answer) + "\n")
+    sys.stdout.flush()

@@ -1,0 +1,266 @@
+/* What a program says of itself, in its answer to the first question. */
+#include <stdio.h>
+#include <string.h>
+
+#include "sim/base/problems.h"
+#include "sim/node/node_type.h"
+#include "sim/scenario/scenario.h"
+#include "tools/load/program_internal.h"
+
+#define MAX_TIMEOUT_US INT64_C(3600000000)
+#define MAX_MIN_NODES 9u
+
+const struct help_line program_declaration_keys[] = {
+    {"name", "For reports: up to 32 letters, digits, '-' and '.'."},
+    {"features",
+     "A list of what it has: pre_vote, check_quorum, snapshots, members, "
+     "joint, "
+     "transfer, reads, leases. It gets only the inputs of these, and 'raftsim "
+     "test' runs only their topics."},
+    {"assumes",
+     "A list of what it takes for granted. fifo: messages keep their order and "
+     "never come twice. ticks: a deadline need not be an election timeout. "
+     "late_messages: one answer may hold several events. first_entry: the "
+     "first members are in entry 1 of term 1. members_at_commit: members "
+     "change when their entry is committed. heartbeats_apart: heartbeats name "
+     "no previous entry."},
+    {"promises",
+     "A list of settings of start that it obeys, and is held to: timeouts, "
+     "message_limits, catch_up. With follower_reads, every member serves "
+     "reads."},
+    {"shows", "A list of what its answers show: role, vote, log, commit. The "
+              "default is the first three. A property that needs more is not "
+              "evaluated."},
+    {"storage",
+     "raftsim (default): raftsim stores what it shows. Otherwise it stores "
+     "data "
+     "of its own, of which a crash leaves everything (immediate), what was "
+     "synced and a prefix of the rest (synced), or everything unless the "
+     "scenario has /disk/loses_unsynced (files)."},
+    {"takes_initial",
+     "true: although it has data of its own, its first life can begin with the "
+     "term, vote and log of start. Otherwise it lacks initial_logs."},
+    {"election_timeout_us",
+     "[shortest, longest], if these are constants of its code. Its clock then "
+     "runs so much faster that they fit the scenario."},
+    {"min_nodes", "Portable runs, such as those of 'raftsim test', have at "
+                  "least so many nodes."},
+    {"max_commands", "Portable runs send at most about so many commands."},
+    {"max_value_bytes", "Portable runs have no larger values."},
+    {"stays_alive", "true: a life ends with the input stop, and the process is "
+                    "used again for any node of any run."},
+    {NULL, NULL},
+};
+
+struct flag {
+    const char *word; /* NULL: the end */
+    uint32_t bit;
+};
+
+#define MAX_FLAGS 12u
+
+static const struct flag features[] = {
+    {"pre_vote", SIM_FEATURE_PRE_VOTE},
+    {"check_quorum", SIM_FEATURE_CHECK_QUORUM},
+    {"snapshots", SIM_FEATURE_SNAPSHOTS},
+    {"members", SIM_FEATURE_MEMBERS},
+    {"joint", SIM_FEATURE_JOINT},
+    {"transfer", SIM_FEATURE_TRANSFER},
+    {"reads", SIM_FEATURE_READS},
+    {"leases", SIM_FEATURE_LEASES},
+    {NULL, 0},
+};
+
+static const struct flag assumptions[] = {
+    {"fifo", SIM_ASSUMES_FIFO},
+    {"ticks", SIM_ASSUMES_TICKS},
+    {"late_messages", SIM_ASSUMES_LATE_MESSAGES},
+    {"first_entry", SIM_ASSUMES_FIRST_ENTRY},
+    {"members_at_commit", SIM_ASSUMES_MEMBERS_AT_COMMIT},
+    {"heartbeats_apart", SIM_ASSUMES_HEARTBEATS_APART},
+    {NULL, 0},
+};
+
+static const struct flag promises[] = {
+    {"timeouts", SIM_PROMISES_TIMEOUTS},
+    {"message_limits", SIM_PROMISES_MESSAGE_LIMITS},
+    {"catch_up", SIM_PROMISES_CATCH_UP},
+    {"follower_reads", SIM_PROMISES_FOLLOWER_READS},
+    {NULL, 0},
+};
+
+enum { SHOWS_ROLE = 1, SHOWS_VOTE = 2, SHOWS_LOG = 4, SHOWS_COMMIT = 8 };
+
+static const struct flag shown[] = {
+    {"role", SHOWS_ROLE},
+    {"vote", SHOWS_VOTE},
+    {"log", SHOWS_LOG},
+    {"commit", SHOWS_COMMIT},
+    {NULL, 0},
+};
+
+static uint32_t read_flags(struct sim_json *json,
+                           const struct sim_json_value *object,
+                           const char *name, const struct flag *flags)
+{
+    const char *words[MAX_FLAGS];
+    size_t n = 0;
+    uint32_t sum = 0;
+    for (; flags[n].word != NULL; n++) {
+        words[n] = flags[n].word;
+    }
+    PROGRAM_FOR_EACH(item, json, object, name)
+    {
+        sum |= flags[program__word(json, item, words, n)].bit;
+    }
+    return sum;
+}
+
+static bool is_true(struct sim_json *json, const struct sim_json_value *object,
+                    const char *name)
+{
+    return program__member(json, object, name) != NULL &&
+           program__boolean(json, object, name);
+}
+
+static void take_shown(struct program *program, struct sim_json *json,
+                       const struct sim_json_value *object)
+{
+    const struct sim_json_value *list = program__member(json, object, "shows");
+    if (list == NULL) {
+        return;
+    }
+    uint32_t shows = read_flags(json, object, "shows", shown);
+    program->type.shows =
+        ((shows & SHOWS_ROLE) != 0 ? SIM_SHOWS_ROLE : 0u) |
+        ((shows & SHOWS_COMMIT) != 0 ? SIM_SHOWS_COMMIT_INDEX : 0u);
+    program->traits.hides_vote = (shows & SHOWS_VOTE) == 0;
+    program->traits.hides_log = (shows & SHOWS_LOG) == 0;
+    if (!program->traits.hides_log) {
+        return;
+    }
+    /* Messages are about a log, which nobody could hold them against. */
+    program->type.classify = program__classify_nothing;
+    program->traits.takes_initial = false;
+    if (program->traits.storage == SIM_STORAGE_LENT || shows & SHOWS_COMMIT ||
+        (shows & SHOWS_ROLE) == 0 ||
+        (program->type.features & SIM_FEATURE_MEMBERS) != 0) {
+        sim_json_refuse(
+            json, list,
+            "without \"log\", a program needs \"role\" and its own "
+            "\"storage\", and cannot have \"commit\" or \"members\"");
+    }
+}
+
+static void take_storage(struct program *program, struct sim_json *json,
+                         const struct sim_json_value *object)
+{
+    static const char *const words[] = {[SIM_STORAGE_LENT] = "raftsim",
+                                        [SIM_STORAGE_IMMEDIATE] = "immediate",
+                                        [SIM_STORAGE_SYNCED] = "synced",
+                                        [SIM_STORAGE_FILES] = "files"};
+    const struct sim_json_value *word =
+        program__member(json, object, "storage");
+    if (word != NULL) {
+        program->traits.storage = (enum sim_storage)program__word(
+            json, word, words, sizeof words / sizeof *words);
+    }
+    program->traits.takes_initial = is_true(json, object, "takes_initial") ||
+                                    program->traits.storage == SIM_STORAGE_LENT;
+}
+
+static void take_timeouts(struct program *program, struct sim_json *json,
+                          const struct sim_json_value *object)
+{
+    const struct sim_json_value *list =
+        program__member(json, object, "election_timeout_us");
+    int64_t least = 0;
+    int64_t most = 0;
+    if (list == NULL) {
+        return;
+    }
+    if (list->kind != SIM_JSON_LIST || list->n_values != 2 ||
+        !sim_json_integer(sim_json_first(json, list), &least) ||
+        !sim_json_integer(sim_json_next(json, sim_json_first(json, list)),
+                          &most) ||
+        least < 1000 || most < least || most > MAX_TIMEOUT_US) {
+        sim_json_unfit(json, list, "a range of timeouts",
+                       "write [shortest, longest] in whole microseconds, from "
+                       "a millisecond to an hour");
+    }
+    program->timeouts_us = (uint64_t)(least + most);
+    program->type.promises &= ~(uint32_t)SIM_PROMISES_TIMEOUTS;
+}
+
+static void take_name(struct program *program, struct sim_json *json,
+                      const struct sim_json_value *object)
+{
+    const struct sim_json_value *name = program__member(json, object, "name");
+    char problem[SIM_NODE_TYPE_PROBLEM_SIZE];
+    if (name == NULL) {
+        return;
+    }
+    struct sim_node_type named = program->type;
+    named.name = sim_json_string(name);
+    if (sim_node_type_check(&named, problem)) {
+        snprintf(program->name, sizeof program->name, "%s", named.name);
+    } else {
+        sim_json_refuse(json, name, "%s", problem);
+    }
+}
+
+static void take_object(struct program *program, struct sim_json *json,
+                        const struct sim_json_value *object)
+{
+    struct sim_node_type *type = &program->type;
+    program__refuse_unknown(json, object, program_declaration_keys);
+    program->declares = true;
+    program->stays_alive = is_true(json, object, "stays_alive");
+    program->limits = (struct program_limits){
+        program__number_or(json, object, "min_nodes", 0),
+        program__number_or(json, object, "max_commands", 0),
+        program__number_or(json, object, "max_value_bytes", 0)};
+    if (program->limits.min_nodes > MAX_MIN_NODES) {
+        sim_json_refuse(json, program__member(json, object, "min_nodes"),
+                        "at most %u", MAX_MIN_NODES);
+    }
+    type->features = read_flags(json, object, "features", features);
+    type->assumes = read_flags(json, object, "assumes", assumptions);
+    type->promises = read_flags(json, object, "promises", promises);
+    if ((type->features & SIM_FEATURE_MEMBERS) != 0 ||
+        (type->assumes & SIM_ASSUMES_FIRST_ENTRY) != 0) {
+        type->bootstrap = program__write_members;
+    }
+    take_storage(program, json, object);
+    take_shown(program, json, object);
+    take_timeouts(program, json, object);
+    take_name(program, json, object);
+}
+
+bool program__take_declaration(struct program *program, const char *line)
+{
+    struct sim_scenario_problems problems;
+    struct sim_json json;
+    bool is_json = sim_json_open_foreign(&json, line, strlen(line));
+    const struct sim_json_value *top = is_json ? sim_json_top(&json) : NULL;
+    const struct sim_json_value *object =
+        is_json ? program__member(&json, top, "declare") : NULL;
+    bool good = !is_json || !program__tell_error(program, &json);
+    if (object != NULL && object->kind != SIM_JSON_OBJECT) {
+        sim_json_unfit(&json, object, "a declaration",
+                       "write an object in { }");
+    } else if (object != NULL) {
+        take_object(program, &json, object);
+    }
+    if (is_json && program__member(&json, top, "commit") != NULL) {
+        program->type.shows |= SIM_SHOWS_COMMIT_INDEX;
+    }
+    sim_json_close(&json, &problems);
+    for (size_t i = 0; is_json && i < problems.count; i++) {
+        fprintf(stderr, "raftsim: --node '%s': %s: %s\n", program->word,
+                problems.items[i].pointer, problems.items[i].message);
+        good = false;
+    }
+    sim_scenario_problems_free(&problems);
+    return good;
+}

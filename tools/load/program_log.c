@@ -1,0 +1,464 @@
+/* A program's log, its snapshots, and what it applies.
+ *
+ * The adapter keeps the whole log, also what a snapshot covers. So a program
+ * need not repeat the term of what it applies, and its snapshots need no
+ * content that raftsim understands: image and members are computed from that
+ * log. */
+#include <inttypes.h>
+#include <string.h>
+
+#include "sim/base/memory.h"
+#include "sim/base/text.h"
+#include "tools/load/program_internal.h"
+
+/* --- the copy ------------------------------------------------------------- */
+
+static void cut(struct program_log *log, uint64_t n_entries)
+{
+    while (log->n_entries > n_entries) {
+        free((void *)log->entries[--log->n_entries].data);
+    }
+    if (log->machine_index > n_entries) {
+        log->machine_index = UINT64_MAX;
+    }
+}
+
+static void add(struct program_log *log, const struct sim_entry *entry)
+{
+    log->entries = sim_grow(log->entries, &log->capacity, log->n_entries + 1,
+                            sizeof *log->entries);
+    log->entries[log->n_entries] = *entry;
+    log->entries[log->n_entries++].data =
+        sim_answers_copy(entry->data, entry->size);
+}
+
+static struct sim_position position_of(const struct program_log *log,
+                                       uint64_t index)
+{
+    return (struct sim_position){index > 0 ? log->entries[index - 1].term : 0,
+                                 index};
+}
+
+/* The log becomes the one that ends there, if any node has it. */
+static bool replace(struct program_node *node, struct sim_position last)
+{
+    struct sim_entry *entries = node->logs.read(&node->logs, last);
+    if (entries == NULL) {
+        return false;
+    }
+    cut(&node->log, 0);
+    for (uint64_t i = 0; i < last.index; i++) {
+        add(&node->log, &entries[i]);
+    }
+    free(entries);
+    return true;
+}
+
+void program__free_log(struct program_node *node)
+{
+    cut(&node->log, 0);
+    free(node->log.entries);
+    free(node->log.data);
+    if (node->log.machine != NULL) {
+        node->options.state_machine->destroy(node->log.machine);
+    }
+}
+
+/* --- snapshots ------------------------------------------------------------ */
+
+/* The state after the entry at `index`; its bytes belong to the answers. */
+static const uint8_t *image_at(struct program_node *node, uint64_t index,
+                               size_t *size)
+{
+    const struct sim_state_machine_functions *use = node->options.state_machine;
+    struct program_log *log = &node->log;
+    if (log->machine != NULL && log->machine_index > index) {
+        use->destroy(log->machine);
+        log->machine = NULL;
+    }
+    if (log->machine == NULL) {
+        log->machine = use->create();
+        log->machine_index = 0;
+    }
+    for (; log->machine_index < index; log->machine_index++) {
+        use->apply(log->machine, log->machine_index + 1,
+                   &log->entries[log->machine_index]);
+    }
+    *size = use->image_size(log->machine);
+    uint8_t *image = sim_answers_own(&node->answers, sim_calloc(*size + 1, 1));
+    use->image(log->machine, image);
+    return image;
+}
+
+static struct sim_snapshot make_snapshot(struct program_node *node)
+{
+    const struct program_log *log = &node->log;
+    struct sim_snapshot snapshot = {.position = log->snapshot};
+    size_t size = log->data != NULL ? strlen(log->data) : 0;
+    uint8_t *meta = sim_answers_own(&node->answers,
+                                    sim_calloc(PROGRAM_MEMBERS_SIZE + size, 1));
+    uint64_t i = log->snapshot.index;
+    while (i > 0 && log->entries[i - 1].kind != SIM_ENTRY_CONFIGURATION) {
+        i--;
+    }
+    if (i > 0) {
+        memcpy(meta, log->entries[i - 1].data, PROGRAM_MEMBERS_SIZE);
+    } else {
+        program__write_members(&node->first_members, meta);
+    }
+    if (size > 0) {
+        memcpy(meta + PROGRAM_MEMBERS_SIZE, log->data, size);
+    }
+    snapshot.meta = meta;
+    snapshot.meta_size = PROGRAM_MEMBERS_SIZE + size;
+    snapshot.image = image_at(node, log->snapshot.index, &snapshot.image_size);
+    return snapshot;
+}
+
+/* A snapshot of entries that the log has is written once the simulator has seen
+ * them, and has been told that they are applied. */
+static void write_snapshot(struct program_node *node)
+{
+    struct program_log *log = &node->log;
+    const struct sim_answers *answers = &node->answers;
+    uint64_t index = log->snapshot.index;
+    if (!log->is_unwritten ||
+        (answers->has_write && index > answers->end - answers->n_written) ||
+        (answers->waits && index > answers->told && index <= log->applied)) {
+        return;
+    }
+    struct sim_snapshot snapshot = make_snapshot(node);
+    sim_answers_snapshot(&node->answers, &snapshot, log->keep_from);
+    log->is_unwritten = false;
+}
+
+static void take_snapshot(const struct program_answer *answer,
+                          const struct sim_json_value *value,
+                          struct sim_position position)
+{
+    struct program_node *node = answer->node;
+    struct program_log *log = &node->log;
+    struct sim_json *json = answer->json;
+    const struct sim_json_value *data = program__member(json, value, "data");
+    uint64_t keep_from =
+        program__number_or(json, value, "keep_from", UINT64_MAX);
+    bool is_in_log = position.index <= log->n_entries &&
+                     position_of(log, position.index).term == position.term;
+    if (sim_position_compare(position, log->snapshot) == 0) {
+        return;
+    }
+    if (!is_in_log && !replace(node, position)) {
+        sim_json_refuse(json, value,
+                        "no node has entry %" PRIu64 " of term %" PRIu64,
+                        position.index, position.term);
+        return;
+    }
+    free(log->data);
+    log->data = data == NULL
+                    ? NULL
+                    : sim_format("%.*s", (int)(data->end - data->begin),
+                                 json->text + data->begin);
+    log->snapshot = position;
+    log->keep_from = keep_from > position.index ? position.index + 1
+                     : keep_from > 0            ? keep_from
+                                                : 1;
+    log->is_installed = !is_in_log || answer->input->kind == SIM_INPUT_START;
+    log->is_unwritten = is_in_log;
+    if (!is_in_log) {
+        struct sim_snapshot snapshot = make_snapshot(node);
+        sim_answers_snapshot(&node->answers, &snapshot, 0);
+    }
+}
+
+/* --- entries -------------------------------------------------------------- */
+
+static void append(struct program_node *node, const struct sim_entry *entry)
+{
+    sim_answers_append(&node->answers, entry);
+    add(&node->log, entry);
+}
+
+/* What the snapshot covers stays as it is. */
+static void take_entries(const struct program_answer *answer)
+{
+    struct program_node *node = answer->node;
+    struct program_log *log = &node->log;
+    struct sim_json *json = answer->json;
+    const struct sim_json_value *from =
+        program__member(json, answer->top, "truncate");
+    uint64_t index = log->n_entries + 1;
+    if (from != NULL) {
+        index = program__number(json, answer->top, "truncate");
+    }
+    if (index == 0) {
+        sim_json_refuse(json, from, "the first entry has the index 1");
+        return;
+    }
+    if (index > log->n_entries + 1 && node->program->declares) {
+        sim_json_refuse(json, from, "the log ends at %zu", log->n_entries);
+        return;
+    }
+    if (from != NULL) {
+        uint64_t kept =
+            index > log->snapshot.index ? index - 1 : log->snapshot.index;
+        sim_answers_truncate(&node->answers, kept + 1);
+        cut(log, kept);
+    }
+    PROGRAM_FOR_EACH(item, json, answer->top, "append")
+    {
+        struct sim_entry entry = program__entry(answer, item);
+        entry.term = program__number(json, item, "term");
+        if (index++ > log->snapshot.index) {
+            append(node, &entry);
+        }
+    }
+}
+
+void program__take_log(const struct program_answer *answer)
+{
+    struct program_node *node = answer->node;
+    struct sim_json *json = answer->json;
+    const struct sim_json_value *top = answer->top;
+    const struct sim_json_value *snapshot =
+        program__member(json, top, "snapshot");
+    bool hides_log = node->program->traits.hides_log;
+    if (snapshot == NULL) {
+        if (!hides_log) {
+            take_entries(answer);
+        }
+        return;
+    }
+    struct sim_position position = {
+        hides_log ? 0 : program__number(json, snapshot, "term"),
+        program__number(json, snapshot, "index")};
+    uint64_t from = program__number_or(json, top, "truncate", UINT64_MAX);
+    if (from == UINT64_MAX && program__first(json, top, "append") != NULL) {
+        sim_json_refuse(json, top,
+                        "with \"snapshot\", \"append\" needs \"truncate\": the "
+                        "index of its first entry");
+    }
+    /* It may have logged, applied and compacted entries within the one step. */
+    bool entries_first =
+        from <= position.index && from <= node->log.n_entries + 1;
+    if (entries_first && !hides_log) {
+        take_entries(answer);
+    }
+    take_snapshot(answer, snapshot, position);
+    if (!entries_first && !hides_log) {
+        take_entries(answer);
+    }
+}
+
+/* --- the state machine ---------------------------------------------------- */
+
+static void disorder(struct program_log *log, uint64_t index, bool is_restore)
+{
+    if (!log->is_disordered) {
+        log->is_disordered = true;
+        log->is_wrong_restore = is_restore;
+        log->wrong_index = index;
+    }
+}
+
+static void apply(struct program_node *node, const struct sim_entry *entry)
+{
+    if (node->program->traits.hides_log &&
+        node->log.applied == node->log.n_entries) {
+        append(node, entry);
+    }
+    sim_answers_apply(&node->answers, entry);
+    node->log.applied++;
+}
+
+static void restore(struct program_node *node, uint64_t index)
+{
+    struct program_log *log = &node->log;
+    size_t size;
+    log->restore = 0;
+    if (index < log->applied || index > log->n_entries) {
+        disorder(log, index, true);
+    } else if (index > log->applied && !log->is_disordered) {
+        const uint8_t *image = image_at(node, index, &size);
+        sim_answers_restore(&node->answers, position_of(log, index), image,
+                            size);
+        log->applied = log->restored = index;
+    }
+}
+
+/* Without a log, each that is skipped counts as an entry of the node's own. */
+#define MAX_SKIPPED 1000u
+
+/* Applies the entries before `index` that are no commands. */
+static void skip_to(struct program_node *node, uint64_t index)
+{
+    struct program_log *log = &node->log;
+    while (log->applied + 1 < index) {
+        if (log->applied < log->n_entries &&
+            log->entries[log->applied].kind != SIM_ENTRY_COMMAND) {
+            apply(node, &log->entries[log->applied]);
+        } else if (log->applied >= log->n_entries &&
+                   node->program->traits.hides_log &&
+                   index - log->applied < MAX_SKIPPED) {
+            apply(node, &(struct sim_entry){.kind = SIM_ENTRY_INTERNAL});
+        } else {
+            return;
+        }
+    }
+}
+
+static void take_entry(const struct program_answer *answer,
+                       const struct sim_json_value *item)
+{
+    struct program_node *node = answer->node;
+    struct program_log *log = &node->log;
+    struct sim_json *json = answer->json;
+    if (log->restore > 0) {
+        restore(node, log->restore);
+    }
+    struct sim_entry entry = program__entry(answer, item);
+    uint64_t index = log->applied + 1;
+    /* An entry of the first protocol may have an "index" of any meaning. */
+    if (node->program->declares ||
+        program__member(json, item, "term") == NULL) {
+        index = program__number_or(json, item, "index", index);
+    }
+    skip_to(node, index);
+    if (index != log->applied + 1 || log->is_disordered) {
+        disorder(log, index, false);
+        return;
+    }
+    bool is_logged = index <= log->n_entries;
+    if (is_logged && entry.kind == SIM_ENTRY_INTERNAL &&
+        log->entries[index - 1].kind == SIM_ENTRY_CONFIGURATION) {
+        entry = log->entries[index - 1];
+    }
+    entry.term =
+        node->program->traits.hides_log
+            ? 0
+            : program__number_or(json, item, "term",
+                                 is_logged ? log->entries[index - 1].term
+                                           : node->hard_state.term);
+    apply(node, &entry);
+}
+
+static void take_counter(const struct program_answer *answer)
+{
+    struct program_node *node = answer->node;
+    struct program_log *log = &node->log;
+    uint64_t index =
+        program__number_or(answer->json, answer->top, "applied", 0);
+    if (log->is_installed && log->applied < log->snapshot.index) {
+        if (index < log->snapshot.index) {
+            return;
+        }
+        restore(node, log->snapshot.index);
+    }
+    while (log->applied < index && log->applied < log->n_entries &&
+           !log->is_disordered) {
+        apply(node, &log->entries[log->applied]);
+    }
+}
+
+void program__take_applied(const struct program_answer *answer)
+{
+    struct program_node *node = answer->node;
+    struct program_log *log = &node->log;
+    struct sim_json *json = answer->json;
+    bool starts = answer->input->kind == SIM_INPUT_START;
+    node->commit =
+        program__number_or(json, answer->top, "commit", node->commit);
+    if (starts && node->answers.waits) {
+        restore(node, log->snapshot.index);
+    }
+    PROGRAM_FOR_EACH(item, json, answer->top, "apply")
+    {
+        if (program__member(json, item, "restore") == NULL) {
+            take_entry(answer, item);
+        } else if ((log->restore = program__number(json, item, "restore")) <=
+                   log->applied) {
+            restore(node, log->restore);
+        }
+    }
+    /* Until then, the log may still have another entry at that index. */
+    if (log->restore > 0 && (starts || log->restore <= log->snapshot.index ||
+                             log->restore <= node->commit)) {
+        restore(node, log->restore);
+    }
+    take_counter(answer);
+    uint64_t least = log->snapshot.index > log->restored ? log->snapshot.index
+                                                         : log->restored;
+    node->commit = least > node->commit ? least : node->commit;
+}
+
+/* --- lives and steps ------------------------------------------------------ */
+
+void program__load_log(struct program_node *node, const struct sim_image *image)
+{
+    struct program_log *log = &node->log;
+    replace(node, image->snapshot.position);
+    log->snapshot = image->snapshot.position;
+    for (uint64_t i = 0; i < image->n_entries && !node->answers.log_is_void;
+         i++) {
+        if (image->first_index + i > log->snapshot.index) {
+            add(log, &image->entries[i]);
+        }
+    }
+}
+
+struct sim_image program__recovered(struct program_node *node)
+{
+    struct sim_answers *answers = &node->answers;
+    struct sim_image found = {.hard_state = node->hard_state,
+                              .first_index = 1,
+                              .entries = node->log.entries,
+                              .n_entries = node->log.n_entries};
+    if (node->log.snapshot.index > 0) {
+        found.snapshot = make_snapshot(node);
+    }
+    node->log.is_unwritten = false;
+    answers->has_write = false;
+    answers->last_write = 0;
+    answers->first_index = node->log.snapshot.index + 1;
+    return found;
+}
+
+/* Like what is applied, it counts once the writes before it are durable. */
+static void show_commit(struct program_node *node)
+{
+    const struct sim_answers *answers = &node->answers;
+    if (!answers->waits || answers->last_durable >= node->due_write) {
+        node->shown_commit = node->due_commit;
+        node->due_commit = node->commit;
+        node->due_write = answers->last_write;
+    }
+    if (!answers->waits || answers->last_durable >= node->due_write) {
+        node->shown_commit = node->due_commit;
+    }
+    /* The two wait for different writes. */
+    if (node->shown_commit < answers->told && answers->told <= node->commit) {
+        node->shown_commit = answers->told;
+        node->due_commit =
+            node->due_commit > answers->told ? node->due_commit : answers->told;
+    }
+}
+
+void program__end_step(struct program_node *node, struct sim_outputs *outputs)
+{
+    struct program_log *log = &node->log;
+    struct sim_answers *answers = &node->answers;
+    write_snapshot(node);
+    sim_answers_end(answers, outputs);
+    show_commit(node);
+    if (log->is_disordered && answers->told == log->applied) {
+        /* For the checker to report. */
+        struct sim_output *output =
+            sim_answers_add(answers, log->is_wrong_restore ? SIM_OUTPUT_RESTORE
+                                                           : SIM_OUTPUT_APPLY);
+        if (log->is_wrong_restore) {
+            output->restore.position.index = log->wrong_index;
+        } else {
+            output->apply.first_index = log->wrong_index;
+        }
+        *outputs = (struct sim_outputs){answers->items, answers->n_items};
+    }
+}
