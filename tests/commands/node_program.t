@@ -18,7 +18,7 @@ This is the interpreter itself, since a wrapper of it takes long to start.
   > pick -o '.*elected.*|.*twice.*|.*Durable before Acknowledged \(paper, Figure 2\)|AS EXPECTED'
   leaders 2 elected, highest term 2
   double check run twice, identical in every step
-  holds Durable before Acknowledged (paper, Figure 2)
+  ? Durable before Acknowledged (paper, Figure 2)
   AS EXPECTED
 
 ## The step of a program that was wrong is named
@@ -65,13 +65,11 @@ Inputs and answers take turns there.
   $ refused run x.json --node 'sh x | tee y'
   raftsim: --node 'sh x | tee y': not a single command; put anything more into a script
   $ run x.json --node ./x.json
-  raftsim: cannot load ./x.json* (glob)
-  If it is a program, make it executable, or give it with its interpreter, as in --node 'python3 my_raft.py'.
-  [3]
+  raftsim: --node ./x.json: it is not a shared object. If it is a program, make it executable, or give it with its interpreter, as in --node 'ruby my_raft.rb'.
+  [2]
   $ run x.json --node ./
-  raftsim: cannot load ./* (glob)
-  If it is a program, make it executable, or give it with its interpreter, as in --node 'python3 my_raft.py'.
-  [3]
+  raftsim: --node ./: a folder is built as Go code, but this raftsim was installed without its kit for Go
+  [2]
 
 ## A program that does not keep to the protocol is named
 
@@ -86,16 +84,16 @@ Inputs and answers take turns there.
   "contract":"node 1: the program was killed by SIGABRT"
   [3]
   $ does 'echo hello; read -r x'
-  "contract":"node 1: the program gave an invalid answer: found 'h', where JSON expects a value (text needs quotation marks); it printed: hello"
+  "contract":"node 1: the program printed a line that is no answer: hello; print anything else to standard error"
   [3]
   $ does 'echo []; read -r x'
-  "contract":"node 1: the program gave an invalid answer: a list is not an answer; write an object in { }; it printed: []"
+  "contract":"node 1: the program printed a line that is no answer: []; print anything else to standard error"
   [3]
   $ does 'echo "{\"role\": \"follow\", \"term\": 0, \"vote\": 0}"; read -r x'
   "contract":"node 1: the program gave an invalid answer: /role: \"follow\" is not known here; write \"follower\"; it printed: {\"role\": \"follow\", \"term\": 0, \"vote\": 0}"
   [3]
   $ does 'printf "hello\n{}\n"'
-  "contract":"node 1: the program printed more than one line for one input: hello"
+  "contract":"node 1: the program printed a line that is no answer: hello; print anything else to standard error"
   [3]
 
 ## Programs end with a raftsim that is killed
@@ -114,7 +112,7 @@ These are programs of a program, which only the end of their input can reach.
 
 Ctrl-C and timeout(1) reach all processes of a group.
 
-  $ export DOES='case $input in *node??1,*) sleep 4 ;; esac'
+  $ export DOES='case $input in *node??2,*) sleep 4 ;; esac'
   $ timeout -s INT 2 env --default-signal=INT raftsim run x.json --node "sh $follower" 2>&1 |
   > tail -n 3 | pick -o INTERRUPTED
   INTERRUPTED
