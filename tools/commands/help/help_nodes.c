@@ -16,7 +16,7 @@
 #endif
 
 static const struct help_line synopsis[] = {
-    {"raftsim run FILE... --node NAME|FILE.so|PROGRAM|'COMMAND ...'", NULL},
+    {"raftsim run FILE... --node NAME|FILE|FOLDER|'COMMAND ...'", NULL},
     {NULL, "The other commands that run a scenario or a saved failure have the "
            "same option, except for hunt."},
     {NULL, NULL},
@@ -26,7 +26,8 @@ static const struct help_line description[] = {
     {NULL, "The simulator runs any Raft implementation, unmodified, through an "
            "adapter to its node interface. The option --node takes:"},
     {"builtin", "this project's implementation (default)"},
-    {"NAME", "NAME.so, searched for in the folders of RAFTSIM_NODES, in the "
+    {"NAME", "NAME.so or the script NAME.kit, searched for in the folders of "
+             "RAFTSIM_NODES, in the "
              "folder nodes/ beside this program, and among the adapters "
              "installed with raftsim"},
     {"libraft", "such an adapter, for libraft " LIBRAFT_VERSIONS NOT_HERE},
@@ -35,7 +36,9 @@ static const struct help_line description[] = {
                 "./mine.so"},
     {"PROGRAM", "any other file that can be run, such as ./my_raft: each node "
                 "is a process, which answers lines of JSON"},
-    {"'COMMAND ...'", "the same with arguments, such as 'python3 my_raft.py'. "
+    {"FILE.py", "such a program, run by python3"},
+    {"FOLDER", "a Raft in Go, which is built first"},
+    {"'COMMAND ...'", "a program with arguments, such as 'python3 my_raft.py'. "
                       "A text with a space in it is a command line, unless it "
                       "is the name of a file. Quotes and variables work as in "
                       "a shell; pipes do not."},
@@ -45,7 +48,7 @@ static const struct help_line description[] = {
            "have given it with --node, now or before, or agree on a terminal; "
            "otherwise the exit status is 2. What you have given is remembered "
            "in $XDG_STATE_HOME/raftsim (default: ~/.local/state/raftsim)."},
-    {NULL, "tools/nodes/README.md describes what a program reads and prints, "
+    {NULL, "'raftsim help protocol' describes what a program reads and prints, "
            "and 'raftsim help template' prints one in Python. 'raftsim help' "
            "says where the guide is installed."},
     {NULL, NULL},
