@@ -68,6 +68,16 @@ static bool is_away(const struct sim_cluster *cluster, uint32_t node,
     return true;
 }
 
+/* It has known members, and is not one by the leader's log. No leader tells it
+ * anything, so it may campaign for ever (dissertation, 4.2.3). */
+static bool was_removed(const struct sim_cluster *cluster, uint32_t node)
+{
+    struct sim_set members =
+        sim_configuration_members(sim_cluster_members(cluster));
+    return !sim_set_has(&members, node) &&
+           !sim_configuration_is_empty(&cluster->machines[node].members);
+}
+
 /* The largest set of voters that all reach each other which is found by
  * beginning with each of them in turn. */
 static struct sim_set find_core(const struct sim_cluster *cluster,
@@ -133,7 +143,8 @@ bool sim_majority_works(const struct sim_cluster *cluster,
         bool is_harmless =
             sim_set_has(&core, node) || !sim_cluster_runs(cluster, node) ||
             is_away(cluster, node, &core) ||
-            (!sim_set_has(&damaged, node) && is_linked(cluster, node, &core));
+            (!sim_set_has(&damaged, node) && !was_removed(cluster, node) &&
+             is_linked(cluster, node, &core));
         bool keeps_clients = !steps_down && !sim_set_has(&core, node) &&
                              sim_cluster_runs(cluster, node) &&
                              cluster->machines[node].view.role == SIM_LEADER;

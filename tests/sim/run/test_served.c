@@ -77,6 +77,9 @@ Test(served, only_a_majority_that_works_has_to_serve)
         RUN(", 'raft': {'check_quorum': false, 'max_pending_reads': 1},"
             " 'workload': {'operations': {'read': 1}},"
             " 'faults': [{'at': '1s', 'isolate': 'leader', 'for': '20s'}]"),
+        /* A node that has not heard of its removal deposes each leader. */
+        RUN(", 'raft': {'pre_vote': false, 'check_quorum': false},"
+            " 'faults': [{'at': '1s', 'remove': 'a follower'}]"),
         /* A leader keeps its followers while its disk hangs. */
         RUN(", 'faults': [{'at': '1s', 'disk': {'nodes': 'leader', 'hangs': "
             "true}, 'for': '20s'}]"),
