@@ -28,6 +28,19 @@ static bool applies_uncommitted(const struct rule_step *s)
            is_uncommitted(s, s->r->applied_from + s->r->n_applied - 1);
 }
 
+/* Such a node shows a commit only when it applies the entry. */
+static bool hides_commits(const struct rule_step *s)
+{
+    const struct sim_node_type *type = s->rec->machines[s->r->node].type;
+    return type != NULL && (type->shows & SIM_SHOWS_COMMIT_INDEX) == 0;
+}
+
+/* It may have committed long before, in any role, and waited for its disk. */
+static bool applies_late(const struct rule_step *s)
+{
+    return hides_commits(s) && s->r->input == SIM_INPUT_WRITTEN;
+}
+
 /* --- leaders ------------------------------------------------------------- */
 
 /* The members that count are those of before the step; those of what the leader
@@ -57,7 +70,7 @@ static bool commits_by_minority(const struct rule_step *s)
     }
     struct sim_set set =
         rec__acknowledged(rec, s->record, s->after->commit_index);
-    if (is_quorum(rec, s->record, &set)) {
+    if (is_quorum(rec, s->record, &set) || applies_late(s)) {
         return false;
     }
     sim_text_put(s->how, ", which is not a majority of ");
@@ -71,7 +84,7 @@ static bool commits_old_term(const struct rule_step *s)
         return false;
     }
     uint64_t term = rec__last_committed(s->rec, s->record).term;
-    return term != s->after->hard_state.term &&
+    return term != s->after->hard_state.term && !applies_late(s) &&
            rules__say(s->how, ", though that is an entry of term %" PRIu64,
                       term);
 }
@@ -112,19 +125,9 @@ static uint64_t covered(const struct sim_recorder *rec, uint32_t record)
     return message->commit_index < end ? message->commit_index : end;
 }
 
-/* A node that hides its commit index shows a commit only when it applies the
- * entry. That may be after it has stepped down as the leader that committed it.
+/* Beyond the furthest that any message since its start let it go. One that
+ * hides its commits may also have made them as leader; alone, it leads unseen.
  */
-static uint64_t hidden_commit(const struct sim_recorder *rec, uint32_t record)
-{
-    const struct rec_record *r = rec__get(rec, record);
-    const struct sim_node_type *type = rec->machines[r->node].type;
-    bool hides = type != NULL && (type->shows & SIM_SHOWS_COMMIT_INDEX) == 0;
-    bool may_lead = rec__leads(rec, record) || rec->n == 1; /* if unseen */
-    return hides && may_lead ? r->view.last.index : 0;
-}
-
-/* Beyond the furthest that any message since its start let it go. */
 static bool commits_beyond_request(const struct rule_step *s)
 {
     const struct sim_recorder *rec = s->rec;
@@ -142,10 +145,11 @@ static bool commits_beyond_request(const struct rule_step *s)
     for (uint32_t at = s->record; at != REC_NONE && best < index;) {
         const struct rec_record *r = rec__get(rec, at);
         bool starts = r->kind == REC_START;
-        uint64_t end = starts ? r->view.commit_index : covered(rec, at);
-        uint64_t own = hidden_commit(rec, at);
+        bool led = hides_commits(s) && (rec__leads(rec, at) || rec->n == 1);
+        uint64_t end = led      ? r->view.last.index
+                       : starts ? r->view.commit_index
+                                : covered(rec, at);
         best = end > best ? end : best;
-        best = own > best ? own : best;
         at = starts ? REC_NONE : r->before;
     }
     return best < index &&
