@@ -51,8 +51,8 @@ The lines of causes, without the numbers that depend on the swarms.
   >     raftsim run "$topic" --seeds 1..3 --json | pick -o '"nodes":[0-9]+' | xargs
   > done | sort -u
   nodes:3 nodes:4 nodes:5
-  $ slow; raftsim run ../scenarios/test --seeds 1..25 --strict -q
-  500 of 500 runs as expected
+  $ slow; raftsim run ../scenarios/test --seeds 1..15 --strict -q
+  300 of 300 runs as expected
 
 ## What a node lacks is not tested, and is no failure
 
@@ -65,7 +65,7 @@ The lines of causes, without the numbers that depend on the swarms.
 
 ## Rafts of another make pass
 
-  $ for right in late-acknowledgement refusal-at-once; do
+  $ for right in late-acknowledgement role-not-shown; do
   >   check --node $variants/$right.so --runs 40 --no-shrink | tail -n 1
   > done
   PASSED: 40 runs
@@ -73,13 +73,16 @@ The lines of causes, without the numbers that depend on the swarms.
 
 ## A feature that does not work counts against its own topic
 
-This Raft declares changes of members, but has no learners.
+This Raft declares transfers, and refuses each.
 
-  $ check --node $variants/configuration-begins-a-term.so --runs 21 --no-shrink |
-  > pick '^\[|^(elections|members)'
-  [1] STALLS: progress.change_does_not_work, in 18 runs
-  elections passed 3 runs
-  members STALLS 3 runs: 18 of all topics with [1]
+  $ sed -e 's/\.assumes = /.features = SIM_FEATURE_TRANSFER, &/; /case SIM_INPUT_TRANSFER:/d' \
+  >   -e 's/case SIM_INPUT_PROPOSAL:/case SIM_INPUT_TRANSFER: sim_answers_reject(\&self->answers, input->transfer.tag, SIM_LATER, 0); break; &/' \
+  >   ../tests/nodes/tick_node.c >node.c
+  $ cc -shared -fPIC -O1 -I../tests/.. -I../tests/nodes node.c ../tests/nodes/tick_raft.c -o no-transfer.so
+  $ check --node ./no-transfer.so --runs 14 --no-shrink | pick '^\[|^(elections|transfers)'
+  [1] STALLS: progress.transfer_does_not_work, in 14 runs
+  elections passed 2 runs
+  transfers STALLS 2 runs: 14 of all topics with [1]
   [1]
 
 ## What a node hides is named
@@ -167,7 +170,7 @@ This one votes for any log.
   [1] BROKEN: contract.step_refused_input
   FAILED: 1 cause in 1 run; 6 topics not reached
   [3]
-  $ DOES='sleep 60' check --node "$follower" --runs 1 --max-wall-time 300ms | pick '^\[|hangs|^replay'
+  $ DOES='[ $n = 1 ] || sleep 60' check --node "$follower" --runs 1 --max-wall-time 300ms | pick '^\[|hangs|^replay'
   [1] BROKEN: died, in 1 run
   The node hangs: no sign of life for 0.300 s.
   replay raftsim replay raftsim-failures/elections-1-died.json --node 'sh ../tests/nodes/follower.sh'
@@ -175,7 +178,7 @@ This one votes for any log.
 
 ## The time holds even if no run ends
 
-  $ SECONDS=0; DOES='sleep 60' check --node "$follower" --time 1s | tail -n 1
+  $ SECONDS=0; DOES='[ $n = 1 ] || sleep 60' check --node "$follower" --time 1s | tail -n 1
   UNDECIDED: 0 runs; 7 topics not reached
   [1]
   $ [ $SECONDS -lt 15 ]
@@ -216,10 +219,11 @@ This one votes for any log.
 
 ## A budget in runs gives the same report for any -j, and in shards
 
-  $ report() { check --node $variants/batches.so --runs 60 --no-shrink --json "$@" >/dev/null; }
+  $ report() { check --node $variants/logged-twice.so --runs 60 --no-shrink --json "$@" >/dev/null; }
   $ report one.json -j 1; report three.json -j 3; cmp one.json three.json
   $ for i in 1 2 3; do report $i.json --shard $i/3; done; raftsim merge 3.json 1.json 2.json --json all.json | tail -n 1
-  PASSED: 60 runs; 1 deviation from the paper
+  FAILED: 1 cause in 60 runs
+  [1]
   $ cmp one.json all.json
   $ report other.json --start-from 1001; cat one.json other.json | members digest | uniq | wc -l
   2

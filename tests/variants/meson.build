@@ -38,3 +38,10 @@ test('variants', cram, args: [transcripts, files('variants.t')],
   suite: ['variants', 'counts'],
   timeout: 600,
 )
+
+test('right_variants', find_program('sh'),
+  args: [files('right.sh'), raftsim, variants_folder],
+  depends: variant_nodes,
+  suite: ['variants_long', 'long'],
+  timeout: 1800,
+)

@@ -160,7 +160,27 @@ static bool is_timeout(const struct sim_key *key)
            key == sim_key_find("raft.heartbeat_interval");
 }
 
-/* NOLINTNEXTLINE(misc-no-recursion): JSON is nested. */
+/* NOLINTBEGIN(misc-no-recursion): JSON is nested. */
+static void scale(cJSON *item, const struct sim_key *key, struct ratio ratio);
+
+static void scale_members(cJSON *object, const struct sim_key *key,
+                          struct ratio ratio)
+{
+    struct sim_keys keys;
+    sim_keys_below(key, &keys);
+    for (size_t i = 0; i < keys.count; i++) {
+        const char *name = keys.names[i];
+        if (member(object, name) == NULL) {
+            continue;
+        }
+        if (is_timeout(keys.rows[i])) {
+            cJSON_ReplaceItemInObjectCaseSensitive(object, name,
+                                                   new_default(keys.rows[i]));
+        }
+        scale(member(object, name), keys.rows[i], ratio);
+    }
+}
+
 static void scale(cJSON *item, const struct sim_key *key, struct ratio ratio)
 {
     const struct sim_key_type *type = key->type;
@@ -179,24 +199,13 @@ static void scale(cJSON *item, const struct sim_key *key, struct ratio ratio)
         }
         return;
     } else if (cJSON_IsObject(item)) {
-        struct sim_keys keys;
-        sim_keys_below(key, &keys);
-        for (size_t i = 0; i < keys.count; i++) {
-            cJSON *value = member(item, keys.names[i]);
-            if (value != NULL && is_timeout(keys.rows[i])) {
-                value = new_default(keys.rows[i]);
-                cJSON_ReplaceItemInObjectCaseSensitive(item, keys.names[i],
-                                                       value);
-            }
-            if (value != NULL) {
-                scale(value, keys.rows[i], ratio);
-            }
-        }
+        scale_members(item, key, ratio);
     }
     if (cJSON_IsString(item)) {
         scale_amount(item, type->form, ratio);
     }
 }
+/* NOLINTEND(misc-no-recursion) */
 
 void adapt_scale(cJSON *scenario, uint64_t timeout_us)
 {
@@ -207,7 +216,21 @@ void adapt_scale(cJSON *scenario, uint64_t timeout_us)
 
 /* --- for any implementation ----------------------------------------------- */
 
-void adapt_make_portable(cJSON *scenario)
+/* Without flow control, a narrow link fills with repeated entries for good. */
+static void widen_links(cJSON *network)
+{
+    cJSON *link = NULL;
+    cJSON_DeleteItemFromObjectCaseSensitive(network, "bandwidth");
+    cJSON_ArrayForEach(link, member(network, "links"))
+    {
+        if (member(link, "bandwidth") != NULL) { /* it may have no other key */
+            cJSON_ReplaceItemInObjectCaseSensitive(
+                link, "bandwidth", cJSON_CreateString("1000GB/s"));
+        }
+    }
+}
+
+void adapt_make_portable(cJSON *scenario, const struct sim_node_type *type)
 {
     cJSON *expect = object_at(scenario, "expect");
     cJSON *network = member(scenario, "network");
@@ -223,9 +246,11 @@ void adapt_make_portable(cJSON *scenario)
     {
         set_true(step, "optional");
     }
-    /* Without the key, messages are in order if the node assumes that. */
-    if (!cJSON_IsTrue(member(network, "fifo"))) {
+    if ((type->assumes & SIM_ASSUMES_FIFO) != 0) {
         cJSON_DeleteItemFromObjectCaseSensitive(network, "fifo");
+    }
+    if ((type->features & SIM_FEATURE_BACK_PRESSURE) == 0) {
+        widen_links(network);
     }
 }
 

@@ -5,7 +5,8 @@
 #define TOOLS_ADAPT_H
 
 #include <cjson/cJSON.h>
-#include <stdint.h>
+
+#include "sim/node.h"
 
 #include "tools/load/program.h"
 
@@ -19,8 +20,9 @@ uint64_t adapt_usual_timeout_us(void);
 void adapt_scale(cJSON *scenario, uint64_t timeout_us);
 
 /* Leaves of a valid scenario what every correct Raft meets, whatever its speed
- * and its features: properties and promises. */
-void adapt_make_portable(cJSON *scenario);
+ * and its features: properties and promises, in a network that this type can
+ * work in. */
+void adapt_make_portable(cJSON *scenario, const struct sim_node_type *type);
 
 /* Makes its clusters no smaller, and its load no higher, than a program can
  * bear. Doing that again changes nothing. */

@@ -199,7 +199,9 @@ enum exit_code run_request_load(struct run_request *request, const char *saved,
         return node_load_saved(saved, path, line->program, line->command, type);
     }
     request->node = run_request_node(request);
-    return node_load(request->node, type);
+    enum exit_code code = node_load(request->node, type);
+    request->type = code == EXIT_AS_EXPECTED ? *type : NULL;
+    return code;
 }
 
 bool run_request_is_twice(const struct run_request *request, uint64_t seed)
@@ -272,8 +274,8 @@ static char *adapt(const struct run_request *request, char *bytes, size_t *size)
     if (tree == NULL) {
         return bytes;
     }
-    if (request->portable) {
-        adapt_make_portable(tree);
+    if (request->portable && request->type != NULL) {
+        adapt_make_portable(tree, request->type);
         adapt_to_limits(tree, program_limits());
     }
     if (request->election_timeout_us > 0) {

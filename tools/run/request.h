@@ -19,6 +19,7 @@
 struct run_request {
     struct option_number seed; /* not given: the scenario's own */
     const char *node;          /* NULL: builtin, or that of a saved failure */
+    const struct sim_node_type *type; /* of that node; see run_request_load() */
     bool rules;
     bool portable;                /* see adapt.h */
     uint64_t election_timeout_us; /* to scale times to; 0: they stay */
@@ -92,8 +93,10 @@ static const struct option_row run_request_rows[] = {
      .reach = REACH_REPEATS,
      .commands = "run sweep shrink explain view",
      .help = "Expect only what every correct Raft does, as 'raftsim test' "
-             "does: drop the counts and deadlines of \"expect\", make all "
-             "steps optional, and set \"keeps_promises\"."},
+             "does. The counts and deadlines of \"expect\" are dropped, all "
+             "steps are optional, and \"keeps_promises\" is set. Messages stay "
+             "in order for a node that assumes so, and links are not narrow "
+             "for one without back pressure."},
     {.name = "election-timeout",
      .value = "TIME",
      .type = &request_election_timeout,
@@ -251,7 +254,8 @@ struct sim_options run_request_simulation(const struct run_request *request);
 
 /* Loads the node that the request names, or else `saved`, which the file at
  * `path` names (NULL: builtin), and puts its word into the request. As
- * node_load() and node_load_saved(). */
+ * node_load() and node_load_saved(). A portable scenario depends on the type,
+ * so this comes before it is read. */
 enum exit_code run_request_load(struct run_request *request, const char *saved,
                                 const char *path,
                                 const struct command_line *line,

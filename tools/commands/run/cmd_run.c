@@ -10,7 +10,6 @@
 #include "tools/cli/quoting.h"
 #include "tools/cli/scenario_files.h"
 #include "tools/commands/run/run.h"
-#include "tools/load/node.h"
 
 /* The longest line of JSON that is written at once, in bytes. */
 #define LINE_ROOM (1u << 20)
@@ -190,7 +189,8 @@ static enum exit_code go(struct run *run, const char *const *files, int count)
     runner->tells_death = !run->request.json;
     enum exit_code code =
         check_files(run, count)
-            ? node_load(runner->node, &runner->simulation.node_type)
+            ? run_request_load(&run->request, NULL, NULL, NULL,
+                               &runner->simulation.node_type)
             : EXIT_BAD_INPUT;
     if (code != EXIT_AS_EXPECTED) {
         return code;

@@ -15,7 +15,6 @@
 #include "tools/commands/sweep/sweep.h"
 #include "tools/failure/artifact.h"
 #include "tools/jobs/plan_options.h"
-#include "tools/load/node.h"
 #include "tools/process/jobs_option.h"
 
 struct command {
@@ -333,11 +332,11 @@ static enum exit_code cmd_sweep(const struct command_line *line)
 {
     struct command *command = line->values;
     struct sweep_options *sweep = &command->sweep;
-    sweep->request.node = run_request_node(&sweep->request);
     /* What is wrong with the node is better said here than by each worker. */
-    enum exit_code code = prepare(command, line)
-                              ? node_load(sweep->request.node, &sweep->type)
-                              : EXIT_BAD_INPUT;
+    enum exit_code code =
+        prepare(command, line)
+            ? run_request_load(&sweep->request, NULL, NULL, line, &sweep->type)
+            : EXIT_BAD_INPUT;
     if (code == EXIT_AS_EXPECTED) {
         sweep->plan.is_foreign = command->command != NULL;
         sweep->program =

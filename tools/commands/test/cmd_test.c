@@ -15,7 +15,6 @@
 #include "tools/commands/test/test.h"
 #include "tools/failure/artifact.h"
 #include "tools/jobs/plan_options.h"
-#include "tools/load/node.h"
 #include "tools/process/jobs_option.h"
 
 #define USUAL_TIME_US UINT64_C(60000000)
@@ -171,7 +170,6 @@ static void begin(struct test *test)
     test->progress = (struct progress){.n_runs = test->runs / verdict->shards,
                                        .time_us = test->time_us,
                                        .has_lines = true};
-    progress_bar_start(&test->bar);
 }
 
 static enum exit_code go(struct test *test, const char *program)
@@ -198,11 +196,12 @@ static enum exit_code cmd_test(const struct command_line *line)
     struct test *test = line->values;
     char *path = self_path(line->program);
     test->plan.executable = path != NULL ? path : line->program;
-    test->request.node = run_request_node(&test->request);
+    progress_bar_start(&test->bar); /* loading a program takes time too */
     test->folder = shipped_folder();
-    enum exit_code code = check(test, line)
-                              ? node_load(test->request.node, &test->type)
-                              : EXIT_BAD_INPUT;
+    enum exit_code code =
+        check(test, line)
+            ? run_request_load(&test->request, NULL, NULL, line, &test->type)
+            : EXIT_BAD_INPUT;
     if (code == EXIT_AS_EXPECTED) {
         code = go(test, line->program);
     }

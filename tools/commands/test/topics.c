@@ -41,17 +41,16 @@ const uint32_t test_n_topics = sizeof test_topics / sizeof *test_topics;
 _Static_assert(sizeof test_topics / sizeof *test_topics <= TEST_MAX_TOPICS,
                "too many topics");
 
-/* A swarm that draws much gains from more seeds; a script gains little. */
-#define USUAL_SHARE 10u
+/* A swarm that draws much gains from more seeds, and a script little. A defect
+ * of leases takes hundreds of seeds to cause a stale read. */
+#define USUAL_SHARE 7u
 
 static const struct {
     const char *name;
     uint32_t share;
 } shares[] = {
-    {"swarm", 25},
-    {"swarm-followers", 1},
-    {"swarm-minority", 5},
-    {"swarm-transfers", 1},
+    {"swarm", 25},          {"swarm-followers", 1}, {"swarm-leases", 30},
+    {"swarm-megabytes", 2}, {"swarm-minority", 3},  {"swarm-transfers", 1},
 };
 
 uint32_t test_swarm_share(const char *name)

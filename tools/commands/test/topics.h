@@ -18,9 +18,9 @@
  * none: it stands for all swarms. */
 struct test_topic {
     const char *name;
-    uint32_t needs; /* SIM_FEATURE_... */
+    uint32_t needs;    /* SIM_FEATURE_... */
     const char *audit; /* the check that tries its feature after every run */
-    bool twice;     /* each run is double-checked */
+    bool twice;        /* each run is double-checked */
 };
 
 extern const struct test_topic test_topics[];

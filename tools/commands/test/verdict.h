@@ -48,7 +48,7 @@ struct test_finding {
 /* All zero is an empty one. */
 struct test_verdict {
     char *node;
-    uint32_t lacks;               /* SIM_FEATURE_... that topics need */
+    uint32_t lacks;     /* SIM_FEATURE_... that topics need */
     uint32_t unchecked; /* a bit for each property that the node hides */
     uint64_t election_timeout_us; /* that times were scaled to; 0: none */
     bool rules;                   /* a deviation fails */
