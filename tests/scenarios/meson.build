@@ -20,6 +20,17 @@ foreach name, suite : {'claims': 'scenarios', 'swarms': 'swarms'}
   )
 endforeach
 
+# Fewer seeds of the other general swarms, beyond those of `claims`.
+test('more_swarms', raftsim,
+  args: ['sweep', 'scenarios/swarm-load.json', 'scenarios/swarm-long.json',
+    'scenarios/swarm-timing.json', '--seeds', '201..1200', '--rules', '--quiet',
+    '--failures', meson.current_build_dir() / 'failures'],
+  is_parallel: false,
+  suite: 'swarms',
+  timeout: 0,
+  workdir: source,
+)
+
 valgrind = find_program('valgrind', required: false)
 foreach name : valgrind.found() ? ['leader-crash', 'snapshot-torn', 'swap-all-members'] : []
   test('valgrind-' + name, valgrind,
@@ -46,6 +57,27 @@ if libraft.found() and libraft.version().version_compare('<0.16')
     depends: libraft_node,
     is_parallel: false,
     suite: ['scenarios_long', 'long'],
+    timeout: 0,
+    workdir: source,
+  )
+endif
+
+# The command with a raft/ that counts its branches. Without optimization, each
+# condition in the source is one branch each way.
+gcov = find_program('gcov', required: false)
+counting_args = ['--coverage', '-fcallgraph-info']
+if gcov.found() and cc.get_id() == 'gcc' and cc.has_multi_arguments(counting_args)
+  counting = executable('raftsim-gcov', raft_sources,
+    objects: command_objects,
+    c_args: counting_args,
+    link_args: '--coverage',
+    dependencies: [builtin, sim, cjson, zlib],
+    override_options: ['optimization=0', 'b_lto=false'],
+    build_by_default: false,
+  )
+  test('branches', find_program('branches.py'), args: counting,
+    is_parallel: false,
+    suite: ['swarms_long', 'long'],
     timeout: 0,
     workdir: source,
   )
