@@ -53,3 +53,10 @@ if etcd_missing == ''
     install_dir: node_directory,
   )
 endif
+
+subdir('python')
+configure_file(input: 'python/pysyncobj.kit', output: 'pysyncobj.kit', copy: true,
+  install_dir: node_directory,
+  install_mode: 'rwxr-xr-x',
+  install_tag: 'runtime',
+)

@@ -1,0 +1,14 @@
+"""Runs an unmodified Python Raft, with its threads, sockets and files, under raftsim.
+
+Import this package first, describe the Raft in a subclass of Node, and call run().
+The import replaces the lowest layer of the standard library: clocks, random numbers,
+locks, threads, sockets and files. What is built on those is Python's own code.
+"""
+
+from . import environment
+from .life import run
+from .node import UNKNOWN, Node
+
+__all__ = ["Node", "UNKNOWN", "run"]
+
+environment.install()

@@ -1,0 +1,70 @@
+"""Which node a host and a port lead to. There is no other name service."""
+
+import re
+import socket
+from typing import Any
+
+from . import problems
+
+Address = tuple[str, int]
+
+LOOPBACK = "127.0.0.1"
+LOCAL_NAMES = ("", "localhost", "0.0.0.0", "::", "::1")
+NUMERIC = re.compile(r"\d+(\.\d+){3}|.*:.*")
+
+
+class Addresses:
+    def __init__(self) -> None:
+        self.me = 0
+        self.given: dict[int, list[Address]] = {}  # as address() has returned them
+        self.ips = dict.fromkeys(LOCAL_NAMES, LOOPBACK)
+        self.ips["<broadcast>"] = "255.255.255.255"
+        self.routes: dict[Address, int] = {}
+        self.unknown: dict[str, None] = {}  # what the Raft has asked for in vain
+
+    def begin(self, me: int, given: dict[int, Any]) -> None:
+        self.me = me
+        for node, value in given.items():
+            self.given[node] = value if isinstance(value, list) else [value]
+            for address in self.given[node]:
+                self.add(node, address)
+
+    def add(self, node: int, address: Any) -> None:
+        if not (isinstance(address, tuple) and list(map(type, address)) == [str, int]):
+            problems.mistake(f"address({node}) returned {address!r}. Return a host and a "
+                             f'port, such as ("127.0.0.1", {9000 + node}).')
+        host, port = address
+        if not NUMERIC.fullmatch(host):
+            self.ips.setdefault(host, f"10.99.0.{node}")
+        other = self.routes.setdefault((self.ip(host), port), node)
+        if other != node:
+            problems.mistake(f"address() returned {address!r} for the nodes {other} and "
+                             f"{node}. Give each node its own host or port.")
+
+    def ip(self, host: str | bytes | None) -> str:
+        name = host.decode() if isinstance(host, bytes) else host or ""
+        if name in self.ips:
+            return self.ips[name]
+        if NUMERIC.fullmatch(name):
+            return name
+        self.unknown[name] = None
+        raise socket.gaierror(socket.EAI_NONAME, "Name or service not known")
+
+    def host_of(self, node: int) -> str:
+        return self.given[node][0][0] or "localhost" if self.given else "localhost"
+
+    def ip_of(self, node: int) -> str:
+        return self.ip(self.host_of(node))
+
+    def node_at(self, address: Address) -> int:
+        """0 if there is none. A host that only one node has leads there with any port,
+        and the loopback address leads back with a port that no other node has."""
+        if address in self.routes:
+            return self.routes[address]
+        at_host = [node for node in self.given if self.ip_of(node) == address[0]]
+        if len(at_host) == 1:
+            return at_host[0]
+        return self.me if address[0] == LOOPBACK or self.me in at_host else 0
+
+
+addresses = Addresses()

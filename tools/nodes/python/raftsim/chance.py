@@ -1,0 +1,102 @@
+"""All that Python leaves to chance: random numbers, and the order of sets."""
+
+import abc
+import builtins
+import itertools
+import os
+import random
+import sys
+import traceback
+import weakref
+from typing import Any
+
+from . import problems
+from .patching import is_library, replace
+
+_real_seed = random.Random.seed
+_real_build_class = builtins.__build_class__
+
+
+class Entropy:
+    """What the operating system would supply."""
+
+    def __init__(self) -> None:
+        self.source = random.Random(0)
+        # Before the life: the generators that were made without a seed.
+        self.unseeded: list[random.Random] | None = []
+        self.state_at_import: object = None
+
+    def urandom(self, size: int) -> bytes:
+        if self.unseeded is not None:
+            modules = [f for f in traceback.extract_stack() if f.name == "<module>"]
+            if modules and not is_library(modules[-1].filename):
+                problems.too_early("draws random numbers")
+        return self.source.randbytes(size)
+
+    def check_imports(self) -> None:
+        """A timeout that is drawn by an import would be the same on all nodes."""
+        if random.getstate() != self.state_at_import:
+            problems.too_early("draws random numbers")
+
+    def begin(self, seed: int) -> None:
+        self.source.seed(seed)
+        generators, self.unseeded = self.unseeded or [], None
+        for generator in generators:
+            generator.seed()
+        random.seed()
+        if "numpy.random" in sys.modules:
+            sys.modules["numpy.random"].seed(self.source.getrandbits(32))
+
+
+entropy = Entropy()
+
+
+def seed(generator: random.Random, a: Any = None, version: int = 2) -> None:
+    if a is None:
+        a = entropy.source.getrandbits(64)
+        if entropy.unseeded is not None:
+            entropy.unseeded.append(generator)
+    _real_seed(generator, a, version)
+
+
+_serials: dict[int, tuple[int, object]] = {}
+_next_serial = itertools.count(1)
+
+
+def serial_hash(thing: object) -> int:
+    """A hash that, unlike an address, is the same in each run."""
+    key = id(thing)
+    if key not in _serials:
+        try:
+            reference = weakref.ref(thing, lambda _: _serials.pop(key))
+        except TypeError:
+            return 0
+        _serials[key] = next(_next_serial), reference
+    return _serials[key][0]
+
+
+class Ordered:
+    """A base of the user's classes, so that sets of their objects have one order."""
+
+    __slots__ = ()
+
+    def __hash__(self) -> int:
+        inherited = super().__hash__()
+        return serial_hash(self) if inherited == object.__hash__(self) else inherited
+
+
+def build_class(body: Any, name: str, *bases: Any, **keywords: Any) -> Any:
+    if bases in ((), (object,), (abc.ABC,)) and not is_library(body.__code__.co_filename):
+        bases = (abc.ABC, Ordered) if abc.ABC in bases else (Ordered,)
+    return _real_build_class(body, name, *bases, **keywords)
+
+
+def install() -> None:
+    replace(random.Random, seed=seed)
+    replace(random, seed=getattr(random, "_inst").seed)
+    replace(os, urandom=entropy.urandom, getpid=lambda: 4242, getppid=lambda: 1,
+            getrandom=lambda size, flags=0: entropy.urandom(size),
+            cpu_count=lambda: 4, process_cpu_count=lambda: 4)
+    replace(builtins, __build_class__=build_class)
+    random.seed(0)
+    entropy.state_at_import = random.getstate()

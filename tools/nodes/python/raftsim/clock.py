@@ -1,0 +1,100 @@
+"""The modules time and datetime, on the node's clock."""
+
+import datetime
+import time
+from collections.abc import Callable
+from typing import Any
+
+from .patching import replace
+from .scheduler import scheduler
+
+# Small, because asyncio adds a nanosecond to it.
+UPTIME_US = 1_000_000_000
+EPOCH_US = 1_700_000_000_000_000
+
+# Wall clocks differ, or random.seed(time.time()) would give all nodes one timeout.
+SKEW_US = 1_001_003
+
+
+class WallClock:
+    node = 0
+
+    def read_us(self) -> int:
+        return EPOCH_US + self.node * SKEW_US + scheduler.now_us
+
+
+wall = WallClock()
+
+
+def monotonic_ns() -> int:
+    scheduler.poll()
+    return (UPTIME_US + scheduler.now_us) * 1000
+
+
+def monotonic() -> float:
+    scheduler.poll()
+    return (UPTIME_US + scheduler.now_us) / 1e6
+
+
+def time_ns() -> int:
+    scheduler.poll()
+    return wall.read_us() * 1000
+
+
+def seconds() -> float:
+    scheduler.poll()
+    return wall.read_us() / 1e6
+
+
+def clock_gettime_ns(which: int) -> int:
+    return time_ns() if which == time.CLOCK_REALTIME else monotonic_ns()
+
+
+def sleep(length: float) -> None:
+    if length < 0:
+        raise ValueError("sleep length must be non-negative")
+    if length == 0:
+        scheduler.offer_switch()
+        scheduler.poll()
+    else:
+        scheduler.block((), scheduler.after(length))
+
+
+def of_now(function: Callable[[float], Any]) -> Any:
+    return staticmethod(lambda when=None: function(seconds() if when is None else when))
+
+
+class AnyDatetime(type):
+    """Modules in C still make instances of the original class."""
+
+    def __instancecheck__(cls, instance: object) -> bool:
+        base = cls.__mro__[1] if cls is Datetime else cls
+        return type.__instancecheck__(base, instance)
+
+
+class Datetime(datetime.datetime, metaclass=AnyDatetime):
+    __slots__ = ()
+
+    @classmethod
+    def now(cls, tz: datetime.tzinfo | None = None) -> Any:
+        return cls.fromtimestamp(seconds(), tz)
+
+    @classmethod
+    def utcnow(cls) -> Any:
+        return cls.now(datetime.timezone.utc).replace(tzinfo=None)
+
+
+def install() -> None:
+    # A function in C does not become a method when a class stores it, as
+    # logging.Formatter does. A staticmethod behaves alike.
+    strftime, asctime, fixed = time.strftime, time.asctime, staticmethod
+    replace(time, time=fixed(seconds), time_ns=fixed(time_ns), sleep=fixed(sleep),
+            clock_gettime=lambda which: clock_gettime_ns(which) / 1e9,
+            clock_gettime_ns=clock_gettime_ns, localtime=of_now(time.localtime),
+            gmtime=of_now(time.gmtime), ctime=of_now(time.ctime),
+            asctime=lambda when=None: asctime(when or time.localtime()),
+            strftime=lambda form, when=None: strftime(form, when or time.localtime()))
+    for name in "monotonic", "perf_counter", "process_time", "thread_time":
+        replace(time, **{name: fixed(monotonic), name + "_ns": fixed(monotonic_ns)})
+    Datetime.__name__ = Datetime.__qualname__ = Datetime.__module__ = "datetime"
+    replace(datetime, datetime=Datetime)

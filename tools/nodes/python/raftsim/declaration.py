@@ -1,0 +1,43 @@
+"""Checks the user's class, and says what raftsim needs to know of it."""
+
+import os
+import re
+from typing import Any
+
+from . import problems
+from .node import Node
+from .pipe import Json
+
+METHODS = {
+    "start": "(self): start the server of node self.me, as your main program does",
+    "state": "(self): return role, term, vote, log, number_of_committed_entries",
+    "entry": "(self, entry): return the term and the command of an element of the log",
+    "propose": "(self, command): give the command to this node, which is the leader",
+}
+
+
+def timeouts_us(kind: type[Node]) -> list[int]:
+    timeouts: Any = getattr(kind, "election_timeout", None)
+    if not (isinstance(timeouts, (tuple, list)) and len(timeouts) == 2
+            and all(isinstance(seconds, (int, float)) for seconds in timeouts)
+            and 0.001 <= timeouts[0] <= timeouts[1] < 150):
+        problems.mistake(
+            f"{kind.__name__}.election_timeout is {timeouts!r}. Set it to the shortest "
+            "and the longest election timeout of your Raft, in seconds, as in "
+            "'election_timeout = 0.15, 0.3'.")
+    return [round(seconds * 1e6) for seconds in timeouts]
+
+
+def declare(kind: Any) -> Json:
+    if not (isinstance(kind, type) and issubclass(kind, Node)):
+        problems.mistake("run() takes a class that is derived from raftsim.Node, and not "
+                         "an object: write 'raftsim.run(MyNode)'.")
+    for name, rest in METHODS.items():
+        if getattr(kind, name) is getattr(Node, name):
+            problems.mistake(f"{kind.__name__} lacks a method. Write 'def {name}{rest}'.")
+    stem = kind.name or os.path.basename(problems.GLUE).removesuffix(".py")
+    return {"name": re.sub("[^A-Za-z0-9.]", "-", stem).strip("-")[:32] or "python",
+            "assumes": ["ticks", "late_messages"],
+            "shows": ["role", "vote", "log", "commit"], "storage": "files",
+            "election_timeout_us": timeouts_us(kind), "min_nodes": kind.min_nodes,
+            "stays_alive": True}

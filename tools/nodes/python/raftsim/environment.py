@@ -1,0 +1,33 @@
+"""Puts the process under the simulator, once, when the package is imported."""
+
+import sys
+
+from . import (busy, chance, clock, descriptors, files, libraries, mapping, patching,
+               polling, prints, problems, refusals, sockets, threads)
+from .pipe import pipe
+
+
+def check_imports() -> None:
+    """A module that was imported earlier may already have real locks and threads."""
+    names = list(sys.modules)
+    for name in names[names.index("site") + 1:] if "site" in names else []:
+        if name.partition(".")[0] not in {*sys.stdlib_module_names, __package__}:
+            problems.mistake(f"{name} was imported before raftsim. Make 'import raftsim' "
+                             "the first import of your file.")
+
+
+def install() -> None:
+    if sys.version_info < (3, 11):
+        sys.exit("raftsim: the Python kit needs Python 3.11 or later")
+    if sys.stdin.isatty():
+        sys.exit(f"This file is run by raftsim: raftsim test --node {sys.argv[0]}")
+    pipe.open()
+    prints.install()
+    problems.install()
+    check_imports()
+    for part in (clock, chance, threads, descriptors, polling, sockets, files, mapping,
+                 refusals):
+        part.install()
+    patching.rebind()
+    libraries.install()
+    busy.install()

@@ -1,0 +1,133 @@
+"""Adjusts the modules that stand on the replaced layer, each when it is imported."""
+
+import builtins
+import importlib.util
+import os
+import signal
+import sys
+import time
+import types
+from collections.abc import Callable
+from typing import Any
+
+from . import prints, refusals
+from .chance import entropy, serial_hash
+from .scheduler import scheduler
+from .threads import quiet_rlock, threads
+
+# The event loops that run, or have run.
+event_loops: list[Any] = []
+
+
+def adjust_logging(logging: Any) -> None:
+    """Logging changes no run: it takes no turns at locks, and no room on the disk."""
+    logging._lock = quiet_rlock()
+    logging.Handler.createLock = lambda handler: setattr(handler, "lock", quiet_rlock())
+    logging.FileHandler._open = lambda handler: prints.stream()
+
+
+def adjust_rotation(handlers: Any) -> None:
+    handlers.BaseRotatingHandler.emit = handlers.logging.FileHandler.emit
+
+
+def adjust_asyncio(asyncio: Any) -> None:
+    """The classes in C hash by address, and sets of futures are everywhere."""
+    future: Any = type("Future", (asyncio.Future,), {"__hash__": serial_hash})
+    task: Any = type("Task", (asyncio.Task, future), {"__hash__": serial_hash})
+    asyncio.Future = asyncio.futures.Future = future
+    asyncio.Task = asyncio.tasks.Task = task
+    run_forever = asyncio.BaseEventLoop.run_forever
+
+    def run_and_note(loop: Any) -> None:
+        if loop not in event_loops:
+            event_loops.append(loop)
+        run_forever(loop)
+
+    def handle_exception(loop: Any, context: dict[str, Any]) -> None:
+        if "exception" in context:
+            threads.uncaught(context["exception"])
+
+    asyncio.BaseEventLoop.run_forever = run_and_note
+    asyncio.BaseEventLoop.default_exception_handler = handle_exception
+
+
+def adjust_futures(base: Any) -> None:
+    """wait() and as_completed() sort by id() and keep sets."""
+    base.Future.__hash__ = base.id = serial_hash
+
+
+def adjust_shutil(shutil: Any) -> None:
+    shutil._USE_CP_SENDFILE = shutil._USE_CP_COPY_FILE_RANGE = False
+    shutil._use_fd_functions = False
+    shutil._rmtree_impl = shutil._rmtree_unsafe
+
+
+def adjust_uuid(uuid: Any) -> None:
+    uuid._generate_time_safe = None
+    uuid.getnode = lambda: entropy.source.getrandbits(48)
+
+
+def adjust_ssl(ssl: Any) -> None:
+    def refuse(*arguments: Any, **options: Any) -> None:
+        refusals.refuse("TLS", "Configure your Raft without it.")
+
+    ssl.SSLContext.wrap_socket = ssl.SSLContext.wrap_bio = refuse
+
+
+ADJUSTMENTS: dict[str, Callable[[Any], None]] = {
+    "logging": adjust_logging,
+    "logging.handlers": adjust_rotation,
+    "asyncio": adjust_asyncio,
+    "concurrent.futures._base": adjust_futures,
+    "shutil": adjust_shutil,
+    "uuid": adjust_uuid,
+    "ssl": adjust_ssl,
+    "dbm": lambda dbm: setattr(dbm, "_names", ["dbm.dumb"]),
+    # The reloader would start the program again in a child process.
+    "werkzeug.serving": lambda serving: setattr(
+        serving, "run_simple", without_reloader(serving.run_simple)),
+}
+
+
+def without_reloader(run_simple: Callable[..., None]) -> Callable[..., None]:
+    return lambda *arguments, **options: run_simple(
+        *arguments, **{**options, "use_reloader": False, "use_debugger": False})
+
+
+class Adjuster:
+    """Stands in sys.meta_path."""
+
+    @staticmethod
+    def find_spec(name: str, path: Any = None, target: Any = None) -> Any:
+        if name not in ADJUSTMENTS:
+            return None
+        adjust = ADJUSTMENTS.pop(name)
+        spec: Any = importlib.util.find_spec(name)
+        if spec is not None:
+            execute = spec.loader.exec_module
+
+            def execute_and_adjust(module: types.ModuleType) -> None:
+                execute(module)
+                adjust(module)
+
+            spec.loader.exec_module = execute_and_adjust
+        return spec
+
+
+def wait_for_ever(*arguments: Any) -> Any:
+    scheduler.block((), None)
+
+
+def install() -> None:
+    for name in [name for name in ADJUSTMENTS if name in sys.modules]:
+        ADJUSTMENTS.pop(name)(sys.modules[name])
+    finder: Any = Adjuster
+    sys.meta_path.insert(0, finder)
+    # No key is ever pressed, and no signal comes.
+    builtins.input = signal.pause = wait_for_ever
+    sys.stdin = open(os.pipe()[0])
+    # What differs between machines.
+    for name in [name for name in os.environ if name.lower().endswith("_proxy")]:
+        del os.environ[name]
+    os.environ["TZ"] = "UTC"
+    time.tzset()

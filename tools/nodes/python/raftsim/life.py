@@ -1,0 +1,204 @@
+"""One life of one node, from its start to its crash; and the process that forks them."""
+
+import gc
+import inspect
+import os
+import sys
+from os import _exit, fork, waitpid
+from typing import Any, NoReturn
+
+from . import prints, problems
+from .addresses import addresses
+from .chance import entropy
+from .clock import wall
+from .declaration import declare
+from .disk import disk
+from .network import network
+from .node import Node
+from .observer import Observer
+from .pipe import Json, pipe
+from .proposals import Proposals
+from .scheduler import scheduler
+from .sockets import Socket
+from .threads import threads
+
+# Start-up may sleep so long, and so many election timeouts more.
+START_US = 60_000_000
+START_TIMEOUTS = 10
+
+# A node that has reached no other after so many election timeouts has wrong addresses.
+LONELY_TIMEOUTS = 3
+
+# Finalizers close sockets, so garbage is collected at times that each run repeats.
+COLLECT_STEPS = 200
+
+NEVER_US = 10**13
+
+
+class Life:
+    def __init__(self, kind: type[Node], start: Json) -> None:
+        self.event: Json | None = None  # an input whose turn has yet to come
+        self.answer: Json = {}
+        self.leaving: list[Json] = []
+        self.n_steps = self.syncs = self.deadline_us = 0
+        self.born_us = start["now_us"]
+        me, seed = start["node"], start["seed"]
+        node = self.node = kind()
+        node.me, node.nodes = me, list(range(1, start["nodes"] + 1))
+        node.peers = [other for other in node.nodes if other != me]
+        node.first_start = start["life"] == 1
+        self.longest_us = round(node.election_timeout[1] * 1e6)
+        wall.node = prints.Prints.node = me
+        threads.tolerated, Socket.segment_size = node.tolerated, node.segment_size
+        entropy.begin(seed)
+        network.begin(seed)
+        addresses.begin(me, {other: node.address(other) for other in node.nodes})
+        scheduler.begin(seed + 1, self.born_us, round(node.election_timeout[0] * 1e6),
+                        self.idle)
+        disk.begin(start["data"])
+        self.observer = Observer(node)
+        self.proposals = Proposals(self.observer)
+
+    def run(self) -> NoReturn:
+        """The main thread outlives start(), as one that waits for its threads does."""
+        try:
+            result = self.node.start()
+            if inspect.iscoroutine(result):
+                import asyncio
+                loop = asyncio.new_event_loop()
+                asyncio.set_event_loop(loop)
+                loop.run_until_complete(result)
+                loop.run_forever()
+        except BaseException as error:
+            if disk.starting and self.node.first_start:
+                problems.raised("start()", error, problems.advice_for(error))
+            problems.crashed(error)
+        while True:
+            scheduler.block((), None)
+
+    def idle(self) -> None:
+        """No thread can run. Does one thing that may let some."""
+        try:
+            if self.event is not None:
+                if not scheduler.advance(self.event["now_us"] + scheduler.ahead_us):
+                    event, self.event = self.event, None
+                    self.take(event)
+                    if not scheduler.runnable:
+                        self.finish_step()
+            else:
+                self.finish_step()
+        except Exception as error:
+            problems.raised("the kit", error)
+
+    def take(self, event: Json) -> None:
+        kind = event["input"]
+        if kind == "message":
+            network.deliver(event["from"], event["message"])
+        elif kind == "synced":
+            disk.synced = event["sync"]
+            disk.sync_done.notify()
+        elif kind == "command" and self.observer.role == "leader":
+            self.answer["accepted"] = True
+            self.proposals.propose(event["command"])
+        elif kind == "command":
+            self.answer["rejected"] = 0
+        elif not network.has_sent:
+            self.check_peers()
+        network.expire()
+        scheduler.spinning.notify()
+        self.n_steps += 1
+        if self.n_steps % COLLECT_STEPS == 0:
+            gc.collect(2 if self.n_steps % (25 * COLLECT_STEPS) == 0 else 0)
+
+    def finish_step(self) -> None:
+        self.leaving += network.collect()
+        if scheduler.runnable or network.touched or network.frames:
+            return
+        state = self.state_at_start() if disk.starting else self.state()
+        if state is None:
+            return
+        answer, self.answer = self.answer, {}
+        self.observer.report(state, answer)
+        if self.leaving:
+            answer["send"], self.leaving = self.leaving, []
+        if disk.changes:
+            answer["store"], disk.changes = disk.changes, []
+        if disk.syncs > self.syncs:
+            answer["sync"] = self.syncs = disk.syncs
+        timer, repeat_us = scheduler.next_timer(), network.deadline_us()
+        deadline_us = timer[4] if timer else scheduler.now_us + NEVER_US
+        if repeat_us is not None:
+            deadline_us = min(deadline_us, repeat_us)
+        answer["deadline_us"] = max(deadline_us, scheduler.now_us) - scheduler.ahead_us
+        pipe.answer(answer)
+        self.event = pipe.receive()
+
+    def state(self) -> Any:
+        try:
+            state = self.node.state()
+        except Exception as error:
+            problems.raised("state()", error)
+        if state is None:
+            problems.mistake("state() returned None after it had returned a state.")
+        return state
+
+    def state_at_start(self) -> Any:
+        """The first answer shows what the Raft has recovered. Until it can be read, and
+        the Raft has begun to use the network, sleeps take none of raftsim's time."""
+        state, error = None, None
+        try:
+            state = self.node.state()
+        except Exception as raised:
+            error = raised
+        timer = scheduler.next_timer()
+        limit_us = self.born_us + START_US + START_TIMEOUTS * self.longest_us
+        if state is None or not (network.ports or self.leaving):
+            if timer is not None and timer[0] <= limit_us:
+                scheduler.advance(timer[0])
+                scheduler.ahead_us = scheduler.now_us - self.born_us
+                return None
+        advice = ("It is called as soon as start() blocks. If a constructor never "
+                  "returns, get its object with self.find('ClassName').")
+        if error is not None:
+            problems.raised("state()", error, advice)
+        if state is None:
+            problems.mistake(f"state() never returned anything but None. {advice}")
+        disk.starting = False
+        return state
+
+    def check_peers(self) -> None:
+        """Wrong addresses must not be reported as a Raft that stalls."""
+        age_us = scheduler.now_us - scheduler.ahead_us - self.born_us
+        if not (self.node.peers and self.node.first_start):
+            return
+        own = [port for _, port in addresses.given[self.node.me]]
+        ports = [port for _, port in network.ports]
+        given = f"address({self.node.me}) is {self.node.address(self.node.me)!r}"
+        advice = "Define address(self, node) to return the host and port of each node."
+        if addresses.unknown and age_us > self.longest_us:
+            problems.mistake(f"node {self.node.me} reaches no other node: it has tried "
+                             f"{', '.join(addresses.unknown)}, but {given}. {advice}")
+        if not set(own) & set(ports) and age_us > LONELY_TIMEOUTS * self.longest_us:
+            problems.mistake(f"node {self.node.me} listens on {ports or 'no port'}, but "
+                             f"{given}. start() must start the server. {advice}")
+
+
+def run(kind: type[Node]) -> NoReturn:
+    """Serves raftsim until it ends. Each life is a fork of this process, and so begins
+    with the imports done, and with nothing of another life."""
+    declaration = declare(kind)
+    entropy.check_imports()
+    gc.disable()
+    gc.collect()
+    gc.freeze()
+    while True:
+        start = pipe.receive()
+        if "life" not in start:
+            pipe.answer({"declare": declaration})
+        elif child := fork():
+            status = os.waitstatus_to_exitcode(waitpid(child, 0)[1])
+            if status != 0:
+                _exit(status if status > 0 else 128 - status)
+        else:
+            sys.argv[1:] = []
+            Life(kind, start).run()

@@ -1,0 +1,98 @@
+"""The class that the user's file derives from."""
+
+import gc
+import os
+import sys
+import types
+from collections.abc import Iterable
+from io import FileIO
+from typing import Any
+
+from .addresses import Address
+from .busy import compile_counted
+from .problems import GLUE
+
+# In place of the vote in state(), for a Raft that does not keep one variable for it.
+UNKNOWN: Any = object()
+
+
+class Node:
+    """One server of the Raft. Each start of a node makes a new object, in a new process.
+
+    Define election_timeout, start(), state(), entry() and propose().
+    """
+
+    # The Raft's shortest and longest election timeout, in seconds.
+    election_timeout: tuple[float, float]
+
+    # For reports; by default the name of the file.
+    name = ""
+
+    # The smallest cluster that the Raft can run in.
+    min_nodes = 1
+
+    # These exceptions only end their thread or task. Any other one is a finding.
+    tolerated: tuple[type[BaseException], ...] = (OSError, EOFError)
+
+    # A recv() from TCP may return less than has arrived, in multiples of this.
+    segment_size = 1448
+
+    # Set before start(). Nodes are numbered from 1.
+    me: int
+    nodes: list[int]
+    peers: list[int]  # all but this one
+    first_start: bool  # in this run: the disk is empty
+
+    # The module of the script that run_script() runs.
+    script: Any
+
+    def start(self) -> Any:
+        """Starts the server, as its main program does. May block for ever, or be
+        'async def'."""
+        raise NotImplementedError
+
+    def state(self) -> tuple[Any, int, Any, Iterable[Any], int] | None:
+        """The role, the term, the vote, the log and the number of committed entries.
+        None while the Raft has yet to load them."""
+        raise NotImplementedError
+
+    def entry(self, entry: Any) -> tuple[int, Any]:
+        """The term of an element of the log, and anything that contains its command."""
+        raise NotImplementedError
+
+    def propose(self, command: str) -> Any:
+        """Gives a command to this node, which leads. May block, raise an exception, or
+        be 'async def'."""
+        raise NotImplementedError
+
+    def address(self, node: int) -> Address | list[Address]:
+        """The host and port on which a node listens, or a list of several."""
+        return "127.0.0.1", 9000 + node
+
+    def node_id(self, node: int) -> Any:
+        """What the Raft calls a node in its vote, if not by its address."""
+        return node
+
+    def run_script(self, path: str, *arguments: object) -> None:
+        """Does what 'python3 PATH ARGUMENTS' does. Its globals are in self.script."""
+        beside = os.path.join(os.path.dirname(GLUE), path)
+        path = os.path.abspath(beside if os.path.exists(beside) else path)
+        self.script = sys.modules["__main__"] = types.ModuleType("__main__")
+        self.script.__file__ = path
+        sys.argv = [path, *map(str, arguments)]
+        sys.path.insert(0, os.path.dirname(path))
+        with FileIO(path) as file:
+            code = compile_counted(file.readall(), path)
+        exec(code, vars(self.script))
+
+    def find(self, class_name: str) -> Any:
+        """The object of the class with that name, for state() and propose(): one that
+        a constructor never returns, or that is a local variable of main()."""
+        found = vars(self).setdefault("_found", {})
+        if class_name not in found:
+            for thing in gc.get_objects():
+                if type(thing).__name__ == class_name and thing is not self:
+                    found[class_name] = thing
+        if class_name not in found:
+            raise LookupError(f"there is no object of a class {class_name}")
+        return found[class_name]

@@ -1,0 +1,198 @@
+"""Turns what state() and entry() return into the keys of an answer."""
+
+import enum
+import operator
+import re
+from typing import Any
+
+from . import problems
+from .addresses import addresses
+from .node import UNKNOWN, Node
+from .pipe import Json
+from .scheduler import scheduler
+
+# A command is one word, which is found again in whatever the Raft wraps around it.
+COMMAND = re.compile("cmd([0-9a-f]*)x")
+
+ROLES = {"pre.?(cand|vot)": "pre-candidate", "cand|^c$": "candidate",
+         "lead|master|^l$": "leader", "follow|slave|^f$": "follower"}
+STATE = "return role, term, vote, log, number_of_committed_entries"
+
+
+def word_of(command: str) -> str:
+    return f"cmd{command}x"
+
+
+def whole_number(value: Any, what: str, advice: str) -> int:
+    try:
+        number = operator.index(value)
+    except TypeError:
+        problems.mistake(f"{what} is {value!r:.80}, but must be an int.")
+    if number < 0:
+        problems.mistake(f"{what} is {number}. {advice}")
+    return number
+
+
+def common_length(a: list[Any], b: list[Any]) -> int:
+    size = min(len(a), len(b))
+    if (a if len(a) == size else a[:size]) == (b if len(b) == size else b[:size]):
+        return size
+    return next(i for i in range(size) if a[i] != b[i])
+
+
+class Observer:
+    def __init__(self, node: Node) -> None:
+        self.node = node
+        self.roles: dict[Any, str] = {}
+        self.votes = self.names_of_nodes()
+        # As raftsim was told last.
+        self.role, self.term, self.vote, self.commit = "follower", 0, 0, 0
+        self.log: list[Json] = []
+        self.applied = 0
+        self.elements: list[Any] = []  # the Raft's own, of which `log` was made
+        self.raw_role, self.raw_vote, self.raw_term = "follower", 0, 0
+        self.stale_role = self.stale_vote = False
+        self.has_seen_command = False
+
+    def names_of_nodes(self) -> dict[str, int]:
+        names = dict.fromkeys(["None", "-1", "0", "", "False", "null"], 0)
+        for node, own in addresses.given.items():
+            for host, port in own:
+                for name in host, addresses.ip(host):
+                    names.update(dict.fromkeys(
+                        [f"{name}:{port}", f"http://{name}:{port}", str([name, port]),
+                         f"http://{name}:{port}/", str((name, port))], node))
+                names.update({host: node, str(port): node} if host else {})
+        names.update((str(self.node.node_id(node)), node) for node in self.node.nodes)
+        return names
+
+    def role_of(self, value: Any) -> str:
+        """From a text, a member of an Enum, a class, or an object of one."""
+        if isinstance(value, enum.Enum):
+            name = value.name
+        elif isinstance(value, str):
+            name = value
+        else:
+            name = (value if isinstance(value, type) else type(value)).__name__
+        if name not in self.roles:
+            found = [ROLES[sign] for sign in ROLES if re.search(sign, name.lower())]
+            if not found:
+                problems.mistake(
+                    f"the role in state() is {value!r:.80}. Return 'follower', "
+                    "'candidate' or 'leader', as in "
+                    "('follower', 'candidate', 'leader')[raft.role].")
+            self.roles[name] = found[0]
+        return self.roles[name]
+
+    def vote_of(self, value: Any) -> int:
+        vote = 0 if value is UNKNOWN else self.votes.get(str(value))
+        if vote is None:
+            problems.mistake(
+                f"the vote in state() is {value!r:.80}, which names no node. Define "
+                "node_id(self, node) to return what your Raft calls node 1, 2, ...")
+        return vote
+
+    def entry_of(self, element: Any) -> Json:
+        try:
+            pair = self.node.entry(element)
+        except Exception as error:
+            problems.raised(f"entry({element!r:.80})", error,
+                            "If that is a placeholder, leave it out in state(): log[1:].")
+        if not isinstance(pair, (tuple, list)) or len(pair) != 2:
+            problems.mistake(f"entry() returned {pair!r:.80}. Write: return term, "
+                             "command")
+        term = whole_number(pair[0], "the term from entry()",
+                            "Leave a placeholder out in state(): log[1:].")
+        if term == 0:
+            problems.mistake(
+                f"the log in state() has an entry of term 0: {element!r:.80}. If that "
+                "is a placeholder, leave it out: log[1:]. If your first leader has term "
+                "0, add 1 to the terms in state() and entry().")
+        found = COMMAND.search(pair[1] if isinstance(pair[1], str) else repr(pair[1]))
+        if found is None:
+            return {"term": term}
+        self.has_seen_command = True
+        return {"term": term, "command": found[1]}
+
+    def read_log(self, elements: list[Any], answer: Json) -> None:
+        same = common_length(self.elements, elements)
+        # An element that was changed in place still equals itself.
+        if self.applied < same and any(self.entry_of(elements[i]) != self.log[i]
+                                       for i in {self.applied, same - 1}):
+            same = 0
+        if same == len(elements) == len(self.log):
+            return
+        tail = [self.entry_of(element) for element in elements[same:]]
+        first = same + common_length(self.log[same:], tail)
+        if first == 0 and self.applied > 1:
+            self.check_compaction(tail)
+        if first < len(self.log):
+            answer["truncate"] = first + 1
+        self.log[same:], self.elements = tail, elements
+        if first < len(self.log):
+            answer["append"] = self.log[first:]
+
+    def check_compaction(self, new: list[Json]) -> None:
+        """Dropping a committed prefix must not be taken for the loss of it."""
+        for dropped in range(1, self.applied + 1):
+            rest = self.log[dropped:]
+            if new[:len(rest)] == rest and (rest or dropped >= 5 and not new):
+                problems.mistake(
+                    f"the log in state() has lost its first {dropped} entries, as by a "
+                    "snapshot. The kit needs the whole log: in start(), turn compaction "
+                    "off, or set its threshold to 10**9.")
+
+    def hide_half_changes(self, role: str, term: int, vote: int) -> tuple[str, int]:
+        """A thread may be held up between two assignments, as in 'term = 7; save();
+        role = FOLLOWER'. While one is, the old role or vote does not count in the new
+        term, and a vote that changes waits for its term."""
+        if term > self.raw_term:
+            self.stale_role = self.stale_vote = True
+        self.stale_role &= role == self.raw_role == "leader" and scheduler.unfinished > 0
+        self.stale_vote &= vote == self.raw_vote and scheduler.unfinished > 0
+        self.raw_role, self.raw_vote, self.raw_term = role, vote, term
+        if len(self.node.nodes) == 1:
+            return role, vote
+        if self.stale_role:
+            role = "follower"
+        if self.stale_vote and (role == "follower" or vote != self.node.me):
+            vote = 0
+        if scheduler.unfinished and term == self.term and self.vote:
+            vote = self.vote
+        return role, vote
+
+    def report(self, state: Any, answer: Json) -> None:
+        if not isinstance(state, (tuple, list)) or len(state) != 5:
+            problems.mistake(f"state() returned {state!r:.80}. Write: {STATE}")
+        role, vote = self.role_of(state[0]), self.vote_of(state[2])
+        term = whole_number(state[1], "the term in state()",
+                            "Terms begin at 0: add 1, also in entry().")
+        commit = whole_number(state[4], "the last value of state()",
+                              "It is the number of committed entries, and so begins at "
+                              "0. If your indexes begin at 0, add 1.")
+        if isinstance(state[3], (dict, str)) or not hasattr(state[3], "__iter__") \
+                and not hasattr(state[3], "__getitem__"):
+            problems.mistake(f"the log in state() is {state[3]!r:.80}. Return a list of "
+                             "its entries, in order.")
+        self.read_log(list(state[3]), answer)
+        if self.term == 0 and self.node.first_start:
+            self.check_first(role, term, state[2], vote, commit)
+        self.role, self.vote = self.hide_half_changes(role, term, vote)
+        self.term, self.commit = term, min(commit, len(self.log))
+        answer.update(role=self.role, term=term, vote=self.vote, commit=self.commit)
+        if self.commit > self.applied:
+            answer["applied"] = self.applied = self.commit
+
+    def check_first(self, role: str, term: int, name: Any, vote: int,
+                    commit: int) -> None:
+        """Mistakes in numbering show before the first election is over."""
+        if term == 0 and commit > 0 and not self.log:
+            problems.mistake(f"state() says that {commit} entries are committed in an "
+                             f"empty log. Subtract {commit} from its last value.")
+        if role == "candidate" and term > 0 and str(name) != "None" \
+                and name is not UNKNOWN and vote != self.node.me \
+                and not scheduler.unfinished and (vote or str(name) == "0"):
+            problems.mistake(
+                f"node {self.node.me} campaigns, and its vote in state() is "
+                f"{name!r:.80}. raftsim numbers nodes from 1. Define node_id(self, node) "
+                "to return what your Raft calls them, such as node - 1.")

@@ -1,0 +1,59 @@
+"""The lines of JSON that raftsim and this process exchange."""
+
+import json
+import os
+from os import _exit, read, write
+from typing import Any, NoReturn
+
+Json = dict[str, Any]
+
+
+class Pipe:
+    """Inputs and answers take turns, so no input is ever left in a buffer."""
+
+    def __init__(self) -> None:
+        self.input, self.output = 0, 1
+        self.owes_answer = False
+        self.encode = json.JSONEncoder(separators=(",", ":"), check_circular=False).encode
+        self.decode = json.JSONDecoder().raw_decode
+
+    def open(self) -> None:
+        """Takes standard input and output away from the Raft."""
+        self.input, self.output = os.dup(0), os.dup(1)
+        nothing = os.open(os.devnull, os.O_RDWR)
+        os.dup2(nothing, 0)
+        os.dup2(nothing, 1)
+
+    def receive(self) -> Json:
+        """The next input. Ends the process if there is none, or the life is over."""
+        parts = [read(self.input, 65536)]
+        while not parts[-1].endswith(b"\n"):
+            if not parts[-1]:
+                _exit(0)
+            parts.append(read(self.input, 65536))
+        event: Json = self.decode(b"".join(parts).decode())[0]
+        if event["input"] == "stop":
+            self.answer({})
+            _exit(0)
+        self.owes_answer = True
+        return event
+
+    def answer(self, answer: Json) -> None:
+        line = (self.encode(answer) + "\n").encode()
+        self.owes_answer = False
+        try:
+            while line:
+                line = line[write(self.output, line):]
+        except BrokenPipeError:
+            _exit(0)
+
+    def give_up(self, answer: Json) -> NoReturn:
+        """Answers so from now on. No 'except' of the Raft can prevent that."""
+        if self.owes_answer:
+            self.answer(answer)
+        while True:
+            self.receive()
+            self.answer(answer)
+
+
+pipe = Pipe()

@@ -1,0 +1,45 @@
+"""What the Raft prints and logs: hidden, or shown with RAFTSIM_PRINTS=1."""
+
+import io
+import os
+import sys
+from os import write
+from typing import Any
+
+from .scheduler import scheduler
+
+
+class Prints(io.RawIOBase):
+    """Standard error, with the node and its clock before each line."""
+
+    node = 0
+    within_line = False
+
+    def writable(self) -> bool:
+        return True
+
+    def fileno(self) -> int:
+        return 2
+
+    def close(self) -> None:
+        """All files of logs are this one."""
+
+    def write(self, data: Any) -> int:
+        seconds = (scheduler.now_us - scheduler.ahead_us) / 1e6
+        for line in bytes(data).splitlines(keepends=True):
+            label = b"" if self.within_line else b"[%d %.6f] " % (self.node, seconds)
+            write(2, label + line)
+            self.within_line = not line.endswith(b"\n")
+        return len(data)
+
+
+shown = Prints() if os.environ.get("RAFTSIM_PRINTS") else None
+
+
+def stream() -> Any:
+    raw: Any = shown or io.FileIO(os.devnull, "w")
+    return io.TextIOWrapper(raw, "utf-8", "backslashreplace", write_through=bool(shown))
+
+
+def install() -> None:
+    sys.stdout, sys.stderr = stream(), stream()

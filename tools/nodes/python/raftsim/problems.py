@@ -1,0 +1,89 @@
+"""Ends a run: for a mistake in the user's file, or for an exception in the Raft."""
+
+import os
+import sys
+import traceback
+from os import write
+from typing import NoReturn
+
+from .patching import LIBRARY_FOLDERS, is_library
+from .pipe import pipe
+
+# The user's own file, as tracebacks name it.
+GLUE = getattr(sys.modules["__main__"], "__file__", "")
+
+
+def mistake(text: str) -> NoReturn:
+    """Something that is not the Raft's fault, and so is never a finding."""
+    pipe.give_up({"error": text})
+
+
+def culprit(frames: traceback.StackSummary) -> traceback.FrameSummary | None:
+    """The innermost frame of the user's, or else of an installed package."""
+    own = [f for f in frames if not is_library(f.filename)]
+    installed = [f for f in frames if "-packages" + os.sep in f.filename]
+    only_glue = all(f.filename == GLUE for f in own)
+    found = installed if only_glue and installed else own
+    return found[-1] if found else None
+
+
+def place(frames: traceback.StackSummary) -> str:
+    frame = culprit(frames)
+    if frame is None:
+        return ""
+    return f" in {os.path.basename(frame.filename)}:{frame.lineno} in {frame.name}"
+
+
+def here() -> str:
+    """The place in the user's code that has led to this call."""
+    return place(traceback.extract_stack())
+
+
+def too_early(what: str) -> NoReturn:
+    mistake(f"your Raft {what} while it is imported{here()}, but the imports at the top "
+            "of your file run once for all nodes. Move that import into start().")
+
+
+def describe(error: BaseException) -> str:
+    where = place(traceback.extract_tb(error.__traceback__))
+    return f"{type(error).__name__}{where}: {str(error)[:200]}"
+
+
+def is_in_glue(error: BaseException) -> bool:
+    frame = culprit(traceback.extract_tb(error.__traceback__))
+    return frame is not None and frame.filename == GLUE
+
+
+def show(error: BaseException) -> None:
+    """Prints the traceback, without the frames of this kit."""
+    report = traceback.TracebackException.from_exception(error)
+    report.stack[:] = [f for f in report.stack
+                       if not f.filename.startswith(LIBRARY_FOLDERS[1])]
+    write(2, "".join(report.format()).encode(errors="replace"))
+
+
+def raised(method: str, error: BaseException, advice: str = "") -> NoReturn:
+    """An exception in the user's file."""
+    show(error)
+    mistake(f"{method} raised {describe(error)}{advice and '. '}{advice}")
+
+
+def crashed(error: BaseException) -> NoReturn:
+    """The text has no values of the run in it, because it identifies the failure."""
+    if is_in_glue(error):
+        raised(os.path.basename(GLUE), error)
+    show(error)
+    where = place(traceback.extract_tb(error.__traceback__))
+    pipe.give_up({"crashed": type(error).__name__ + where})
+
+
+def advice_for(error: BaseException) -> str:
+    if isinstance(error, ModuleNotFoundError):
+        return (f"This is {sys.executable}. Add the module's folder to sys.path, or "
+                "name another interpreter: --node '/path/to/python3 FILE'.")
+    return ""
+
+
+def install() -> None:
+    sys.excepthook = lambda _, error, __: raised(os.path.basename(GLUE), error,
+                                                 advice_for(error))

@@ -1,0 +1,89 @@
+"""Refuses by name what cannot be simulated, and says how to get around it.
+
+This guards against accidents, not against a Raft that wants to get out.
+"""
+
+import os
+import signal
+import sys
+from typing import Any, NoReturn
+
+from . import problems
+from .patching import replace
+from .pipe import pipe
+
+TRANSPORT = ("In your file, replace the functions that send and receive by ones that use "
+             "socket or xmlrpc, and put a stand-in into sys.modules: see 'What is "
+             "refused' in the manual's page on Python.")
+PROCESSES = ("Start one node in start(), and not a launcher. If the node itself uses "
+             "multiprocessing, write 'multiprocessing.Process = threading.Thread' and "
+             "'multiprocessing.Queue = queue.Queue' before you import it.")
+STORAGE = "In start(), give your Raft a storage class that uses open() or shelve."
+LOOP = "Use the event loop of asyncio, or threads."
+
+# By the module that does the I/O, or the waiting, in C.
+MODULES = {
+    "grpc": ("gRPC", TRANSPORT), "zmq": ("ZeroMQ", TRANSPORT),
+    "pynng": ("nng", TRANSPORT), "pycurl": ("pycurl", TRANSPORT),
+    "mpi4py": ("MPI", TRANSPORT), "uvloop": ("uvloop", LOOP), "gevent": ("gevent", LOOP),
+    "eventlet": ("eventlet", LOOP), "lmdb": ("LMDB", STORAGE),
+    "plyvel": ("LevelDB", STORAGE), "leveldb": ("LevelDB", STORAGE),
+    "rocksdb": ("RocksDB", STORAGE), "rocksdict": ("RocksDB", STORAGE),
+    "_gdbm": ("dbm.gnu", STORAGE), "_dbm": ("dbm.ndbm", STORAGE),
+}
+
+# Libraries try these and do without, so they only seem to be missing.
+OPTIONAL = ("uvloop", "gevent", "eventlet", "pycurl", "_gdbm", "_dbm")
+
+
+def refuse(what: str, advice: str) -> NoReturn:
+    problems.mistake(f"{what} cannot be simulated; it is used{problems.here()}. {advice}")
+
+
+class Refuser:
+    """Stands first in sys.meta_path."""
+
+    @staticmethod
+    def find_spec(name: str, path: Any = None, target: Any = None) -> None:
+        if name in OPTIONAL:
+            what, advice = MODULES[name]
+            raise ImportError(f"{what} cannot be simulated. {advice}", name=name)
+        if name in MODULES:
+            refuse(*MODULES[name])
+
+
+def audit(event: str, arguments: tuple[Any, ...]) -> None:
+    if event in {"subprocess.Popen", "os.system", "os.exec", "os.posix_spawn"}:
+        refuse("A child process", PROCESSES)
+    elif event == "sqlite3.connect":
+        name = os.fsdecode(arguments[0])
+        if ":memory:" not in name and "mode=memory" not in name:
+            refuse("sqlite3 on a file", STORAGE)
+    elif event == "socket.__new__":
+        refuse("A real socket, as for TLS,", "Turn TLS off, and use the module socket.")
+    elif event == "open" and isinstance(arguments[0], str) and arguments[1]:
+        if arguments[1] not in ("r", "rb") and arguments[0] != os.devnull:
+            refuse("Writing a real file with io.FileIO", STORAGE)
+
+
+def child_process(*arguments: Any, **options: Any) -> NoReturn:
+    refuse("A child process", PROCESSES)
+
+
+def alarm(*arguments: Any) -> NoReturn:
+    refuse("A timer that sends a signal", "In start(), replace it by a threading.Timer.")
+
+
+def end_process(*arguments: Any) -> NoReturn:
+    pipe.give_up({"crashed": "it ended or signalled a process" + problems.here()})
+
+
+def install() -> None:
+    finder: Any = Refuser
+    sys.meta_path.insert(0, finder)
+    sys.addaudithook(audit)
+    replace(os, fork=child_process, forkpty=child_process, _exit=end_process,
+            kill=end_process, killpg=end_process, abort=end_process)
+    replace(sys.modules.get("_posixsubprocess") or __import__("_posixsubprocess"),
+            fork_exec=child_process)
+    replace(signal, alarm=alarm, setitimer=alarm, set_wakeup_fd=lambda *_, **__: -1)

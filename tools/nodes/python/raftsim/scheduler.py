@@ -1,0 +1,246 @@
+"""Runs one thread at a time, in an order that the seed decides, on a virtual clock.
+
+Each task is a real thread that waits for its baton. There is no thread for the
+scheduler: a task that blocks picks the next one, and if none can run, it calls
+`idle`, which answers raftsim and waits for the next input. Time stands still while a
+task runs.
+"""
+
+import contextvars
+import heapq
+import math
+import random
+import sys
+from _thread import allocate_lock, start_new_thread
+from collections.abc import Callable, Iterable
+from typing import Any
+
+from . import problems
+
+# Each life draws one chance of a switch at a lock, and one of a pause there.
+SWITCH_CHANCES = (0.02, 0.1, 0.4)
+PAUSE_CHANCES = (0.0, 0.03, 0.25, 0.25)
+
+# Pauses must not make a Raft stall. One lasts at most this share of the election
+# timeout, and all together this share of the time.
+LONGEST_PAUSE = 0.25
+PAUSED_SHARE = 0.15
+
+# A task that polls so often without blocking is waiting for time to pass.
+BUSY_POLLS = 200_000
+POLLS_PER_TICK = 200
+
+
+class Task:
+    """A thread of the Raft."""
+
+    def __init__(self, number: int, function: Callable[[], object] | None) -> None:
+        self.number = number
+        self.function = function
+        self.baton: Any = None  # a real lock, from when it first runs
+        self.wakes = 0  # a timer or signal of an earlier wait has a lower count
+        self.locks_held = 0
+        self.polls_left = BUSY_POLLS
+
+
+class Signal(dict[Task, int]):
+    """The tasks that wait for something to change."""
+
+    def notify(self) -> None:
+        for task, wakes in self.items():
+            scheduler.wake(task, wakes)
+        self.clear()
+
+
+class Scheduler:
+    def __init__(self) -> None:
+        self.now_us = 0
+        self.ahead_us = 0  # of raftsim's clock, by the sleeps that start-up skipped
+        self.timeout_us = 0  # the Raft's shortest election timeout
+        self.tick_us = 0  # shorter sleeps share a step of the simulator
+        self.main = self.current = Task(1, None)
+        self.observer = Task(0, None)  # is current while no task runs
+        self.n_tasks = 1
+        self.runnable: list[Task] = []
+        # When, a serial number, the task, its wakes, and when raftsim has to call.
+        self.timers: list[tuple[int, int, Task, int, int]] = []
+        self.n_timers = 0
+        self.spinning = Signal()
+        self.spare: list[tuple[Any, list[Task]]] = []  # real threads without a task
+        self.unfinished = 0  # locks that are held, pauses and syncs
+        self.idle: Callable[[], None] | None = None  # None before the life
+        self.chance = random.Random(0)
+        self.switch_chance = self.pause_chance = 0.0
+        self.no_pause_until_us = 0
+
+    def begin(self, seed: int, now_us: int, timeout_us: int,
+              idle: Callable[[], None]) -> None:
+        self.now_us, self.timeout_us, self.idle = now_us, timeout_us, idle
+        self.tick_us = max(1, timeout_us // 30)
+        self.chance.seed(seed)
+        self.switch_chance = self.chance.choice(SWITCH_CHANCES)
+        self.pause_chance = self.chance.choice(PAUSE_CHANCES)
+        self.main.baton = allocate_lock()
+        self.main.baton.acquire()
+
+    # --- for tasks ------------------------------------------------------------------
+
+    def spawn(self, function: Callable[[], object]) -> Task:
+        if self.idle is None:
+            problems.too_early("starts a thread")
+        self.n_tasks += 1
+        task = Task(self.n_tasks, function)
+        self.runnable.append(task)
+        return task
+
+    def after(self, seconds: float | None) -> int | None:
+        return None if seconds is None else self.now_us + math.ceil(
+            min(seconds, 1e9) * 1e6)
+
+    def wait(self, ready: Callable[[], object], signals: Iterable[Signal],
+             seconds: float | None = None) -> bool:
+        """Blocks until `ready` holds, which the signals announce, or time is up."""
+        if ready():
+            return True
+        if seconds is not None and seconds <= 0:
+            self.poll()
+            return bool(ready())
+        until_us = self.after(seconds)
+        while until_us is None or self.now_us < until_us:
+            self.block(signals, until_us)
+            if ready():
+                return True
+        return False
+
+    def block(self, signals: Iterable[Signal], until_us: int | None) -> None:
+        task = self.current
+        if self.idle is None:
+            problems.too_early("waits")
+        if task is self.observer:
+            problems.mistake(f"state() or entry() blocks{problems.here()}. They must "
+                             "only read variables.")
+        for signal in signals:
+            signal[task] = task.wakes
+        if until_us is not None:
+            self.n_timers += 1
+            call_us = max(until_us, self.now_us + self.tick_us)
+            heapq.heappush(self.timers,
+                           (until_us, self.n_timers, task, task.wakes, call_us))
+        if self.spinning and task not in self.spinning:
+            self.spinning.notify()
+        task.polls_left = BUSY_POLLS
+        self.hand_over(task, self.pick())
+
+    def offer_switch(self) -> None:
+        """Lets another task run first, if the seed says so."""
+        task = self.current
+        if self.runnable and task is not self.observer:
+            if self.chance.random() < self.switch_chance:
+                other = self.pick()
+                self.runnable.append(task)
+                self.hand_over(task, other)
+
+    def offer_pause(self, weight: float) -> None:
+        """Stops this task for a while, as a busy machine does, if the seed says so.
+        Only then can a message arrive between two of its critical sections."""
+        if (self.now_us >= self.no_pause_until_us and self.current is not self.observer
+                and self.chance.random() < self.pause_chance * weight):
+            pause_us = 1 + int(self.timeout_us * LONGEST_PAUSE * self.chance.random()**2)
+            self.no_pause_until_us = self.now_us + int(pause_us / PAUSED_SHARE)
+            self.unfinished += 1
+            self.block((), self.now_us + pause_us)
+            self.unfinished -= 1
+
+    def poll(self) -> None:
+        """Counts a look at the clock, or at something that is not ready."""
+        task = self.current
+        task.polls_left -= 1
+        if task.polls_left < 0:
+            self.spin()
+            task.polls_left = POLLS_PER_TICK
+
+    def spin(self) -> None:
+        """Ends a busy wait until something else has happened, or a tick has passed."""
+        if self.idle is not None and self.current is not self.observer:
+            self.block((self.spinning,), self.now_us + self.tick_us)
+
+    def wake(self, task: Task, wakes: int) -> None:
+        if task.wakes == wakes:
+            task.wakes += 1
+            self.runnable.append(task)
+
+    # --- for `idle` -----------------------------------------------------------------
+
+    def next_timer(self) -> tuple[int, int, Task, int, int] | None:
+        timers = self.timers
+        while timers and timers[0][2].wakes != timers[0][3]:
+            heapq.heappop(timers)
+        return timers[0] if timers else None
+
+    def advance(self, to_us: int) -> bool:
+        """Moves the clock to the next timer, and wakes its tasks; or else, returning
+        False, to `to_us`. A timer is late only if raftsim is more than a tick late."""
+        timer = self.next_timer()
+        if timer is None or timer[0] > to_us:
+            self.now_us = max(self.now_us, to_us)
+            return False
+        self.now_us = max(self.now_us, timer[0], to_us - self.tick_us)
+        while self.timers and self.timers[0][0] <= self.now_us:
+            self.wake(*heapq.heappop(self.timers)[2:4])
+        return True
+
+    # --- real threads ---------------------------------------------------------------
+
+    def pick(self) -> Task:
+        runnable = self.runnable
+        while not runnable:
+            assert self.idle is not None
+            self.current = self.observer
+            self.idle()
+        if len(runnable) == 1:
+            return runnable.pop()
+        return runnable.pop(int(self.chance.random() * len(runnable)))
+
+    def hand_over(self, task: Task, other: Task) -> None:
+        self.current = other
+        if other is not task:
+            self.resume(other)
+            task.baton.acquire()
+
+    def resume(self, task: Task) -> None:
+        if task.baton is not None:
+            task.baton.release()
+        elif self.spare:
+            baton, slot = self.spare.pop()
+            slot.append(task)
+            baton.release()
+        else:
+            try:
+                start_new_thread(self.work, ([task],))
+            except RuntimeError as error:
+                problems.mistake(f"this machine allows no more threads: {error}")
+
+    def work(self, slot: list[Task]) -> None:
+        """A real thread runs task after task. It never ends, because its clean-up
+        would run beside the next task."""
+        baton = allocate_lock()
+        baton.acquire()
+        while True:
+            task = slot.pop()
+            task.baton = baton
+            assert task.function is not None
+            contextvars.Context().run(task.function)
+            task.function = None
+            if sys.gettrace() is not None:
+                sys.settrace(None)
+            self.spinning.notify()
+            self.current = task = self.pick()
+            if task.baton is None:
+                slot.append(task)
+            else:
+                self.spare.append((baton, slot))
+                task.baton.release()
+                baton.acquire()
+
+
+scheduler = Scheduler()

@@ -1,0 +1,218 @@
+"""Locks and threads. Condition, Event, Timer and Queue are Python's own, on these."""
+
+import _thread
+import importlib
+import queue
+import sys
+import threading
+import types
+from collections.abc import Callable
+from typing import Any
+
+from . import problems
+from .chance import serial_hash
+from .patching import replace
+from .scheduler import Signal, Task, scheduler
+
+# A pause inside a Queue or an Event finds less than one at a lock of the Raft.
+INNER_LOCK_WEIGHT = 0.1
+
+
+class QuietLock:
+    """A lock at which no switch is offered: taking it does not change the run."""
+
+    owner: Task | None = None
+    borrowed = 0  # by state(), which cannot wait for the owner
+    released: Signal | None = None
+
+    def acquire(self, blocking: bool = True, timeout: float = -1) -> bool:
+        if self.owner is not None:
+            if blocking and scheduler.current is scheduler.observer:
+                self.borrowed += 1
+                return True
+            if self.released is None:
+                self.released = Signal()
+            seconds = 0 if not blocking else None if timeout < 0 else timeout
+            if not scheduler.wait(lambda: self.owner is None, (self.released,), seconds):
+                return False
+        self.owner = scheduler.current
+        return True
+
+    def release(self) -> None:
+        if self.borrowed:
+            self.borrowed -= 1
+            return
+        if self.owner is None:
+            raise RuntimeError("release unlocked lock")
+        self.owner = None
+        if self.released:
+            self.released.notify()
+
+    def locked(self) -> bool:
+        return self.owner is not None
+
+    def __enter__(self) -> bool:
+        return self.acquire()
+
+    def __exit__(self, *exception: object) -> None:
+        self.release()
+
+    def _at_fork_reinit(self) -> None:
+        self.owner = None
+
+    def __reduce__(self) -> Any:
+        raise TypeError("cannot pickle '_thread.lock' object")
+
+
+class Lock(QuietLock):
+    """Before it is taken, the seed may let other threads run, or time pass."""
+
+    weight = 1.0
+
+    def __init__(self) -> None:
+        if sys._getframe(1).f_globals.get("__name__") in ("threading", "queue"):
+            self.weight = INNER_LOCK_WEIGHT
+
+    def acquire(self, blocking: bool = True, timeout: float = -1) -> bool:
+        task = scheduler.current
+        if blocking and self.weight:
+            if not task.locks_held:
+                scheduler.offer_pause(self.weight)
+            scheduler.offer_switch()
+        if not QuietLock.acquire(self, blocking, timeout):
+            return False
+        if not self.borrowed:
+            task.locks_held += 1
+            scheduler.unfinished += 1
+        return True
+
+    def release(self) -> None:
+        if self.owner is not None and not self.borrowed:
+            self.owner.locks_held -= 1
+            scheduler.unfinished -= 1
+        QuietLock.release(self)
+
+    def _is_owned(self) -> bool:
+        return self.owner is not None
+
+
+class RLock(Lock):
+    depth = 0  # beyond the first
+
+    def __init__(self, weight: float = 1.0) -> None:
+        self.weight = weight
+
+    def acquire(self, blocking: bool = True, timeout: float = -1) -> bool:
+        if self.owner is scheduler.current:
+            self.depth += 1
+            return True
+        return Lock.acquire(self, blocking, timeout)
+
+    def release(self) -> None:
+        if not self._is_owned():
+            raise RuntimeError("cannot release un-acquired lock")
+        if self.depth and not self.borrowed:
+            self.depth -= 1
+        else:
+            Lock.release(self)
+
+    def _is_owned(self) -> bool:
+        return self.owner is scheduler.current or self.borrowed > 0
+
+    def _release_save(self) -> int:
+        depth, self.depth = self.depth, 0
+        Lock.release(self)
+        return depth
+
+    def _acquire_restore(self, depth: int) -> None:
+        Lock.acquire(self)
+        self.depth = depth
+
+
+def quiet_rlock() -> RLock:
+    return RLock(weight=0)
+
+
+class Threads:
+    """Which threads run, and what becomes of their exceptions."""
+
+    def __init__(self) -> None:
+        self.active: dict[int, threading.Thread] = getattr(threading, "_active")
+        self.tolerated: tuple[type[BaseException], ...] = ()
+
+    def start(self, thread: Any) -> None:
+        if thread._started.is_set():
+            raise RuntimeError("threads can only be started once")
+        thread._started._flag, thread._raftsim_ended = True, Signal()
+        task = scheduler.spawn(lambda: self.run(thread))
+        thread._ident = thread._native_id = task.number
+        self.active[task.number] = thread
+
+    def run(self, thread: Any) -> None:
+        try:
+            thread.run()
+        except SystemExit:
+            pass
+        except BaseException as error:
+            self.uncaught(error)
+        del self.active[thread._ident]
+        thread._raftsim_ended.notify()
+
+    def uncaught(self, error: BaseException) -> None:
+        if not isinstance(error, self.tolerated):
+            problems.crashed(error)
+        print("a thread has ended with", repr(error), file=sys.stderr)
+
+
+threads = Threads()
+
+
+def start(thread: threading.Thread) -> None:
+    threads.start(thread)
+    scheduler.offer_switch()
+
+
+def start_function(function: Callable[..., object], args: tuple[Any, ...] = (),
+                   kwargs: dict[str, Any] | None = None) -> int | None:
+    thread = threading.Thread(target=function, args=args, kwargs=kwargs, daemon=True)
+    start(thread)
+    return thread.ident
+
+
+def is_alive(thread: Any) -> bool:
+    return thread._ident in threads.active
+
+
+def join(thread: Any, timeout: float | None = None) -> None:
+    if thread._ident is None:
+        raise RuntimeError("cannot join thread before it is started")
+    if thread._ident == scheduler.current.number:
+        raise RuntimeError("cannot join current thread")
+    ended: Signal = getattr(thread, "_raftsim_ended", Signal())
+    scheduler.wait(lambda: not is_alive(thread), (ended,), timeout)
+
+
+def get_ident() -> int:
+    return scheduler.current.number or scheduler.main.number
+
+
+def install() -> None:
+    # A thread may be switched away from while it imports a module.
+    setattr(sys.modules["_frozen_importlib"], "_thread", types.SimpleNamespace(
+        allocate_lock=QuietLock, RLock=quiet_rlock, get_ident=_thread.get_ident))
+    main: Any = threading.main_thread()
+    main._ident = main._native_id = scheduler.main.number
+    threads.active.clear()
+    threads.active[scheduler.main.number] = main
+    replace(threading.Thread, start=start, join=join, is_alive=is_alive,
+            __hash__=serial_hash, _after_fork=lambda *_, **__: None)
+    replace(_thread, allocate_lock=QuietLock, RLock=quiet_rlock, get_ident=get_ident,
+            get_native_id=get_ident, start_new_thread=start_function)
+    for name, value in ("Lock", Lock), ("RLock", RLock), ("_allocate_lock", QuietLock):
+        setattr(threading, name, value)
+    replace(threading, get_ident=get_ident)
+    # Real threads are used again, so their own local data would outlive a task.
+    local: Any = importlib.import_module("_threading_local")
+    local.RLock = quiet_rlock
+    replace(threading, local=local.local)
+    replace(queue, SimpleQueue=getattr(queue, "_PySimpleQueue"))
