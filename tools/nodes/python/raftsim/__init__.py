@@ -7,8 +7,8 @@ locks, threads, sockets and files. What is built on those is Python's own code.
 
 from . import environment
 from .life import run
-from .node import UNKNOWN, Node
+from .node import Node
 
-__all__ = ["Node", "UNKNOWN", "run"]
+__all__ = ["Node", "run"]
 
 environment.install()

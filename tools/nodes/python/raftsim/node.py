@@ -12,9 +12,6 @@ from .addresses import Address
 from .busy import compile_counted
 from .problems import GLUE
 
-# In place of the vote in state(), for a Raft that does not keep one variable for it.
-UNKNOWN: Any = object()
-
 
 class Node:
     """One server of the Raft. Each start of a node makes a new object, in a new process.
@@ -28,8 +25,12 @@ class Node:
     # For reports; by default the name of the file.
     name = ""
 
-    # The smallest cluster that the Raft can run in.
+    # The sizes of cluster that the Raft can run in.
     min_nodes = 1
+    max_nodes: int | None = None
+
+    # False if state() cannot tell the vote, which is then not checked.
+    shows_vote = True
 
     # These exceptions only end their thread or task. Any other one is a finding.
     tolerated: tuple[type[BaseException], ...] = (OSError, EOFError)

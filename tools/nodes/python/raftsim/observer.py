@@ -7,7 +7,7 @@ from typing import Any
 
 from . import problems
 from .addresses import addresses
-from .node import UNKNOWN, Node
+from .node import Node
 from .pipe import Json
 from .scheduler import scheduler
 
@@ -85,7 +85,7 @@ class Observer:
         return self.roles[name]
 
     def vote_of(self, value: Any) -> int:
-        vote = 0 if value is UNKNOWN else self.votes.get(str(value))
+        vote = self.votes.get(str(value)) if self.node.shows_vote else 0
         if vote is None:
             problems.mistake(
                 f"the vote in state() is {value!r:.80}, which names no node. Define "
@@ -161,6 +161,14 @@ class Observer:
             vote = self.vote
         return role, vote
 
+    def vote_given(self, role: str, term: int, vote: int) -> int:
+        """Many Rafts do not note their own vote, or clear the variable once they know
+        the leader. The vote stands all the same, so only a second one is a finding."""
+        if vote or term == self.term and self.vote:
+            return vote or self.vote
+        campaigns = role == "leader" or role == "candidate" and term > self.term
+        return self.node.me if campaigns else 0
+
     def report(self, state: Any, answer: Json) -> None:
         if not isinstance(state, (tuple, list)) or len(state) != 5:
             problems.mistake(f"state() returned {state!r:.80}. Write: {STATE}")
@@ -177,9 +185,12 @@ class Observer:
         self.read_log(list(state[3]), answer)
         if self.term == 0 and self.node.first_start:
             self.check_first(role, term, state[2], vote, commit)
-        self.role, self.vote = self.hide_half_changes(role, term, vote)
+        self.role, vote = self.hide_half_changes(role, term, vote)
+        self.vote = self.vote_given(self.role, term, vote)
         self.term, self.commit = term, min(commit, len(self.log))
-        answer.update(role=self.role, term=term, vote=self.vote, commit=self.commit)
+        answer.update(role=self.role, term=term, commit=self.commit)
+        if self.node.shows_vote:
+            answer["vote"] = self.vote
         if self.commit > self.applied:
             answer["applied"] = self.applied = self.commit
 
@@ -189,9 +200,8 @@ class Observer:
         if term == 0 and commit > 0 and not self.log:
             problems.mistake(f"state() says that {commit} entries are committed in an "
                              f"empty log. Subtract {commit} from its last value.")
-        if role == "candidate" and term > 0 and str(name) != "None" \
-                and name is not UNKNOWN and vote != self.node.me \
-                and not scheduler.unfinished and (vote or str(name) == "0"):
+        if (role == "candidate" and term > 0 and vote != self.node.me
+                and not scheduler.unfinished and (vote or str(name) == "0")):
             problems.mistake(
                 f"node {self.node.me} campaigns, and its vote in state() is "
                 f"{name!r:.80}. raftsim numbers nodes from 1. Define node_id(self, node) "
