@@ -88,7 +88,7 @@ This Raft declares transfers, and refuses each.
 ## What a node hides is named
 
   $ check --node $variants/vote-not-saved-and-mute.so --runs 1 | sed -n '/^Not checked/,$p' | unwrap
-  Not checked, because the node does not show enough: election_safety, leader_append_only, leader_completeness, one_vote_per_term, monotonic_term, monotonic_commit, durable_before_acknowledged, one_change_at_a_time, configuration_matches_log PASSED: 1 run; 6 topics not reached
+  Not checked with this node ('raftsim run' says why): election_safety, leader_append_only, leader_completeness, one_vote_per_term, monotonic_term, monotonic_commit, durable_before_acknowledged, configuration_matches_log PASSED: 1 run; 6 topics not reached
 
 ## An unsafe Raft has a cause with files, and commands that work
 

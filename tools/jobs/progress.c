@@ -31,11 +31,12 @@ static void print_line(const struct progress *progress,
 static void draw_bar(const struct progress *progress, struct progress_bar *bar,
                      uint64_t now_us)
 {
-    char text[128];
+    char text[256];
     uint64_t done = progress->n_done;
     uint64_t all = progress->n_runs;
-    snprintf(text, sizeof text, "%" PRIu64 " runs, %s, %" PRIu64 " failed",
-             done, progress_bar_pace(bar, done).text, progress->n_failed);
+    snprintf(text, sizeof text, "%s, %s, %" PRIu64 " failed",
+             sim_count(done, "run").text, progress_bar_pace(bar, done).text,
+             progress->n_failed);
     if (progress->time_us > 0 &&
         (all == 0 || (double)now_us / (double)progress->time_us >
                          (double)done / (double)all)) {

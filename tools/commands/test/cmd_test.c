@@ -144,7 +144,9 @@ static uint32_t hidden_properties(const struct sim_node_type *type)
     able.features = SIM_FEATURES_ALL;
     able.classify = type->classify;
     for (uint32_t i = 0; i < sim_property_count(); i++) {
-        if (sim_property_hidden((enum sim_property)i, &able) != NULL) {
+        const char *reason = sim_property_hidden((enum sim_property)i, type);
+        if (reason != NULL &&
+            reason == sim_property_hidden((enum sim_property)i, &able)) {
             hidden |= UINT32_C(1) << i;
         }
     }

@@ -217,7 +217,8 @@ static void print_topic(const struct test_verdict *verdict, uint32_t topic,
 
 static void print_unchecked(const struct test_verdict *verdict, FILE *out)
 {
-    const char *before = "Not checked, because the node does not show enough: ";
+    const char *before =
+        "Not checked with this node ('raftsim run' says why): ";
     struct sim_text text = {0};
     for (uint32_t i = 0; i < sim_property_count(); i++) {
         if ((verdict->unchecked >> i & 1) != 0) {

@@ -9,6 +9,7 @@
 #include "tools/cli/arguments.h"
 
 #define TEST_MAX_TOPICS 32u
+#define TEST_MAX_OWNED 4u
 
 /* Each topic runs the seeds from 1 to this, if the budget allows. The first
  * three draw 3, 4 and 5 nodes. */
@@ -18,9 +19,11 @@
  * none: it stands for all swarms. */
 struct test_topic {
     const char *name;
-    uint32_t needs;    /* SIM_FEATURE_... */
-    const char *audit; /* the check that tries its feature after every run */
-    bool twice;        /* each run is double-checked */
+    uint32_t needs; /* SIM_FEATURE_... */
+    /* Checks and properties that are about its feature alone. Other topics use
+     * that too, in their audit or by default, and are not blamed for these. */
+    const char *owns[TEST_MAX_OWNED];
+    bool twice; /* each run is double-checked */
 };
 
 extern const struct test_topic test_topics[];

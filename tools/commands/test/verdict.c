@@ -186,15 +186,37 @@ const struct test_finding *test_cause_of(const struct test_verdict *verdict,
     return first;
 }
 
-uint64_t test_finding_runs(const struct test_finding *finding, uint32_t topic)
+static bool owns(const struct test_topic *topic, const struct failure *failure)
 {
-    for (uint32_t owner = 0; owner < test_n_topics; owner++) {
-        const char *audit = test_topics[owner].audit;
-        if (audit != NULL && strcmp(audit, finding->id.check) == 0) {
-            return owner == topic ? test_sum(finding->runs) : 0;
+    for (size_t i = 0; i < TEST_MAX_OWNED && topic->owns[i] != NULL; i++) {
+        if (strcmp(topic->owns[i], failure->check) == 0 ||
+            strcmp(topic->owns[i], failure->what) == 0) {
+            return true;
         }
     }
-    return finding->runs[topic];
+    return false;
+}
+
+/* The topic that is blamed for a failure in a run of this one. */
+static uint32_t blamed(const struct failure *failure, uint32_t topic)
+{
+    for (uint32_t owner = 0; owner < test_n_topics; owner++) {
+        if (owns(&test_topics[owner], failure)) {
+            bool is_about_it =
+                (test_topics[owner].needs & ~test_topics[topic].needs) == 0;
+            return is_about_it || topic == test_n_topics - 1 ? topic : owner;
+        }
+    }
+    return topic;
+}
+
+uint64_t test_finding_runs(const struct test_finding *finding, uint32_t topic)
+{
+    uint64_t runs = 0;
+    for (uint32_t from = 0; from < test_n_topics; from++) {
+        runs += blamed(&finding->id, from) == topic ? finding->runs[from] : 0;
+    }
+    return runs;
 }
 
 uint64_t test_cause_runs(const struct test_verdict *verdict,

@@ -94,9 +94,7 @@ bool test_finding_fails(const struct test_verdict *verdict,
 const struct test_finding *test_cause_of(const struct test_verdict *verdict,
                                          const struct test_finding *finding);
 
-/* The runs with the finding that count against a topic. The audit at the end of
- * every run tries all features, and one that does not work counts against its
- * own topic, whichever run showed it. */
+/* The runs with the finding that count against a topic: see `owns`. */
 uint64_t test_finding_runs(const struct test_finding *finding, uint32_t topic);
 
 /* The runs of a topic that failed for this cause; 0 if it is not one. */
