@@ -155,7 +155,7 @@ class Observer:
             return role, vote
         if self.stale_role:
             role = "follower"
-        if self.stale_vote and (role == "follower" or vote != self.node.me):
+        if self.stale_vote:
             vote = 0
         if scheduler.unfinished and term == self.term and self.vote:
             vote = self.vote
@@ -166,8 +166,7 @@ class Observer:
         the leader. The vote stands all the same, so only a second one is a finding."""
         if vote or term == self.term and self.vote:
             return vote or self.vote
-        campaigns = role == "leader" or role == "candidate" and term > self.term
-        return self.node.me if campaigns else 0
+        return self.node.me if role == "leader" else 0
 
     def report(self, state: Any, answer: Json) -> None:
         if not isinstance(state, (tuple, list)) or len(state) != 5:
