@@ -96,6 +96,20 @@ struct arguments shipped_names(void)
     return names;
 }
 
+struct arguments shipped_swarms(void)
+{
+    static const char prefix[] = "swarm";
+    struct arguments all = shipped_names();
+    struct arguments swarms = {0};
+    for (size_t i = 0; i < all.count; i++) {
+        if (strncmp(all.argv[i], prefix, sizeof prefix - 1) == 0) {
+            arguments_add(&swarms, "%s", all.argv[i]);
+        }
+    }
+    arguments_free(&all);
+    return swarms;
+}
+
 void shipped_suggest(const char *path)
 {
     if (strchr(path, '/') != NULL) {

@@ -24,6 +24,9 @@ char *shipped_find(const char *operand);
 /* The names at the top of their folder, in order; to be freed. */
 struct arguments shipped_names(void);
 
+/* Those of them that are swarms. */
+struct arguments shipped_swarms(void);
+
 /* For a path that does not exist: if a shipped scenario has nearly its name,
  * says so on stderr. */
 void shipped_suggest(const char *path);

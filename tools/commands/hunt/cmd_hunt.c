@@ -189,15 +189,13 @@ static const char *problem_of(const struct command_line *line)
 
 static void add_swarms(struct arguments *paths)
 {
-    struct arguments names = shipped_names();
+    struct arguments names = shipped_swarms();
     for (size_t i = 0; i < names.count; i++) {
-        if (strncmp(names.argv[i], "swarm", strlen("swarm")) == 0) {
-            char *operand = sim_format("scenarios/%s.json", names.argv[i]);
-            char *path = shipped_find(operand);
-            arguments_add(paths, "%s", path);
-            free(path);
-            free(operand);
-        }
+        char *operand = sim_format("scenarios/%s.json", names.argv[i]);
+        char *path = shipped_find(operand);
+        arguments_add(paths, "%s", path);
+        free(path);
+        free(operand);
     }
     arguments_free(&names);
 }

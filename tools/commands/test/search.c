@@ -8,6 +8,7 @@
 #include "sim/base/memory.h"
 #include "sim/faults/asks.h"
 #include "tools/cli/input.h"
+#include "tools/cli/shipped.h"
 #include "tools/cli/wall_clock.h"
 #include "tools/commands/test/test.h"
 #include "tools/load/program.h"
@@ -379,7 +380,7 @@ static bool is_beyond(const struct test *test, const char *name)
 /* They take turns, each with its share, until the runs are used up. */
 static void run_swarms(struct test *test, uint64_t runs)
 {
-    struct arguments names = test_swarms();
+    struct arguments names = shipped_swarms();
     struct stage stage = new_stage(test, names.count);
     uint32_t *shares = sim_calloc(names.count + 1, sizeof *shares);
     uint64_t round = 0;

@@ -3,7 +3,6 @@
 #include <string.h>
 
 #include "sim/node.h"
-#include "tools/cli/shipped.h"
 
 #define MEMBERS SIM_FEATURE_MEMBERS
 
@@ -74,18 +73,4 @@ uint32_t test_swarm_share(const char *name)
         }
     }
     return USUAL_SHARE;
-}
-
-struct arguments test_swarms(void)
-{
-    static const char prefix[] = "swarm";
-    struct arguments all = shipped_names();
-    struct arguments swarms = {0};
-    for (size_t i = 0; i < all.count; i++) {
-        if (strncmp(all.argv[i], prefix, sizeof prefix - 1) == 0) {
-            arguments_add(&swarms, "%s", all.argv[i]);
-        }
-    }
-    arguments_free(&all);
-    return swarms;
 }

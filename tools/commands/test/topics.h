@@ -6,8 +6,6 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "tools/cli/arguments.h"
-
 #define TEST_MAX_TOPICS 32u
 #define TEST_MAX_OWNED 4u
 
@@ -28,9 +26,6 @@ struct test_topic {
 
 extern const struct test_topic test_topics[];
 extern const uint32_t test_n_topics;
-
-/* The names of all shipped swarms, sorted; to be freed. */
-struct arguments test_swarms(void);
 
 /* How many seeds a swarm runs at each of its turns. */
 uint32_t test_swarm_share(const char *name);
