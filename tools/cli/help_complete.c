@@ -107,6 +107,9 @@ static void offer_operand(struct completion *at, enum help_operands operands)
     case OPERANDS_FILES:
         fputs("<json>\n", at->out);
         break;
+    case OPERANDS_FOLDER:
+        fputs("<directory>\n", at->out);
+        break;
     case OPERANDS_TOPICS:
         offer_topics(at, false);
         break;

@@ -60,3 +60,19 @@ configure_file(input: 'python/pysyncobj.kit', output: 'pysyncobj.kit', copy: tru
   install_mode: 'rwxr-xr-x',
   install_tag: 'runtime',
 )
+
+# The kit for Go is source, which is built with the user's Go at its first use.
+run_command('ln', '-sfn', meson.current_source_dir() / 'go',
+  meson.current_build_dir() / 'go', check: true)
+install_subdir('go',
+  install_dir: node_directory,
+  exclude_files: 'README.md',
+  install_tag: 'runtime',
+)
+foreach kit : ['go.kit', 'hashicorp.kit']
+  configure_file(input: kit, output: kit, copy: true,
+    install_dir: node_directory,
+    install_mode: 'rwxr-xr-x',
+    install_tag: 'runtime',
+  )
+endforeach

@@ -1,0 +1,116 @@
+#define _POSIX_C_SOURCE 200809L
+
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "tools/cli/adapters.h"
+#include "tools/cli/arguments.h"
+#include "tools/cli/help.h"
+#include "tools/cli/option_types.h"
+
+struct command {
+    const char *output;
+    struct arguments fields;
+};
+
+static const struct option_row options[] = {
+    {.name = "output",
+     .letter = 'o',
+     .value = "FILE",
+     .type = &option_text,
+     .offset = offsetof(struct command, output),
+     .preset = "raftsim-node",
+     .hint = HINT_FILE,
+     .help = "Write the program to FILE."},
+    {.name = "field",
+     .value = "MEANING=NAME",
+     .type = &option_list,
+     .offset = offsetof(struct command, fields),
+     .help = "Name a field of a Raft for the MIT 6.5840 labs that raftsim does "
+             "not find by itself. May be repeated."},
+    {0},
+};
+
+/* The kit does the work, as for --node FOLDER. */
+static enum exit_code cmd_build_go(const struct command_line *line)
+{
+    const struct command *command = line->values;
+    char *kit = adapters_file("go", ".kit");
+    if (kit == NULL) {
+        fputs("raftsim: this raftsim was installed without its kit for Go\n",
+              stderr);
+        return EXIT_BAD_INPUT;
+    }
+    struct arguments words = {0};
+    arguments_add(&words, "%s", kit);
+    arguments_add(&words, "--output=%s", command->output);
+    for (size_t i = 0; i < command->fields.count; i++) {
+        arguments_add(&words, "--field=%s", command->fields.argv[i]);
+    }
+    arguments_add(&words, "--");
+    arguments_add(&words, "%s", line->operands[0]);
+    execv(kit, (char *const *)words.argv);
+    fprintf(stderr, "raftsim: cannot run %s: %s\n", kit, strerror(errno));
+    arguments_free(&words);
+    free(kit);
+    return EXIT_BAD_INPUT;
+}
+
+static const struct help_line description[] = {
+    {NULL, "Build the Go package in FOLDER, module or not, as a program for "
+           "--node. Its goroutines, timers, random numbers, sockets and files "
+           "are then simulated. Nothing is downloaded, and nothing in FOLDER "
+           "is changed. '--node FOLDER' does the same, and keeps the program "
+           "in the cache."},
+    {NULL, "The first build with a version of Go compiles its standard library "
+           "with a simulated runtime, and runs a probe twice. If the two runs "
+           "differ, that version is refused."},
+    {NULL, "A Raft for the MIT 6.5840 labs needs no more. Any other package "
+           "needs one added file, which starts the Raft and shows its state:"},
+    {"//go:build raftsim", NULL},
+    {"package raft", NULL},
+    {"import \"raftsim\"", NULL},
+    {"func init() { raftsim.Run(raftsim.Options{}, start) }", NULL},
+    {"func start(n *raftsim.Node) raftsim.Raft { ... }", NULL},
+    {NULL, "The guide has a whole example and the library's interface, in "
+           "tools/nodes/go/README.md under " RAFTSIM_GUIDES "."},
+    {0},
+};
+
+static const struct help_line exit_status[] = {
+    {"0", "The program was built."},
+    {"2", "The package does not compile, Go is missing or refused, or the "
+          "command line is wrong."},
+    {0},
+};
+
+static const struct help_line files[] = {
+    {"~/.cache/raftsim/go",
+     "Programs, and the versions of Go that were confirmed; below "
+     "XDG_CACHE_HOME if that is set. It can be deleted at any time."},
+    {0},
+};
+
+static const struct help_section page[] = {
+    {"DESCRIPTION", description},
+    {"EXIT STATUS", exit_status},
+    {"FILES", files},
+    {0},
+};
+
+const struct help_topic help_build_go = {
+    .name = "build-go",
+    .chapter = '1',
+    .purpose = "build a Raft in Go as a node",
+    .run = cmd_build_go,
+    .usage = "FOLDER",
+    .options = options,
+    .size = sizeof(struct command),
+    .operands = OPERANDS_FOLDER,
+    .needs = "the folder of one package in Go",
+    .needs_one = true,
+    .sections = page,
+};

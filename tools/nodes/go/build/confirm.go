@@ -1,0 +1,93 @@
+package main
+
+import (
+	"bufio"
+	"bytes"
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"time"
+)
+
+// The probe's life has so many steps, in which it collects garbage about 60 times.
+const probeSteps = 4000
+
+// It takes half a second on an idle machine.
+const probePatience = 2 * time.Minute
+
+// probe returns the answers of the program to a life. With `disturbed`, all is
+// different that must not matter.
+func probe(program string, seed, steps int, disturbed bool) ([]byte, error) {
+	command := exec.Command(program)
+	command.Dir, command.Env = filepath.Dir(program), []string{}
+	if disturbed {
+		command.Args[0] += strings.Repeat("x", 100)
+		command.Env = []string{"GOMAXPROCS=3", "GOGC=10", "TZ=Asia/Tokyo", "PADDING=" + strings.Repeat("x", 9973)}
+	}
+	in, _ := command.StdinPipe()
+	out, _ := command.StdoutPipe()
+	command.Stderr = os.Stderr
+	if err := command.Start(); err != nil {
+		return nil, err
+	}
+	defer command.Wait()
+	defer in.Close()
+	defer time.AfterFunc(probePatience, func() { command.Process.Kill() }).Stop()
+
+	var answers []byte
+	reader := bufio.NewReader(out)
+	fmt.Fprintf(in, `{"input":"start","node":1,"nodes":2,"life":1,"seed":%d,"election_timeout_min_us":150000}`+"\n", seed)
+	for step := 1; step <= steps; step++ {
+		line, err := reader.ReadBytes('\n')
+		if err != nil || !bytes.Contains(line, []byte(`"send"`)) {
+			return nil, fmt.Errorf("the probe has failed in step %d: %s", step, bytes.TrimSpace(line))
+		}
+		answers = append(answers, line...)
+		fmt.Fprintf(in, `{"input":"timer","now_us":%d}`+"\n", step*10000)
+	}
+	if threads, err := os.ReadDir(fmt.Sprintf("/proc/%d/task", command.Process.Pid)); err == nil && len(threads) > 1 {
+		return nil, fmt.Errorf("the probe has %d threads", len(threads))
+	}
+	return answers, nil
+}
+
+func compareProbes(program string) error {
+	first, err := probe(program, 1, probeSteps, false)
+	if err != nil {
+		return err
+	}
+	second, err := probe(program, 1, probeSteps, true)
+	if err != nil {
+		return err
+	} else if !bytes.Equal(first, second) {
+		return errors.New("two runs of the probe with one seed differ")
+	}
+	other, err := probe(program, 2, 10, false)
+	if err == nil && bytes.HasPrefix(first, other) {
+		err = errors.New("the probe does not follow its seed")
+	}
+	return err
+}
+
+// confirm makes sure, once for each Go, that a run depends on its seed only.
+func (t *toolchain) confirm() error {
+	mark := filepath.Join(t.cache, "confirmed")
+	if _, err := os.Stat(mark); err == nil {
+		return nil
+	}
+	fmt.Fprintf(os.Stderr, "raftsim: building and checking the simulated runtime for %s; "+
+		"this is done once, and can take a minute\n", t.version)
+	j := t.newJob(filepath.Join(t.sources, "probe"), nil)
+	j.withoutModule()
+	_, err := j.goCommand("build", "-o", j.output)
+	if err == nil {
+		err = compareProbes(j.output)
+	}
+	if err != nil {
+		return t.refuse(err)
+	}
+	return replace(mark, nil, 0o666)
+}

@@ -1,0 +1,103 @@
+package main
+
+// An edit changes one place of Go's standard library. No line is added, so that
+// tracebacks match the installed source.
+type edit struct {
+	file         string
+	old          string // must be in the file exactly once
+	new          string // "@" stands for old
+	since, until int    // the minor versions of Go that need it; 0: no limit
+}
+
+// The functions that begin with "sim" are in ../src.
+var edits = []edit{
+	// One thread runs all goroutines, and nothing preempts them.
+	{file: "runtime/proc.go", old: "newm(sysmon, nil, -1)", new: "if false { @ }"},
+	{file: "runtime/proc.go", old: "if procresize(procs) != nil {", new: "procs = 1; @"},
+	{file: "runtime/proc.go", old: "func LockOSThread() {", new: "@ return;"},
+	{file: "runtime/proc.go", old: "func lockOSThread() {", new: "@ return;"},
+	{file: "runtime/proc.go", old: "func unlockOSThread() {", new: "@ return;"},
+	{file: "runtime/mgc.go", old: "notetsleepg(&work.bgMarkReady, -1)",
+		new: "for work.bgMarkReady.key == 0 { mcall(gosched_m) }", until: 22},
+	{file: "runtime/debug.go", old: "func GOMAXPROCS(n int) int {", new: "@ return 1;"},
+	{file: "runtime/debug.go", old: "func NumCPU() int {", new: "@ return 1;"},
+	{file: "runtime/cgroup_linux.go", old: "func defaultGOMAXPROCSInit() {", new: "@ return;", since: 25},
+	{file: "os/signal/signal.go", old: "func Notify(c chan<- os.Signal, sig ...os.Signal) {", new: "@ return;"},
+
+	// A step ends when nothing can run. The scavenger's timer would be a deadline.
+	{file: "runtime/proc.go", old: "beforeIdle(now, pollUntil)", new: "simIdle()"},
+	{file: "runtime/mgcscavenge.go", old: "func (s *scavengerState) wake() {", new: "@ return;"},
+	{file: "runtime/signal_unix.go", old: "func sighandler(sig uint32, info *siginfo, ctxt unsafe.Pointer, gp *g) {",
+		new: "@ if sig == _SIGVTALRM { simTick((&sigctxt{info, ctxt}).sigpc()); return };"},
+
+	// Nothing comes from the system: its random bytes and cycles, the number of the
+	// process, and the environment, whose size would move the addresses of all objects.
+	{file: "runtime/proc.go", old: "func schedinit() {", new: "@ startupRandomData = simStartup[:];", until: 21},
+	{file: "runtime/proc.go", old: "func schedinit() {", new: "@ startupRand = simStartup[:];", since: 22},
+	{file: "runtime/proc.go", old: "int64Hash(uint64(cputicks()),", new: "int64Hash(1,", until: 21},
+	{file: "runtime/vgetrandom_linux.go", old: "func vgetrandomInit() {", new: "@ return;", since: 24},
+	{file: "runtime/runtime1.go", old: "func goenvs_unix() {", new: "@ envs = []string{}; return;"},
+	{file: "os/exec.go", old: "func Getpid() int {",
+		new: "@ pid, _, _ := syscall.RawSyscall(syscall.SYS_GETPID, 0, 0, 0); return int(pid);"},
+
+	// Package raftsim is initialized before the program's packages, can replace
+	// main, and hears of a panic.
+	{file: "runtime/proc.go", old: "main_init_done = make(chan bool)", new: "@; simInit()"},
+	{file: "runtime/proc.go", old: "fn := main_main", new: "fn := simMain(main_main)"},
+	{file: "runtime/panic.go", old: "func preprintpanics(p *_panic) {", new: "@ simPanic(p.arg);"},
+	{file: "runtime/panic.go", old: "func sync_fatal(s string) {", new: "@ simPanic(s);"},
+	{file: "runtime/panic.go", old: "func internal_sync_fatal(s string) {", new: "@ simPanic(s);", since: 24},
+
+	// The seed decides which goroutine runs next, and where it gives way.
+	{file: "runtime/proc.go", old: "const randomizeScheduler = raceenabled", new: "const randomizeScheduler = true"},
+	{file: "runtime/proc.go", old: "func Gosched() {", new: "@ simTurn(false);"},
+	{file: "runtime/select.go", old: "block bool) (int, bool) {", new: "@ simTurn(false);"},
+	{file: "runtime/chan.go", old: "c *hchan) (selected, received bool) {", new: "@ simTurn(false);"},
+	{file: "sync/mutex.go", old: "func (m *Mutex) Lock() {", new: "@ simLock();"},
+	{file: "sync/mutex.go", old: "func (m *Mutex) Unlock() {", new: "@ simUnlock();"},
+	{file: "sync/mutex.go", old: ") TryLock() bool {", new: ") TryLock() (locked bool) { defer simTried(&locked);"},
+	{file: "sync/rwmutex.go", old: "func (rw *RWMutex) RLock() {", new: "@ simLock();"},
+	{file: "sync/rwmutex.go", old: "func (rw *RWMutex) RUnlock() {", new: "@ simUnlock();"},
+	{file: "sync/rwmutex.go", old: ") TryRLock() bool {", new: ") TryRLock() (locked bool) { defer simTried(&locked);"},
+
+	// Files and sockets are simulated, and every name is the local host.
+	{file: "syscall/syscall_linux.go", old: "\nfunc Syscall(", new: "\nfunc unusedSyscall("},
+	{file: "syscall/syscall_linux.go", old: "\nfunc Syscall6(", new: "\nfunc unusedSyscall6("},
+	{file: "syscall/syscall_linux.go", old: "\nfunc RawSyscall(", new: "\nfunc unusedRawSyscall("},
+	{file: "syscall/syscall_unix.go", old: "proto int) (fd [2]int, err error) {", new: "@ Syscall(SYS_SOCKETPAIR, 0, 0, 0);"},
+	{file: "os/exec/exec.go", old: "func (c *Cmd) Start() error {", new: "@ syscall.Syscall(syscall.SYS_EXECVE, 0, 0, 0);"},
+	{file: "runtime/netpoll_epoll.go", old: "func netpollinit() {", new: "@ return;"},
+	{file: "runtime/netpoll.go", old: "netpollopen(fd, pd)", new: "0; simPollOpen(fd, pd)"},
+	{file: "runtime/netpoll.go", old: "netpollclose(pd.fd)", new: "simPollOpen(pd.fd, nil)"},
+	{file: "net/lookup.go", old: "func (r *Resolver) lookupIPAddr(ctx context.Context, network, host string) ([]IPAddr, error) {",
+		new: "@ return []IPAddr{{IP: IPv4(127, 0, 0, 1)}}, nil;"},
+}
+
+// An addition is a function of the runtime whose text depends on the version.
+type addition struct {
+	text         string
+	since, until int
+}
+
+var additions = []addition{
+	{until: 21, text: `func simSeed(mp *m, seed uint64) { mp.fastrand = seed }`},
+	{since: 22, text: `func simSeed(mp *m, seed uint64) {
+	mp.chacha8.Init64([4]uint64{seed})
+	mp.cheaprand = rand()
+}`},
+	{until: 20, text: `//go:linkname simInitTask raftsim..inittask
+var simInitTask initTask
+
+func simInit() { doInit(&simInitTask) }
+
+var _ unsafe.Pointer`},
+	// The linker has sorted the tasks, and standard packages need no others.
+	{since: 21, text: `func simInit() {
+	for _, task := range firstmoduledata.inittasks {
+		first := *(*uintptr)(add(unsafe.Pointer(task), 8))
+		if simIsStandard(funcname(findfunc(first))) {
+			doInit1(task)
+		}
+	}
+}`},
+}

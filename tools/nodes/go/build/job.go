@@ -1,0 +1,231 @@
+package main
+
+import (
+	"bytes"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+)
+
+// debianLibraries is where Debian's golang-*-dev packages are.
+const debianLibraries = "/usr/share/gocode"
+
+// A job builds one folder. It writes nothing there.
+type job struct {
+	tool   *toolchain
+	dir    string
+	fields []string
+
+	files      map[string][]byte // laid over the real ones, by absolute path
+	env, flags []string          // more for "go build"
+	target     string
+
+	home   string // in the cache
+	output string
+}
+
+// A listed package is what "go list" says of it.
+type listed struct {
+	ImportPath, Name, Dir string
+	Standard              bool
+	Deps                  []string
+	Error                 *struct{ Err string }
+	Module                *struct{ GoMod string }
+}
+
+func (t *toolchain) newJob(dir string, fields []string) *job {
+	home := filepath.Join(t.cache, digest(dir, fields))
+	return &job{tool: t, dir: dir, fields: fields, files: map[string][]byte{}, target: ".",
+		home: home, output: filepath.Join(home, "node")}
+}
+
+// writeOverlay stores each file under the digest of its content, and returns the
+// path of the list that Go reads.
+func (j *job) writeOverlay() (string, error) {
+	all := map[string][]byte{}
+	for path, content := range j.tool.overlay {
+		all[filepath.Join(j.tool.root, "src", path)] = content
+	}
+	for path, content := range j.files {
+		all[path] = content
+	}
+	if err := os.MkdirAll(j.home, 0o777); err != nil {
+		return "", err
+	}
+	paths := map[string]string{}
+	for path, content := range all {
+		paths[path] = filepath.Join(j.tool.cache, fmt.Sprint(digest(content), "-", filepath.Base(path)))
+		if _, err := os.Stat(paths[path]); err != nil {
+			if err := replace(paths[path], content, 0o666); err != nil {
+				return "", err
+			}
+		}
+	}
+	list, _ := json.Marshal(map[string]interface{}{"Replace": paths})
+	path := filepath.Join(j.home, "overlay.json")
+	return path, replace(path, list, 0o666)
+}
+
+func (j *job) goCommand(verb string, arguments ...string) ([]byte, error) {
+	overlay, err := j.writeOverlay()
+	if err != nil {
+		return nil, err
+	}
+	all := append([]string{verb, "-tags=faketime,raftsim", "-overlay=" + overlay}, j.flags...)
+	return goCommand(j.dir, j.env, append(append(all, arguments...), j.target)...)
+}
+
+// list returns the target and all that it imports, the target last.
+func (j *job) list() ([]listed, error) {
+	output, err := j.goCommand("list", "-e", "-deps", "-json=ImportPath,Name,Dir,Standard,Deps,Error,Module")
+	var all []listed
+	for decoder := json.NewDecoder(bytes.NewReader(output)); err == nil && decoder.More(); {
+		all = append(all, listed{})
+		err = decoder.Decode(&all[len(all)-1])
+	}
+	if err == nil && len(all) == 0 {
+		err = fmt.Errorf("%s has no package in Go", j.dir)
+	}
+	return all, err
+}
+
+// findModule returns the go.mod that the folder belongs to, or "".
+func findModule(dir string) string {
+	for ; ; dir = filepath.Dir(dir) {
+		if _, err := os.Stat(filepath.Join(dir, "go.mod")); err == nil {
+			return filepath.Join(dir, "go.mod")
+		} else if dir == "/" {
+			return ""
+		}
+	}
+}
+
+// checkVersion refuses a module for a newer Go. Before 1.21, Go would build it
+// with one variable for all turns of a loop, and so plant defects in it.
+func (j *job) checkVersion(module string) error {
+	text, err := os.ReadFile(module)
+	for _, line := range strings.Split(string(text), "\n") {
+		minor := 0
+		if fmt.Sscanf(line, "go 1.%d", &minor); minor > j.tool.minor && minor >= 22 {
+			return fmt.Errorf("%s needs Go 1.%d, but the Go on the PATH is %s; install a newer one",
+				module, minor, j.tool.version)
+		}
+	}
+	return err
+}
+
+// withoutModule finds imports in each folder "src" above, in GOPATH and among
+// Debian's libraries.
+func (j *job) withoutModule() {
+	var roots []string
+	for dir := j.dir; dir != "/"; dir = filepath.Dir(dir) {
+		if filepath.Base(dir) == "src" {
+			roots = append(roots, filepath.Dir(dir))
+		}
+	}
+	roots = append(roots, j.tool.gopath, debianLibraries)
+	j.env = append(j.env, "GO111MODULE=off", "GOPATH="+strings.Join(roots, ":"))
+	if j.tool.minor >= 22 { // as "go run" would: a variable for each turn of a loop
+		j.flags = append(j.flags, fmt.Sprintf("-gcflags=./...=-lang=go1.%d", j.tool.minor))
+	}
+}
+
+// prepare sets the job up for a package that calls raftsim.Run.
+func (j *job) prepare() error {
+	// raftsim's own packages may lie in any folder, also in a module.
+	if module := findModule(j.dir); module == "" || filepath.Dir(j.dir) == j.tool.sources {
+		j.withoutModule()
+	} else if err := j.checkVersion(module); err != nil {
+		return err
+	}
+	all, err := j.list()
+	if err != nil {
+		return err
+	}
+	own := all[len(all)-1]
+	if own.Error != nil {
+		return errors.New(own.Error.Err)
+	}
+	if !strings.Contains(" "+strings.Join(own.Deps, " ")+" ", " raftsim ") {
+		return fmt.Errorf("the package in %s does not import \"raftsim\". Add a file that calls raftsim.Run: "+
+			"see 'raftsim help build-go'", j.dir)
+	}
+	if own.Name != "main" {
+		path := own.ImportPath
+		if strings.HasPrefix(path, "_") {
+			path = ".."
+		}
+		j.target = filepath.Join(j.dir, "raftsim-main", "main.go")
+		j.files[j.target] = []byte(fmt.Sprintf(generatedMain, path))
+	}
+	return nil
+}
+
+const generatedMain = `package main
+
+import (
+	"raftsim"
+	_ %q
+)
+
+func main() { raftsim.Fail("no init function of the package has called raftsim.Run") }
+`
+
+func (j *job) compile() error {
+	_, err := j.goCommand("build", "-o", j.output)
+	if err != nil {
+		return fmt.Errorf("%w\nraftsim builds without cgo, and downloads nothing. "+
+			"If a module is missing, run 'go mod download' first.", err)
+	}
+	return nil
+}
+
+// describe tells the state of all files directly in some folders.
+func describe(folders []string) string {
+	var text strings.Builder
+	for _, folder := range folders {
+		entries, _ := os.ReadDir(folder)
+		for _, entry := range entries {
+			if info, err := os.Stat(filepath.Join(folder, entry.Name())); err == nil && !info.IsDir() {
+				fmt.Fprintln(&text, entry.Name(), info.Size(), info.ModTime().UnixNano())
+			}
+		}
+	}
+	return digest(text.String())
+}
+
+// A stamp tells what a program was built from. Asking Go takes half a second, and
+// every worker of a sweep asks.
+type stamp struct {
+	Folders []string
+	State   string
+}
+
+func (j *job) stamp() error {
+	all, err := j.list()
+	if err != nil {
+		return err
+	}
+	s := stamp{Folders: []string{j.dir, filepath.Join(j.tool.sources, "build")}}
+	for _, p := range all {
+		if !p.Standard {
+			s.Folders = append(s.Folders, p.Dir)
+		}
+		if p.Module != nil {
+			s.Folders = append(s.Folders, filepath.Dir(p.Module.GoMod))
+		}
+	}
+	s.State = describe(s.Folders)
+	text, _ := json.Marshal(s)
+	return replace(filepath.Join(j.home, "stamp.json"), text, 0o666)
+}
+
+func (j *job) isFresh() bool {
+	var s stamp
+	text, _ := os.ReadFile(filepath.Join(j.home, "stamp.json"))
+	_, err := os.Stat(j.output)
+	return err == nil && json.Unmarshal(text, &s) == nil && describe(s.Folders) == s.State
+}

@@ -1,0 +1,115 @@
+// Builds a package in Go as a node for raftsim. go.kit compiles and runs this.
+//
+//	build SOURCES CACHE [--output FILE] [--field MEANING=NAME]... FOLDER
+//
+// SOURCES is the folder above this one. Without --output, the program stays in
+// the cache and its path is printed.
+package main
+
+import (
+	"flag"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"syscall"
+)
+
+type words []string
+
+func (w *words) String() string        { return strings.Join(*w, " ") }
+func (w *words) Set(word string) error { *w = append(*w, word); return nil }
+
+func (j *job) build() error {
+	if err := j.prepare(); err != nil {
+		return err
+	}
+	return j.compile()
+}
+
+// lock makes other builds wait that use the same folder, until this process ends.
+func lock(folder string) error {
+	if err := os.MkdirAll(folder, 0o777); err != nil {
+		return err
+	}
+	fd, err := syscall.Open(folder, syscall.O_RDONLY|syscall.O_CLOEXEC, 0)
+	if err != nil {
+		return err
+	}
+	return syscall.Flock(fd, syscall.LOCK_EX)
+}
+
+// replace writes a file so that a reader sees the old one or the new one.
+func replace(path string, content []byte, mode os.FileMode) error {
+	temporary := fmt.Sprint(path, ".", os.Getpid())
+	if err := os.WriteFile(temporary, content, mode); err != nil {
+		return fmt.Errorf("cannot write %s: %w", path, err.(*os.PathError).Err)
+	}
+	defer os.Remove(temporary)
+	return os.Rename(temporary, path)
+}
+
+// update builds the program in the cache, unless its sources are as they were.
+func (j *job) update() error {
+	if err := lock(j.tool.cache); err != nil {
+		return err
+	}
+	if j.isFresh() {
+		return nil
+	}
+	if err := j.tool.confirm(); err != nil {
+		return err
+	}
+	final := j.output
+	j.output += ".new"
+	if err := j.build(); err != nil {
+		return err
+	}
+	if err := os.Rename(j.output, final); err != nil {
+		return err
+	}
+	j.output = final
+	return j.stamp()
+}
+
+func run(sources, cache, folder, output string, fields []string) error {
+	dir, err := filepath.Abs(folder)
+	if err == nil {
+		dir, err = filepath.EvalSymlinks(dir)
+	}
+	if info, _ := os.Stat(dir); err != nil || !info.IsDir() {
+		return fmt.Errorf("%s is not a folder; give the folder of a package in Go", folder)
+	}
+	tool, err := findToolchain(sources, cache)
+	if err != nil {
+		return err
+	}
+	j := tool.newJob(dir, fields)
+	if err := j.update(); err != nil {
+		return err
+	}
+	if output == "" {
+		fmt.Println(j.output)
+		return nil
+	}
+	program, err := os.ReadFile(j.output)
+	if err != nil {
+		return err
+	}
+	return replace(output, program, 0o777)
+}
+
+func main() {
+	var fields words
+	flags := flag.NewFlagSet("go.kit", flag.ExitOnError)
+	output := flags.String("output", "", "write the program to this `file`")
+	flags.Var(&fields, "field", "`MEANING=NAME` of a field of a lab's Raft")
+	if flags.Parse(os.Args[3:]); flags.NArg() != 1 {
+		flags.Usage()
+		os.Exit(2)
+	}
+	if err := run(os.Args[1], os.Args[2], flags.Arg(0), *output, fields); err != nil {
+		fmt.Fprintln(os.Stderr, "raftsim:", err)
+		os.Exit(2)
+	}
+}

@@ -1,0 +1,118 @@
+package main
+
+import (
+	"bytes"
+	"crypto/sha256"
+	"fmt"
+	"io/fs"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"runtime"
+	"strings"
+)
+
+// oldest is the first minor version of Go that has all that the library uses.
+const oldest = 19
+
+// toolchain is the installed Go, and what raftsim lays over it.
+type toolchain struct {
+	version string // "go1.19.8"
+	minor   int
+	root    string // GOROOT
+	gopath  string
+	sources string            // tools/nodes/go
+	cache   string            // for this Go and this overlay
+	overlay map[string][]byte // by the path below GOROOT/src
+}
+
+func digest(parts ...interface{}) string {
+	return fmt.Sprintf("%.8x", sha256.Sum256([]byte(fmt.Sprintf("%q", parts))))
+}
+
+// goCommand runs Go so that it neither downloads anything nor changes go.mod.
+func goCommand(dir string, env []string, arguments ...string) ([]byte, error) {
+	command := exec.Command("go", arguments...)
+	command.Dir = dir
+	command.Env = append(os.Environ(), "GOPROXY=off", "GONOPROXY=none", "GOTOOLCHAIN=local", "GOFLAGS=-buildvcs=false",
+		"CGO_ENABLED=0", "GOOS="+runtime.GOOS, "GOARCH="+runtime.GOARCH, "GO111MODULE=on", "PWD="+dir)
+	command.Env = append(command.Env, env...)
+	var complaint bytes.Buffer
+	command.Stderr = &complaint
+	output, err := command.Output()
+	if err != nil {
+		return nil, fmt.Errorf("go %s: %v\n%s", arguments[0], err, bytes.TrimSpace(complaint.Bytes()))
+	}
+	return output, nil
+}
+
+func findToolchain(sources, cache string) (*toolchain, error) {
+	output, err := goCommand("/", nil, "env", "GOVERSION", "GOROOT", "GOPATH", "GOEXPERIMENT")
+	if err != nil {
+		return nil, err
+	}
+	lines := strings.Split(string(output), "\n")
+	t := &toolchain{version: lines[0], root: lines[1], gopath: lines[2], sources: sources}
+	if fmt.Sscanf(t.version, "go1.%d", &t.minor); t.minor < oldest {
+		return nil, fmt.Errorf("%s is not supported; install Go 1.%d or newer", t.version, oldest)
+	}
+	if runtime.GOOS != "linux" || runtime.GOARCH != "amd64" && runtime.GOARCH != "arm64" {
+		return nil, fmt.Errorf("nodes in Go need Linux on amd64 or arm64")
+	}
+	if err := t.makeOverlay(); err != nil {
+		return nil, err
+	}
+	t.cache = filepath.Join(cache, digest(output, t.overlay))
+	return t, nil
+}
+
+func (t *toolchain) refuse(reason interface{}) error {
+	return fmt.Errorf("%s in %s is refused, because raftsim cannot confirm that its runs are reproducible: %v\n"+
+		"Put another Go first on the PATH. Go 1.19 to 1.26 are known to work.", t.version, t.root, reason)
+}
+
+func (t *toolchain) needs(since, until int) bool {
+	return t.minor >= since && (until == 0 || t.minor <= until)
+}
+
+func (t *toolchain) makeOverlay() error {
+	t.overlay = map[string][]byte{}
+	for _, e := range edits {
+		if !t.needs(e.since, e.until) {
+			continue
+		}
+		text, ok := t.overlay[e.file]
+		if !ok {
+			text, _ = os.ReadFile(filepath.Join(t.root, "src", e.file))
+		}
+		if bytes.Count(text, []byte(e.old)) != 1 {
+			return t.refuse(fmt.Sprintf("its %s does not have exactly one %q", e.file, e.old))
+		}
+		t.overlay[e.file] = bytes.Replace(text, []byte(e.old), []byte(strings.Replace(e.new, "@", e.old, 1)), 1)
+	}
+	t.overlay["runtime/raftsim.go"] = t.runtimeAdditions()
+	own := os.DirFS(filepath.Join(t.sources, "src"))
+	return fs.WalkDir(own, ".", func(path string, _ fs.DirEntry, err error) error {
+		if err == nil && strings.HasSuffix(path, ".go") {
+			t.overlay[path], err = fs.ReadFile(own, path)
+		}
+		return err
+	})
+}
+
+func (t *toolchain) runtimeAdditions() []byte {
+	folders := []string{"raftsim"}
+	entries, _ := os.ReadDir(filepath.Join(t.root, "src"))
+	for _, entry := range entries {
+		if entry.IsDir() && entry.Name() != "cmd" {
+			folders = append(folders, entry.Name())
+		}
+	}
+	text := fmt.Sprintf("package runtime\n\nimport \"unsafe\"\n\nvar simStandardFolders = %#v\n", folders)
+	for _, a := range additions {
+		if t.needs(a.since, a.until) {
+			text += "\n" + a.text + "\n"
+		}
+	}
+	return []byte(text)
+}

@@ -1,0 +1,52 @@
+package main
+
+import (
+	"fmt"
+	"io"
+	"raftsim"
+
+	"github.com/hashicorp/raft"
+)
+
+// machine is the state machine. raftsim keeps the real one, so the state is only
+// the index up to which entries are applied.
+type machine struct {
+	node    *raftsim.Node
+	given   uint64 // the last entry that the library has handed over
+	applied uint64 // with the empty entries after that
+}
+
+func (m *machine) Apply(l *raft.Log) interface{} {
+	m.node.Applied(l.Index, string(l.Data))
+	m.given, m.applied = l.Index, l.Index
+	return nil
+}
+
+// StoreConfiguration lets the library take a snapshot that ends with a change.
+func (m *machine) StoreConfiguration(index uint64, _ raft.Configuration) { m.given = index }
+
+// skipTo passes the entries without a command, up to what the library has applied.
+func (m *machine) skipTo(index uint64, s *store) uint64 {
+	for m.applied < index && s.logs[m.applied+1] != nil && s.logs[m.applied+1].Type != raft.LogCommand {
+		m.applied++
+	}
+	return m.applied
+}
+
+func (m *machine) Snapshot() (raft.FSMSnapshot, error) { return image(m.given), nil }
+
+func (m *machine) Restore(source io.ReadCloser) error {
+	_, err := fmt.Fscan(source, &m.given)
+	m.applied = m.given
+	m.node.Restored(m.given)
+	return err
+}
+
+type image uint64
+
+func (i image) Persist(sink raft.SnapshotSink) error {
+	_, err := fmt.Fprint(sink, uint64(i))
+	return err
+}
+
+func (image) Release() {}

@@ -1,0 +1,187 @@
+// hashicorp/raft as a node of raftsim, through the interfaces that an application
+// implements: stores, a transport and a state machine.
+package main
+
+import (
+	"flag"
+	"io"
+	"os"
+	"raftsim"
+	"reflect"
+	"strconv"
+	"time"
+
+	"github.com/hashicorp/raft"
+)
+
+var (
+	verbose  = flag.Bool("v", false, "print the library's log")
+	fastPath = flag.Bool("fast-heartbeats", true, "handle heartbeats beside the main loop, as NetworkTransport does")
+)
+
+// A change of members that the main loop does not take so soon is asked for again.
+const changePatience = time.Millisecond
+
+type server struct {
+	raft    *raft.Raft
+	store   *store
+	machine *machine
+	commit  reflect.Value // the library shows it only in Stats, which is slow
+}
+
+func must(err error) {
+	if err != nil {
+		raftsim.Fail("hashicorp: %v", err)
+	}
+}
+
+func number(name string) int {
+	id, _ := strconv.Atoi(name)
+	return id
+}
+
+func names(id int) (raft.ServerID, raft.ServerAddress) {
+	return raft.ServerID(strconv.Itoa(id)), raft.ServerAddress(strconv.Itoa(id))
+}
+
+func configuration(m raftsim.Members) (c raft.Configuration) {
+	for i, id := range append(append([]int{}, m.Voters...), m.Learners...) {
+		server := raft.Server{Suffrage: raft.Voter}
+		if server.ID, server.Address = names(id); i >= len(m.Voters) {
+			server.Suffrage = raft.Nonvoter
+		}
+		c.Servers = append(c.Servers, server)
+	}
+	return c
+}
+
+func members(c raft.Configuration) *raftsim.Members {
+	var m raftsim.Members
+	for _, server := range c.Servers {
+		if id := number(string(server.ID)); server.Suffrage == raft.Voter {
+			m.Voters = append(m.Voters, id)
+		} else {
+			m.Learners = append(m.Learners, id)
+		}
+	}
+	return &m
+}
+
+// missing returns one of ids that is in none of the lists, or 0.
+func missing(ids []int, lists ...[]int) int {
+	found := map[int]bool{}
+	for _, list := range lists {
+		for _, id := range list {
+			found[id] = true
+		}
+	}
+	for _, id := range ids {
+		if !found[id] {
+			return id
+		}
+	}
+	return 0
+}
+
+func (s *server) state() raftsim.State {
+	state := s.store.state()
+	state.Role = [...]string{"follower", "candidate", "leader"}[s.raft.State()]
+	state.Leader = number(string(s.raft.Leader()))
+	state.Commit = s.commit.Uint()
+	state.Applied = s.machine.skipTo(s.raft.AppliedIndex(), s.store)
+	return state
+}
+
+func (s *server) leads() bool { return s.raft.State() == raft.Leader }
+
+func (s *server) propose(command string) bool {
+	if !s.leads() {
+		return false
+	}
+	err := s.raft.Apply([]byte(command), 0).Error()
+	return err != raft.ErrNotLeader && err != raft.ErrLeadershipTransferInProgress
+}
+
+func (s *server) change(wanted raftsim.Members) bool {
+	if !s.leads() {
+		return false
+	}
+	now := members(s.raft.GetConfiguration().Configuration())
+	var future raft.Future
+	if id := missing(wanted.Voters, now.Voters); id != 0 {
+		name, address := names(id)
+		future = s.raft.AddVoter(name, address, 0, changePatience)
+	} else if id := missing(wanted.Learners, now.Voters, now.Learners); id != 0 {
+		name, address := names(id)
+		future = s.raft.AddNonvoter(name, address, 0, changePatience)
+	} else if id := missing(wanted.Learners, now.Learners); id != 0 {
+		name, _ := names(id)
+		future = s.raft.DemoteVoter(name, 0, changePatience)
+	} else if id := missing(append(now.Voters, now.Learners...), wanted.Voters, wanted.Learners); id != 0 {
+		name, _ := names(id)
+		future = s.raft.RemoveServer(name, 0, changePatience)
+	}
+	return future != nil && future.Error() == nil
+}
+
+func (s *server) transfer(to int) bool {
+	if !s.leads() {
+		return false
+	} else if to == 0 {
+		return s.raft.LeadershipTransfer().Error() == nil
+	}
+	voters := members(s.raft.GetConfiguration().Configuration()).Voters
+	return missing([]int{to}, voters) == 0 && s.raft.LeadershipTransferToServer(names(to)).Error() == nil
+}
+
+func configure(n *raftsim.Node) *raft.Config {
+	c := raft.DefaultConfig()
+	c.LocalID, _ = names(n.ID)
+	c.LeaderLeaseTimeout = c.HeartbeatTimeout
+	c.CommitTimeout = c.HeartbeatTimeout / 3 // an idle leader's messages cost steps
+	if c.MaxAppendEntries = n.MaxEntries; c.MaxAppendEntries > 1024 {
+		c.MaxAppendEntries = 1024
+	}
+	c.SnapshotThreshold, c.TrailingLogs = 1<<60, n.SnapshotKeep // raftsim asks for snapshots
+	c.ShutdownOnRemove = false
+	if c.LogOutput, c.LogLevel = io.Discard, "ERROR"; *verbose {
+		c.LogOutput, c.LogLevel = os.Stderr, "DEBUG"
+	}
+	return c
+}
+
+func start(n *raftsim.Node) raftsim.Raft {
+	s := &server{store: loadStore(n), machine: &machine{node: n}}
+	c, t := configure(n), &transport{node: n, store: s.store, rpcs: make(chan raft.RPC)}
+	if len(n.Initial.Log) > 0 {
+		s.store.initialize()
+	} else if n.Life == 1 && missing([]int{n.ID}, n.Members.Voters, n.Members.Learners) == 0 {
+		must(raft.BootstrapCluster(c, s.store, s.store, s.store, t, configuration(n.Members)))
+	}
+	var err error
+	s.raft, err = raft.NewRaft(c, s.machine, s.store, s.store, s.store, t)
+	must(err)
+	s.commit = reflect.ValueOf(s.raft).Elem().FieldByName("commitIndex")
+	return raftsim.Raft{
+		State:    s.state,
+		Propose:  s.propose,
+		Serve:    t.serve,
+		Snapshot: func(_, _ uint64) { s.raft.Snapshot() },
+		Change:   s.change,
+		Transfer: s.transfer,
+	}
+}
+
+func main() {
+	flag.Parse()
+	// Its default timeout, to which its constant times for retries belong.
+	timeout := raft.DefaultConfig().ElectionTimeout
+	raftsim.Run(raftsim.Options{
+		Name:            "hashicorp",
+		ElectionTimeout: [2]time.Duration{timeout, 2 * timeout},
+		Features:        []string{"check_quorum", "snapshots", "members", "transfer"},
+		Assumes:         []string{"first_entry", "heartbeats_apart"},
+		Storage:         "synced",
+		TakesInitial:    true,
+	}, start)
+}

@@ -1,0 +1,246 @@
+package main
+
+import (
+	"bytes"
+	"encoding/binary"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"raftsim"
+	"strconv"
+
+	"github.com/hashicorp/raft"
+)
+
+// The library's keys of its stable store, and the adapter's.
+const (
+	termKey     = "CurrentTerm"
+	voteTermKey = "LastVoteTerm"
+	voteKey     = "LastVoteCand"
+	logKey      = "log "
+	snapshotKey = "snapshot"
+)
+
+var errNotFound = errors.New("not found") // the library compares the text
+
+// store is the log store, the stable store and the snapshot store. As in BoltDB,
+// each write is atomic, has to wait for the one before, and blocks until it is
+// durable.
+type store struct {
+	node   *raftsim.Node
+	writer chan struct{}
+
+	term, voteTerm uint64
+	vote           int
+	voting         bool // the vote's term is written, and its candidate not yet
+
+	logs        map[uint64]*entry
+	first, last uint64
+
+	snapshots map[string]*snapshot // of this life, by ID
+	latest    *snapshot
+}
+
+type entry struct {
+	raft.Log
+	shown raftsim.Entry
+}
+
+type snapshot struct {
+	raft.SnapshotMeta
+	Data  []byte
+	store *store
+}
+
+func loadStore(n *raftsim.Node) *store {
+	s := &store{node: n, writer: make(chan struct{}, 1), logs: map[uint64]*entry{}, snapshots: map[string]*snapshot{}}
+	for _, key := range n.Keys(logKey) {
+		b := n.Load(key)
+		s.put(&raft.Log{Index: uint64(number(key[len(logKey):])), Term: binary.BigEndian.Uint64(b),
+			Type: raft.LogType(b[8]), Data: b[9:]})
+	}
+	if b := n.Load(snapshotKey); b != nil {
+		must(json.Unmarshal(b, &s.latest))
+		s.snapshots[s.latest.SnapshotMeta.ID] = s.latest
+	}
+	s.remember()
+	return s
+}
+
+// initialize stores the log that a scenario gives.
+func (s *store) initialize() {
+	initial := &s.node.Initial
+	s.SetUint64([]byte(termKey), initial.Term)
+	if initial.Vote != 0 {
+		s.SetUint64([]byte(voteTermKey), initial.Term)
+		s.Set([]byte(voteKey), []byte(strconv.Itoa(initial.Vote)))
+	}
+	for i, e := range initial.Log {
+		l := &raft.Log{Index: uint64(i + 1), Term: e.Term, Data: []byte(e.Command)}
+		if e.Members != nil {
+			l.Type, l.Data = raft.LogConfiguration, raft.EncodeConfiguration(configuration(*e.Members))
+		} else if e.Command == "" {
+			l.Type = raft.LogNoop
+		}
+		s.StoreLog(l)
+	}
+}
+
+func (s *store) state() raftsim.State {
+	state := raftsim.State{Term: s.term, Entry: func(index uint64) raftsim.Entry { return s.logs[index].shown }}
+	if s.voteTerm == s.term && !s.voting {
+		state.Vote = s.vote
+	}
+	if s.latest != nil {
+		state.Snapshot = raftsim.Position{Index: s.latest.Index, Term: s.latest.Term}
+	}
+	if s.logs[state.Snapshot.Index+1] != nil {
+		state.Last = s.last
+	}
+	return state
+}
+
+func (s *store) write(change func() []raftsim.Change) error {
+	s.writer <- struct{}{}
+	s.node.Store(change()...)
+	s.node.Sync()
+	<-s.writer
+	return nil
+}
+
+// --- the stable store
+
+func (s *store) remember() {
+	s.term, _ = s.GetUint64([]byte(termKey))
+	s.voteTerm, _ = s.GetUint64([]byte(voteTermKey))
+	s.vote = number(string(s.node.Load(voteKey)))
+}
+
+func (s *store) Set(key, value []byte) error {
+	return s.write(func() []raftsim.Change {
+		s.node.Store(raftsim.Set(string(key), value))
+		s.voting = string(key) == voteTermKey || s.voting && string(key) != voteKey
+		s.remember()
+		return nil
+	})
+}
+
+func (s *store) Get(key []byte) ([]byte, error) {
+	if value := s.node.Load(string(key)); value != nil {
+		return value, nil
+	}
+	return nil, errNotFound
+}
+
+func (s *store) SetUint64(key []byte, value uint64) error {
+	return s.Set(key, strconv.AppendUint(nil, value, 10))
+}
+
+func (s *store) GetUint64(key []byte) (uint64, error) {
+	value, err := s.Get(key)
+	return uint64(number(string(value))), err
+}
+
+// --- the log store
+
+func (s *store) put(l *raft.Log) {
+	e := &entry{Log: *l, shown: raftsim.Entry{Term: l.Term}}
+	if l.Type == raft.LogConfiguration {
+		e.shown.Members = members(raft.DecodeConfiguration(l.Data))
+	} else {
+		e.shown.Command = string(l.Data)
+	}
+	if s.logs[l.Index] = e; s.first == 0 || l.Index < s.first {
+		s.first = l.Index
+	}
+	if l.Index > s.last {
+		s.last = l.Index
+	}
+}
+
+func (s *store) FirstIndex() (uint64, error) { return s.first, nil }
+func (s *store) LastIndex() (uint64, error)  { return s.last, nil }
+func (s *store) StoreLog(l *raft.Log) error  { return s.StoreLogs([]*raft.Log{l}) }
+
+func (s *store) GetLog(index uint64, l *raft.Log) error {
+	if s.logs[index] == nil {
+		return raft.ErrLogNotFound
+	}
+	*l = s.logs[index].Log
+	return nil
+}
+
+func (s *store) StoreLogs(logs []*raft.Log) error {
+	return s.write(func() (changes []raftsim.Change) {
+		for _, l := range logs {
+			s.put(l)
+			b := append(append(binary.BigEndian.AppendUint64(nil, l.Term), byte(l.Type)), l.Data...)
+			changes = append(changes, raftsim.Set(logKey+strconv.FormatUint(l.Index, 10), b))
+		}
+		return changes
+	})
+}
+
+func (s *store) DeleteRange(from, to uint64) error {
+	return s.write(func() (changes []raftsim.Change) {
+		for index := from; index <= to; index++ {
+			if s.logs[index] != nil {
+				delete(s.logs, index)
+				changes = append(changes, raftsim.Delete(logKey+strconv.FormatUint(index, 10)))
+			}
+		}
+		if len(s.logs) == 0 {
+			s.first, s.last = 0, 0
+			return changes
+		}
+		for s.logs[s.first] == nil {
+			s.first++
+		}
+		for s.logs[s.last] == nil {
+			s.last--
+		}
+		return changes
+	})
+}
+
+// --- the snapshot store
+
+func (s *store) Create(version raft.SnapshotVersion, index, term uint64, c raft.Configuration,
+	configurationIndex uint64, _ raft.Transport) (raft.SnapshotSink, error) {
+	return &snapshot{store: s, SnapshotMeta: raft.SnapshotMeta{Version: version, ID: fmt.Sprint(term, "-", index),
+		Index: index, Term: term, Configuration: c, ConfigurationIndex: configurationIndex}}, nil
+}
+
+func (s *store) List() ([]*raft.SnapshotMeta, error) {
+	if s.latest == nil {
+		return nil, nil
+	}
+	return []*raft.SnapshotMeta{&s.latest.SnapshotMeta}, nil
+}
+
+func (s *store) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, error) {
+	return &s.snapshots[id].SnapshotMeta, io.NopCloser(bytes.NewReader(s.snapshots[id].Data)), nil
+}
+
+func (p *snapshot) ID() string    { return p.SnapshotMeta.ID }
+func (p *snapshot) Cancel() error { return nil }
+
+func (p *snapshot) Write(b []byte) (int, error) {
+	p.Data = append(p.Data, b...)
+	p.Size = int64(len(p.Data))
+	return len(b), nil
+}
+
+// Close keeps the newer of two snapshots first, as FileSnapshotStore does.
+func (p *snapshot) Close() error {
+	s := p.store
+	s.snapshots[p.ID()] = p
+	if s.latest == nil || p.Index >= s.latest.Index {
+		b, _ := json.Marshal(p)
+		s.latest = p
+		s.node.Store(raftsim.Set(snapshotKey, b))
+	}
+	s.node.Sync()
+	return nil
+}

@@ -1,0 +1,117 @@
+package main
+
+import (
+	"bytes"
+	"encoding/json"
+	"errors"
+	"io"
+	"raftsim"
+
+	"github.com/hashicorp/raft"
+)
+
+// transport makes each RPC a call on the simulated network. It has no pipelines.
+type transport struct {
+	node      *raftsim.Node
+	store     *store
+	rpcs      chan raft.RPC
+	heartbeat func(raft.RPC)
+}
+
+type install struct {
+	*raft.InstallSnapshotRequest
+	Data []byte
+}
+
+func (t *transport) call(to raft.ServerID, m *raftsim.Message, args, reply interface{}) error {
+	m.Body, _ = json.Marshal(args)
+	got := t.node.Call(number(string(to)), m, 0)
+	if got == nil {
+		return raftsim.ErrNoReply
+	} else if got.Body == nil {
+		return errors.New(got.Text)
+	}
+	return json.Unmarshal(got.Body, reply)
+}
+
+func (t *transport) AppendEntries(to raft.ServerID, _ raft.ServerAddress,
+	a *raft.AppendEntriesRequest, r *raft.AppendEntriesResponse) error {
+	return t.call(to, &raftsim.Message{Kind: "append_request", Term: a.Term, PrevTerm: a.PrevLogTerm,
+		PrevIndex: a.PrevLogEntry, Entries: len(a.Entries), Commit: a.LeaderCommitIndex}, a, r)
+}
+
+func (t *transport) RequestVote(to raft.ServerID, _ raft.ServerAddress,
+	a *raft.RequestVoteRequest, r *raft.RequestVoteResponse) error {
+	return t.call(to, &raftsim.Message{Kind: "vote_request", Term: a.Term, LastTerm: a.LastLogTerm,
+		LastIndex: a.LastLogIndex, Transfer: a.LeadershipTransfer}, a, r)
+}
+
+func (t *transport) InstallSnapshot(to raft.ServerID, _ raft.ServerAddress,
+	a *raft.InstallSnapshotRequest, r *raft.InstallSnapshotResponse, source io.Reader) error {
+	data, _ := io.ReadAll(source)
+	return t.call(to, &raftsim.Message{Kind: "install_request", Term: a.Term, LastTerm: a.LastLogTerm,
+		LastIndex: a.LastLogIndex}, install{a, data}, r)
+}
+
+// The library's TimeoutNow has no term; the one here is only for the trace.
+func (t *transport) TimeoutNow(to raft.ServerID, _ raft.ServerAddress,
+	a *raft.TimeoutNowRequest, r *raft.TimeoutNowResponse) error {
+	return t.call(to, &raftsim.Message{Kind: "timeout_now", Term: t.store.term}, a, r)
+}
+
+func (t *transport) AppendEntriesPipeline(raft.ServerID, raft.ServerAddress) (raft.AppendPipeline, error) {
+	return nil, raft.ErrPipelineReplicationNotSupported
+}
+
+func (t *transport) LocalAddr() raft.ServerAddress {
+	_, address := names(t.node.ID)
+	return address
+}
+
+func (t *transport) Consumer() <-chan raft.RPC                               { return t.rpcs }
+func (t *transport) EncodePeer(_ raft.ServerID, a raft.ServerAddress) []byte { return []byte(a) }
+func (t *transport) DecodePeer(b []byte) raft.ServerAddress                  { return raft.ServerAddress(b) }
+func (t *transport) SetHeartbeatHandler(handler func(raft.RPC))              { t.heartbeat = handler }
+
+func unpack(m *raftsim.Message) (rpc raft.RPC) {
+	switch m.Kind {
+	case "append_request":
+		rpc.Command = new(raft.AppendEntriesRequest)
+	case "vote_request":
+		rpc.Command = new(raft.RequestVoteRequest)
+	case "timeout_now":
+		rpc.Command = new(raft.TimeoutNowRequest)
+	case "install_request":
+		var request install
+		must(json.Unmarshal(m.Body, &request))
+		return raft.RPC{Command: request.InstallSnapshotRequest, Reader: bytes.NewReader(request.Data)}
+	}
+	must(json.Unmarshal(m.Body, rpc.Command))
+	return rpc
+}
+
+func (t *transport) serve(_ int, m *raftsim.Message) *raftsim.Message {
+	rpc, done := unpack(m), make(chan raft.RPCResponse, 1)
+	rpc.RespChan = done
+	if *fastPath && m.Kind == "append_request" && m.PrevIndex == 0 && m.Entries == 0 && m.Commit == 0 {
+		t.heartbeat(rpc)
+	} else {
+		t.rpcs <- rpc
+	}
+	response := <-done
+	if response.Error != nil {
+		return &raftsim.Message{Label: "error", Text: response.Error.Error()}
+	}
+	reply := raftsim.Message{Label: "TimeoutNowResponse"}
+	switch r := response.Response.(type) {
+	case *raft.AppendEntriesResponse:
+		reply = raftsim.Message{Kind: "append_response", Term: r.Term, Granted: r.Success,
+			Match: m.PrevIndex + uint64(m.Entries)}
+	case *raft.RequestVoteResponse:
+		reply = raftsim.Message{Kind: "vote_response", Term: r.Term, Granted: r.Granted}
+	case *raft.InstallSnapshotResponse:
+		reply = raftsim.Message{Kind: "install_response", Term: r.Term, Granted: r.Success, Match: m.LastIndex}
+	}
+	reply.Body, _ = json.Marshal(response.Response)
+	return &reply
+}

@@ -1,0 +1,124 @@
+// The probe is a node that is no Raft. It sends digests of all that Go leaves to
+// chance, so its answers change if any of that does not follow from the seed.
+package main
+
+import (
+	crand "crypto/rand"
+	"fmt"
+	"io"
+	"math/rand"
+	"net"
+	"os"
+	"raftsim"
+	"runtime"
+	"sync"
+	"time"
+	"unsafe"
+)
+
+var (
+	digest uint64
+	mutex  sync.RWMutex
+	kept   [64][]*int
+	pool   = sync.Pool{New: func() interface{} { mix(1); return new(int) }}
+	early  = time.Now().UnixNano() + rand.Int63()
+)
+
+func init() {
+	go mix(3)
+	time.Sleep(time.Millisecond)
+}
+
+func mix(n int) { digest = (digest ^ uint64(n)) * 0x100000001b3 }
+
+func must(err error) {
+	if err != nil {
+		raftsim.Fail("%v", err)
+	}
+}
+
+func orders(id int) {
+	a, b := make(chan int), make(chan int)
+	close(a)
+	close(b)
+	select {
+	case <-a:
+		mix(id)
+	case <-b:
+	}
+	byName, byAddress := map[string]int{}, map[*int]int{}
+	for i := 0; i < 12; i++ {
+		byName[fmt.Sprint(i)], byAddress[new(int)] = i, i
+	}
+	for _, i := range byName {
+		mix(i)
+	}
+	for _, i := range byAddress {
+		mix(i)
+	}
+}
+
+// garbage makes collections and work for the scavenger.
+func garbage() {
+	slot := &kept[rand.Intn(len(kept))]
+	*slot = make([]*int, 1+rand.Intn(4000))
+	mix(int(uintptr(unsafe.Pointer(&(*slot)[0]))))
+	pool.Put(pool.Get())
+	runtime.SetFinalizer(new([4]int), func(*[4]int) { mix(2) })
+}
+
+func work(id int) {
+	for range time.Tick(20 * time.Millisecond) { // all at the same time
+		orders(id)
+		garbage()
+		var bytes [1]byte
+		crand.Read(bytes[:])
+		mix(int(bytes[0]) + rand.Int() + time.Now().Nanosecond())
+		mutex.Lock()
+		runtime.Gosched()
+		mutex.Unlock()
+		mutex.RLock()
+		for i := 0; i < 2000; i++ { // a data race
+			mix(id)
+		}
+		mutex.RUnlock()
+	}
+}
+
+// system fails unless sockets and files are simulated.
+func system(n *raftsim.Node) {
+	must(os.WriteFile("probe", []byte("file"), 0o600))
+	if len(n.Keys("")) != 1 {
+		raftsim.Fail("files are not simulated")
+	}
+	listener, err := net.Listen("tcp", ":0")
+	must(err)
+	if _, port, _ := net.SplitHostPort(listener.Addr().String()); "127.0.0.1:"+port != n.Address(n.ID) {
+		raftsim.Fail("sockets are not simulated")
+	}
+	client, err := net.Dial("tcp", n.Address(n.ID))
+	must(err)
+	go func() { client.Write([]byte("socket")); client.Close() }()
+	server, err := listener.Accept()
+	must(err)
+	if got, _ := io.ReadAll(server); string(got) != "socket" {
+		raftsim.Fail("a socket has delivered %q", got)
+	}
+}
+
+func main() {
+	raftsim.Run(raftsim.Options{}, func(n *raftsim.Node) raftsim.Raft {
+		mix(int(early) + os.Getpid() + runtime.NumCPU() + len(os.Environ()))
+		system(n)
+		for id := 0; id < 8; id++ {
+			go work(id)
+		}
+		return raftsim.Raft{
+			State: func() raftsim.State {
+				n.Send(2, &raftsim.Message{Text: fmt.Sprint(digest)})
+				return raftsim.State{}
+			},
+			Propose: func(string) bool { return false },
+		}
+	})
+}

@@ -1,0 +1,169 @@
+package raftsim
+
+import (
+	"bytes"
+	"encoding/gob"
+	"errors"
+	"reflect"
+	"strings"
+	"time"
+)
+
+// calls are requests that wait for a reply.
+type calls struct {
+	count    uint64
+	waiting  map[uint64]*call
+	served   map[[2]uint64]bool // by caller and number
+	slowest  time.Duration      // of the recent round trips, also of late replies
+	exported reflect.Value
+}
+
+type call struct {
+	over  *alarm
+	reply *Message
+}
+
+// ErrNoReply is the error of an Invoke whose request or reply did not arrive.
+var ErrNoReply = errors.New("raftsim: no reply")
+
+// Send sends a message, which may be lost, overtaken or delivered twice.
+func (n *Node) Send(to int, m *Message) { n.send(&packet{To: to, Message: *m}) }
+
+// Call sends a request, which is served at most once in a life of the receiver.
+// It returns the reply, or nil after the timeout. A timeout of 0 follows the speed
+// of the network: a third of the election timeout, or twice a recent round trip.
+func (n *Node) Call(to int, request *Message, timeout time.Duration) *Message {
+	return n.call(&packet{To: to, Message: *request}, timeout)
+}
+
+func (n *Node) call(p *packet, timeout time.Duration) *Message {
+	c := &n.calls
+	if timeout == 0 {
+		if timeout = n.ElectionMin / 3; timeout < 2*c.slowest {
+			timeout = 2 * c.slowest
+		}
+	}
+	if c.count++; c.waiting == nil {
+		c.waiting = map[uint64]*call{}
+	}
+	// A reply must not fit a call of another life.
+	p.Call, p.CalledAt = uint64(n.Life)*1e9+c.count, n.clock.now/1000
+	waiting := &call{over: n.clock.alarm(timeout)}
+	c.waiting[p.Call] = waiting
+	n.send(p)
+	<-waiting.over.rung
+	delete(c.waiting, p.Call)
+	return waiting.reply
+}
+
+func (n *Node) send(p *packet) {
+	if p.Kind == "" {
+		p.Kind = "other"
+	}
+	p.Body = append([]byte(nil), p.Body...)
+	if p.To == n.ID {
+		n.receive(n.ID, p)
+	} else if p.To < 1 || p.To > n.Nodes {
+		Fail("a message is sent to node %d, but the nodes are 1 to %d", p.To, n.Nodes)
+	} else {
+		n.step.answer.Send = append(n.step.answer.Send, p)
+	}
+}
+
+func (n *Node) receive(from int, p *packet) {
+	c := &n.calls
+	switch key := [2]uint64{uint64(from), p.Call}; {
+	case p.Segments != nil || p.Datagram != nil:
+		n.kernel.network.receive(from, p)
+	case p.IsReply && p.Call/1e9 == uint64(n.Life):
+		trip := time.Duration(n.clock.now - p.CalledAt*1000)
+		if c.slowest -= c.slowest / 16; trip > c.slowest {
+			c.slowest = trip
+		}
+		if waiting := c.waiting[p.Call]; waiting != nil {
+			waiting.reply = &p.Message
+			n.clock.ring(waiting.over)
+		}
+	case !p.IsReply && !c.served[key]:
+		if c.served == nil {
+			c.served = map[[2]uint64]bool{}
+		}
+		c.served[key] = p.Call != 0
+		go n.serve(from, p)
+	}
+}
+
+func (n *Node) serve(from int, p *packet) {
+	var reply *Message
+	if p.Invokes {
+		reply = n.serveInvoke(&p.Message)
+	} else if n.raft.Serve != nil {
+		reply = n.raft.Serve(from, &p.Message)
+	} else if !n.step.starting {
+		Fail("a message has arrived, and the raftsim.Raft needs the function Serve for it")
+	}
+	if reply != nil && p.Call != 0 {
+		n.send(&packet{To: from, Message: *reply, Call: p.Call, CalledAt: p.CalledAt, IsReply: true})
+	}
+}
+
+// Export lets other nodes Invoke the methods of a value. They have the form
+// Method(args A, reply *R), with or without an error as the result.
+func (n *Node) Export(value interface{}) { n.calls.exported = reflect.ValueOf(value) }
+
+// Invoke calls a method that another node has exported, as net/rpc does: with
+// arguments in gob, and "Raft.Vote" or "Vote" as the name. It returns ErrNoReply
+// after the default timeout of Call, and also if the method returns an error.
+func (n *Node) Invoke(to int, method string, args, reply interface{}) error {
+	request := n.describe(method[strings.LastIndex(method, ".")+1:], args, nil)
+	request.Body = encode(args)
+	got := n.call(&packet{To: to, Message: *request, Invokes: true}, 0)
+	if got == nil {
+		return ErrNoReply
+	}
+	decode(got.Body, reply)
+	return nil
+}
+
+func (n *Node) serveInvoke(request *Message) *Message {
+	var method reflect.Value
+	if n.calls.exported.IsValid() {
+		method = n.calls.exported.MethodByName(request.Label)
+	}
+	if !method.IsValid() || method.Type().NumIn() != 2 || method.Type().In(1).Kind() != reflect.Ptr {
+		Fail("no value with a method %s(args, *reply) was given to Export", request.Label)
+	}
+	args, reply := reflect.New(method.Type().In(0)), reflect.New(method.Type().In(1).Elem())
+	decode(request.Body, args.Interface())
+	for _, result := range method.Call([]reflect.Value{args.Elem(), reply}) {
+		if _, failed := result.Interface().(error); failed {
+			return nil
+		}
+	}
+	m := n.describe(request.Label, args.Elem().Interface(), reply.Interface())
+	m.Body = encode(reply.Interface())
+	return m
+}
+
+func (n *Node) describe(method string, args, reply interface{}) *Message {
+	var m Message
+	if n.options.Describe != nil {
+		m = n.options.Describe(args, reply)
+	}
+	m.Label = method
+	return &m
+}
+
+func encode(value interface{}) []byte {
+	var b bytes.Buffer
+	if err := gob.NewEncoder(&b).Encode(value); err != nil {
+		Fail("a %T cannot be sent: %v", value, err)
+	}
+	return b.Bytes()
+}
+
+func decode(body []byte, value interface{}) {
+	if err := gob.NewDecoder(bytes.NewReader(body)).Decode(value); err != nil {
+		Fail("a %T cannot be received: %v", value, err)
+	}
+}

@@ -1,0 +1,79 @@
+package raftsim
+
+import (
+	"runtime"
+	"time"
+)
+
+const (
+	boot  = int64(time.Second) // the monotonic clock when the process starts
+	never = int64(1) << 62
+
+	// The heap may grow by this, and by what is live, before it is collected.
+	garbageBytes = 4 << 20
+)
+
+// clock is the process's time, in nanoseconds. It stands still within a step.
+type clock struct {
+	now, wall int64
+	timer     int64 // the runtime's next one, when it last settled
+	alarms    []*alarm
+}
+
+// An alarm is a timer of this package. The runtime's timers stay in its heap when
+// they are stopped, so each timeout of a call would cost a step.
+type alarm struct {
+	at   int64
+	rung chan struct{}
+}
+
+func (c *clock) alarm(after time.Duration) *alarm {
+	a := &alarm{at: c.now + int64(after), rung: make(chan struct{})}
+	c.alarms = append(c.alarms, a)
+	return a
+}
+
+// ring ends the wait for an alarm, unless that is over.
+func (c *clock) ring(a *alarm) {
+	a.at = c.now
+	c.set(c.now)
+}
+
+func (c *clock) set(now int64) {
+	c.now = now
+	setClock(now, c.wall)
+	later := c.alarms[:0]
+	for _, a := range c.alarms {
+		if a.at > now {
+			later = append(later, a)
+		} else {
+			close(a.rung)
+		}
+	}
+	c.alarms = later
+}
+
+func (c *clock) settle() { c.timer = awaitIdle() }
+
+// next is when a goroutine wakes by itself, or never.
+func (c *clock) next() int64 {
+	next := never
+	if c.timer < next {
+		next = c.timer
+	}
+	for _, a := range c.alarms {
+		if a.at < next {
+			next = a.at
+		}
+	}
+	return next
+}
+
+// collect frees memory between steps, where it cannot change the order of
+// goroutines.
+func (c *clock) collect() {
+	if now, live := heapBytes(); now > 2*live+garbageBytes {
+		runtime.GC()
+		c.settle()
+	}
+}

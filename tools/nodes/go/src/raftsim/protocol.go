@@ -1,0 +1,192 @@
+package raftsim
+
+import (
+	"bytes"
+	"encoding/json"
+	"os"
+	"strings"
+	"syscall"
+	"unsafe"
+)
+
+type input struct {
+	Input string
+	Now   int64 `json:"now_us"`
+	ID    uint64
+
+	From     int
+	Message  *packet
+	Command  string
+	Sync     uint64
+	Lease    bool
+	Members  Members
+	To       int
+	Index    uint64
+	KeepFrom uint64 `json:"keep_from"`
+
+	// Of "start".
+	Node, Nodes, Life, Vote int
+	Seed, Term              uint64
+	Log                     []Entry
+	Data                    map[string][][]byte
+	ElectionMin             int64  `json:"election_timeout_min_us"`
+	ElectionMax             int64  `json:"election_timeout_max_us"`
+	Heartbeat               int64  `json:"heartbeat_interval_us"`
+	MaxEntries              int    `json:"max_entries_per_message"`
+	PreVote                 bool   `json:"pre_vote"`
+	CheckQuorum             bool   `json:"check_quorum"`
+	SnapshotEvery           uint64 `json:"snapshot_every"`
+	SnapshotKeep            uint64 `json:"snapshot_keep"`
+}
+
+type answer struct {
+	Role     string      `json:"role,omitempty"`
+	Leads    *bool       `json:"leads,omitempty"`
+	Term     uint64      `json:"term"`
+	Vote     *int        `json:"vote,omitempty"`
+	Snapshot *Position   `json:"snapshot,omitempty"`
+	Truncate uint64      `json:"truncate,omitempty"`
+	Append   []Entry     `json:"append,omitempty"`
+	Commit   *uint64     `json:"commit,omitempty"`
+	Apply    []applied   `json:"apply,omitempty"`
+	Applied  uint64      `json:"applied,omitempty"`
+	Accepted bool        `json:"accepted,omitempty"`
+	Rejected interface{} `json:"rejected,omitempty"`
+	Ready    []uint64    `json:"ready,omitempty"`
+	Refused  []refusal   `json:"refused,omitempty"`
+	Store    [][]Change  `json:"store,omitempty"`
+	Sync     uint64      `json:"sync,omitempty"`
+	Send     []*packet   `json:"send,omitempty"`
+	Deadline int64       `json:"deadline_us,omitempty"`
+}
+
+type applied struct {
+	Index   uint64  `json:"index,omitempty"`
+	Command string  `json:"command,omitempty"`
+	Restore *uint64 `json:"restore,omitempty"`
+}
+
+type refusal struct {
+	ID     uint64 `json:"id"`
+	Leader int    `json:"leader,omitempty"`
+}
+
+// A packet is a message on raftsim's network.
+type packet struct {
+	To int `json:"to"`
+	Message
+
+	Call     uint64    `json:"call,omitempty"` // its number, also in the reply
+	CalledAt int64     `json:"at,omitempty"`   // by the caller's clock
+	IsReply  bool      `json:"reply,omitempty"`
+	Invokes  bool      `json:"invokes,omitempty"` // the method in Label
+	Segments []segment `json:"segments,omitempty"`
+	Datagram *datagram `json:"datagram,omitempty"`
+}
+
+// known returns a command as raftsim gave it, or "" for one of the Raft's own.
+func known(command string) string {
+	if len(command)%2 != 0 || strings.Trim(command, "0123456789abcdef") != "" {
+		return ""
+	}
+	return command
+}
+
+func has(words []string, word string) bool {
+	for _, each := range words {
+		if each == word {
+			return true
+		}
+	}
+	return false
+}
+
+func (o *Options) declaration() map[string]interface{} {
+	shows := []string{"log"}
+	for _, word := range []string{"role", "vote", "commit"} {
+		if !has(o.Hides, word) {
+			shows = append(shows, word)
+		}
+	}
+	declared := map[string]interface{}{
+		"features":      o.Features,
+		"assumes":       append([]string{"ticks", "late_messages"}, o.Assumes...),
+		"shows":         shows,
+		"storage":       "files",
+		"takes_initial": o.TakesInitial,
+	}
+	if o.Name != "" {
+		declared["name"] = o.Name
+	}
+	if o.Storage != "" {
+		declared["storage"] = o.Storage
+	}
+	if o.MinNodes != 0 {
+		declared["min_nodes"] = o.MinNodes
+	}
+	if timeout := o.ElectionTimeout; timeout[0] != 0 {
+		declared["election_timeout_us"] = []int64{timeout[0].Microseconds(), timeout[1].Microseconds()}
+	}
+	for key, value := range o.More {
+		declared[key] = value
+	}
+	return map[string]interface{}{"declare": declared}
+}
+
+// pipe is the connection to raftsim. What it allocates depends on the lines only,
+// not on the pieces in which they arrive.
+type pipe struct {
+	out  uintptr
+	line []byte
+	text bytes.Buffer
+}
+
+// open moves the answers out of the way of what the program prints.
+func (p *pipe) open() {
+	p.out, _, _ = syscall.RawSyscall6(syscall.SYS_DUP, 1, 0, 0, 0, 0, 0)
+	syscall.RawSyscall6(syscall.SYS_DUP3, 2, 1, 0, 0, 0, 0)
+	p.line = make([]byte, 1<<14)
+}
+
+// transfer reads or writes some bytes. The process ends with raftsim's end of the
+// pipe.
+func transfer(trap, fd uintptr, b []byte) int {
+	for {
+		n, _, err := syscall.RawSyscall6(trap, fd, uintptr(unsafe.Pointer(&b[0])), uintptr(len(b)), 0, 0, 0)
+		if err == 0 && n > 0 {
+			return int(n)
+		} else if err != syscall.EINTR {
+			os.Exit(0)
+		}
+	}
+}
+
+// read returns the next input. raftsim sends none before the last is answered.
+func (p *pipe) read() *input {
+	size := 0
+	for size == 0 || p.line[size-1] != '\n' {
+		if size == len(p.line) {
+			p.line = append(p.line, p.line...)
+		}
+		size += transfer(syscall.SYS_READ, 0, p.line[size:])
+	}
+	in := new(input)
+	if err := json.Unmarshal(p.line[:size], in); err != nil {
+		Fail("this program is a node for 'raftsim --node', and cannot read its input: %v", err)
+	}
+	return in
+}
+
+func (p *pipe) write(b []byte) {
+	for len(b) > 0 {
+		b = b[transfer(syscall.SYS_WRITE, p.out, b):]
+	}
+}
+
+func (p *pipe) send(value interface{}) {
+	p.text.Reset()
+	if err := json.NewEncoder(&p.text).Encode(value); err != nil {
+		Fail("%v", err)
+	}
+	p.write(p.text.Bytes())
+}

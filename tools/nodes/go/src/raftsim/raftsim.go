@@ -1,0 +1,192 @@
+// Package raftsim runs a Raft with goroutines, timers, sockets and files as a
+// node of the simulator raftsim. It exists only in programs that are built with
+// "raftsim build-go". The manual is tools/nodes/go/README.md.
+//
+// A process is one life of one node. It has one thread, and goroutines switch
+// only where they block or lock, so nothing in this package is locked.
+package raftsim
+
+import (
+	"fmt"
+	"time"
+)
+
+// Options say what the Raft can do. The zero value is valid.
+type Options struct {
+	Name string // in reports
+
+	// The shortest and longest election timeout, if they are constants of the
+	// Raft. If they can be configured, take them from Node instead.
+	ElectionTimeout [2]time.Duration
+
+	// Words of the protocol of programs. Features such as "snapshots" need their
+	// function in Raft.
+	Features, Assumes []string
+
+	Hides        []string // what State cannot tell: "role", "vote", "commit"
+	Storage      string   // what a crash leaves: "files" (default), "synced", "immediate"
+	TakesInitial bool     // the Raft can be started from Node.Initial
+	MinNodes     int      // the smallest cluster that it supports
+
+	// NodeOfPort tells which node has a TCP or UDP port (default: port % 100).
+	NodeOfPort func(port int) int
+
+	// Describe tells raftsim what an Invoke is about: a request if reply is nil,
+	// or else its reply. Without it, messages have the kind "other".
+	Describe func(args, reply interface{}) Message
+
+	More map[string]interface{} // further keys of the declaration
+}
+
+// Raft is how raftsim reaches the code under test. State and Propose are
+// required. All but State run in a goroutine of their own, and may block.
+// A result of false rejects the request.
+type Raft struct {
+	// State is called at the end of each step, when all goroutines are blocked.
+	// One of them may hold a lock, so State must read fields without locking.
+	State func() State
+
+	// Propose offers a client's command. It is text, to be stored as it is.
+	Propose func(command string) bool
+
+	// Serve gets what another node gave to Call or Send. It returns the reply to
+	// a Call, or nil for none.
+	Serve func(from int, m *Message) *Message
+
+	Snapshot func(index, keepFrom uint64) // asks for one of what is applied
+	Read     func(lease bool) bool        // returns when the state machine may be read
+	Change   func(wanted Members) bool    // makes one step towards these members
+	Transfer func(to int) bool            // of leadership; 0: to any node
+}
+
+// State is what a Raft has in memory. Nodes and entries count from 1.
+type State struct {
+	Role   string // "follower", "pre-candidate", "candidate" or "leader"; or only
+	Leads  bool   // if Role is empty
+	Term   uint64
+	Vote   int // 0: none
+	Leader int // where to send clients; 0: unknown
+
+	Commit  uint64
+	Applied uint64 // unless Node.Applied reports each command
+
+	Snapshot Position                 // the latest one
+	Last     uint64                   // the index at which the log ends
+	Entry    func(index uint64) Entry // for indexes after Snapshot, up to Last
+}
+
+// Position is the place of an entry in the log.
+type Position struct {
+	Index uint64 `json:"index"`
+	Term  uint64 `json:"term"`
+}
+
+// Entry holds a command that Propose got, or members, or neither.
+type Entry struct {
+	Term    uint64   `json:"term"`
+	Command string   `json:"command,omitempty"`
+	Members *Members `json:"members,omitempty"`
+}
+
+// Members are the nodes of a configuration.
+type Members struct {
+	Voters    []int `json:"voters"`
+	Learners  []int `json:"learners,omitempty"`
+	OldVoters []int `json:"old_voters,omitempty"` // in joint consensus
+}
+
+// Message is the Raft's own message in Body, and what raftsim may know of it.
+// The protocol of programs says which fields belong to which Kind.
+type Message struct {
+	Kind  string `json:"kind"`            // empty: "other"
+	Label string `json:"label,omitempty"` // its name in the Raft
+	Text  string `json:"text,omitempty"`  // for the trace
+
+	Term      uint64 `json:"term"`
+	LastTerm  uint64 `json:"last_term"`
+	LastIndex uint64 `json:"last_index"`
+	PrevTerm  uint64 `json:"prev_term"`
+	PrevIndex uint64 `json:"prev_index"`
+	Entries   int    `json:"entries"` // how many
+	Commit    uint64 `json:"commit"`
+	Granted   bool   `json:"granted"`
+	Match     uint64 `json:"match"`
+	Transfer  bool   `json:"transfer,omitempty"`
+
+	Body []byte `json:"body,omitempty"`
+}
+
+// Node is this node in this life, with the settings of the scenario.
+type Node struct {
+	ID    int    // 1 to Nodes
+	Nodes int    // how many exist
+	Life  int    // 1 at its first start
+	Seed  uint64 // of this life; math/rand and crypto/rand follow it already
+
+	Members Members // the first ones of the cluster, in every life
+
+	ElectionMin, ElectionMax, Heartbeat time.Duration
+	MaxEntries                          int // in one message
+	PreVote, CheckQuorum                bool
+	SnapshotEvery, SnapshotKeep         uint64 // entries; every 0: never
+
+	// With Options.TakesInitial, in the first life: what to store before the Raft
+	// starts.
+	Initial struct {
+		Term uint64
+		Vote int
+		Log  []Entry
+	}
+
+	options Options
+	raft    Raft
+	step    step
+	clock   clock
+	turns   turns
+	calls   calls
+	disk    disk
+	kernel  kernel
+}
+
+// Run makes this process a node. It calls start once, which creates the Raft and
+// returns when that has loaded what it had stored. start may sleep and use the
+// disk, but cannot wait for other nodes.
+//
+// Called from main, Run does not return. Called from an init function, it
+// returns at once and takes the place of main.
+func Run(options Options, start func(n *Node) Raft) {
+	run := func() { the.run(options, start) }
+	if !replaceMain(run) {
+		run()
+	}
+}
+
+// Applied reports that the state machine got the command at this index. Entries
+// without a command may be left out.
+func (n *Node) Applied(index uint64, command string) {
+	n.step.answer.Apply = append(n.step.answer.Apply, applied{Index: index, Command: known(command)})
+}
+
+// Restored reports that the state machine was replaced by its state after the
+// entry at this index.
+func (n *Node) Restored(index uint64) {
+	n.step.answer.Apply = append(n.step.answer.Apply, applied{Restore: &index})
+}
+
+// Try is for State, where a call might wait for a lock. It runs f in a new
+// goroutine until all goroutines are blocked, and tells whether f has returned.
+func Try(f func()) bool {
+	returned := false
+	go func() { f(); returned = true }()
+	the.clock.settle()
+	return returned
+}
+
+// Fail ends the run with an error that is not the Raft's fault.
+func Fail(format string, values ...interface{}) {
+	the.step.end("error", fmt.Sprintf(format, values...))
+}
+
+// Print writes to the real standard output, from a program that was started with
+// the argument -raftsim-alone. That runs without raftsim, on the simulated clock.
+func Print(text string) { the.step.pipe.write([]byte(text)) }

@@ -1,0 +1,55 @@
+package raftsim
+
+import (
+	"syscall"
+	_ "unsafe"
+)
+
+// The overlay defines these in the packages runtime and syscall.
+
+// awaitIdle returns when all other goroutines are blocked, with the time of the
+// runtime's next timer. Of several callers, the latest returns first.
+//
+//go:linkname awaitIdle
+func awaitIdle() int64
+
+// setClock sets the monotonic clock, and how far the time of day is ahead of it.
+//
+//go:linkname setClock
+func setClock(now, wall int64)
+
+// setSeed seeds the order of goroutines, of select and of maps.
+//
+//go:linkname setSeed
+func setSeed(seed uint64)
+
+// setHooks names what is called before a lock, a select or a Gosched, and at a
+// panic that is not recovered; and where the runtime reports an endless step.
+//
+//go:linkname setHooks
+func setHooks(turn func(atLock bool, held int), panics func(value interface{}), answers int)
+
+// replaceMain tells whether main has not begun yet, so that f runs instead.
+//
+//go:linkname replaceMain
+func replaceMain(f func()) bool
+
+// wakePoller wakes the goroutines that wait for a descriptor.
+//
+//go:linkname wakePoller
+func wakePoller(fd int)
+
+// heapBytes returns the size of the heap, now and after the last collection.
+//
+//go:linkname heapBytes
+func heapBytes() (now, live uint64)
+
+// isStandard tells whether a function is of the standard library or of raftsim.
+//
+//go:linkname isStandard
+func isStandard(function string) bool
+
+// setKernel names what handles all system calls but those of RawSyscall6.
+//
+//go:linkname setKernel
+func setKernel(kernel func(trap uintptr, a [6]uintptr) (uintptr, syscall.Errno))

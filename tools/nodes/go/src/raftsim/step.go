@@ -1,0 +1,284 @@
+package raftsim
+
+import (
+	"bytes"
+	"fmt"
+	"math/rand"
+	"os"
+	"path"
+	"runtime"
+	"runtime/debug"
+	"syscall"
+	"time"
+	"unsafe"
+)
+
+const (
+	startLimit = time.Minute // that start may sleep
+
+	// Goroutines that never block are noticed after one to two such periods of
+	// processor time.
+	tickSeconds = 3
+)
+
+// the is the node of this process. The runtime's hooks have no other way to it.
+var the Node
+
+// step is the exchange with raftsim.
+type step struct {
+	pipe   pipe
+	start  *input
+	offset int64 // the process's clock minus raftsim's
+	answer answer
+	shown  shown
+	number uint64
+
+	starting, observing bool
+}
+
+// This runs before the program's packages are initialized, because they may read
+// the clock or draw random numbers then.
+func init() {
+	n := &the
+	n.step.pipe.open()
+	in, limit := &input{Node: 1, Nodes: 1, Life: 1, ElectionMin: 150000}, never
+	if len(os.Args) < 2 || os.Args[1] != "-raftsim-alone" {
+		in, limit = n.step.pipe.read(), boot+int64(startLimit)
+		tick := [2]syscall.Timeval{{Sec: tickSeconds}, {Sec: tickSeconds}}
+		const virtual = 1
+		syscall.RawSyscall6(syscall.SYS_SETITIMER, virtual, uintptr(unsafe.Pointer(&tick)), 0, 0, 0, 0)
+	}
+	n.take(in)
+
+	debug.SetGCPercent(-1)
+	debug.SetMemoryLimit(1 << 30)
+	debug.SetMaxStack(1 << 26)
+	setSeed(n.Seed)
+	rand.Seed(int64(n.Seed))
+	// Nodes that seed a generator with the time of day must not draw alike.
+	n.clock.wall = 1.6e18 + int64(n.Seed%1e15)
+	n.clock.set(boot)
+	n.turns.seed(n.Seed)
+	n.kernel.boot(n)
+	setHooks(turn, crash, int(n.step.pipe.out))
+	watching := make(chan struct{})
+	go func() { close(watching); n.watch(limit) }()
+	<-watching
+}
+
+func (n *Node) take(in *input) {
+	n.step.start, n.step.starting = in, true
+	n.ID, n.Nodes, n.Life, n.Seed, n.Members = in.Node, in.Nodes, in.Life, in.Seed, in.Members
+	n.ElectionMin = time.Duration(in.ElectionMin) * time.Microsecond
+	n.ElectionMax = time.Duration(in.ElectionMax) * time.Microsecond
+	n.Heartbeat = time.Duration(in.Heartbeat) * time.Microsecond
+	n.MaxEntries, n.PreVote, n.CheckQuorum = in.MaxEntries, in.PreVote, in.CheckQuorum
+	n.SnapshotEvery, n.SnapshotKeep = in.SnapshotEvery, in.SnapshotKeep
+	n.Initial.Term, n.Initial.Vote, n.Initial.Log = in.Term, in.Vote, in.Log
+	n.disk.data = map[string][]byte{}
+	for key, parts := range in.Data {
+		n.disk.data[key] = bytes.Join(parts, nil)
+	}
+}
+
+// watch wakes only if the main goroutine is blocked too. Before Run, that means
+// that time has to pass.
+func (n *Node) watch(limit int64) {
+	for {
+		if n.clock.settle(); !n.step.starting {
+			Fail("State is blocked. It must read the Raft's fields without taking a lock")
+		}
+		n.skip(limit, "the program is blocked, and has not called raftsim.Run")
+	}
+}
+
+// skip moves the clock to the next timer, without raftsim.
+func (n *Node) skip(limit int64, complaint string) {
+	next := n.clock.next()
+	if next >= limit {
+		Fail("%s", complaint)
+	}
+	n.turns.again()
+	n.clock.set(next)
+}
+
+func (n *Node) run(options Options, start func(*Node) Raft) {
+	s := &n.step
+	if n.options = options; n.Life == 0 {
+		s.pipe.send(options.declaration())
+		s.pipe.read()
+		Fail("this program needs a newer raftsim")
+	}
+	go func() { n.raft = start(n); s.starting = false }()
+	for n.clock.settle(); s.starting; n.clock.settle() {
+		n.skip(boot+int64(startLimit), "the function that was given to raftsim.Run does not return. "+
+			"It must not wait for other nodes: start what does with 'go'")
+	}
+	n.checkRaft()
+	s.offset = n.clock.now - s.start.Now*1000
+	n.observe()
+	for {
+		s.pipe.send(&s.answer)
+		s.answer = answer{}
+		n.clock.collect()
+		n.handle(s.pipe.read())
+	}
+}
+
+func (n *Node) checkRaft() {
+	r, features := &n.raft, n.options.Features
+	for _, part := range []struct {
+		name    string
+		missing bool
+	}{
+		{"State", r.State == nil},
+		{"Propose", r.Propose == nil},
+		{"Read", r.Read == nil && has(features, "reads")},
+		{"Change", r.Change == nil && has(features, "members")},
+		{"Transfer", r.Transfer == nil && has(features, "transfer")},
+	} {
+		if part.missing {
+			Fail("the raftsim.Raft needs the function %s", part.name)
+		}
+	}
+}
+
+func (n *Node) handle(in *input) {
+	s, t := &n.step, &n.turns
+	s.number++
+	setSeed(n.Seed + s.number*0x9e3779b97f4a7c15)
+	t.open = true
+	t.again()
+	n.clock.set(in.Now*1000 + s.offset)
+	n.clock.settle()
+
+	var taken *bool
+	if in.Input != "timer" {
+		wasDelayed := t.delayed
+		t.first = true
+		taken = n.deliver(in)
+		n.clock.settle()
+		t.resume(&n.clock, wasDelayed)
+	} else {
+		t.resume(&n.clock, nil)
+	}
+	t.open = false
+	n.observe()
+
+	if taken == nil {
+		return
+	}
+	if state := &s.shown.state; *taken {
+		s.answer.Accepted = true
+	} else if state.Leads {
+		s.answer.Rejected = "later"
+	} else {
+		s.answer.Rejected = state.Leader
+	}
+}
+
+// deliver hands an input to the Raft. For a request that is accepted or rejected
+// in its step, the result will tell which. One that is still under way then counts
+// as accepted: its client waits until it sees the outcome, or times out.
+func (n *Node) deliver(in *input) *bool {
+	var request func() bool
+	switch in.Input {
+	case "message":
+		n.receive(in.From, in.Message)
+	case "synced":
+		n.disk.synced(in.Sync)
+	case "snapshot":
+		if n.raft.Snapshot != nil {
+			go n.raft.Snapshot(in.Index, in.KeepFrom)
+		}
+	case "read":
+		go n.read(in)
+	case "command":
+		request = func() bool { return n.raft.Propose(in.Command) }
+	case "change":
+		request = func() bool { return n.raft.Change(in.Members) }
+	case "transfer":
+		request = func() bool { return n.raft.Transfer(in.To) }
+	}
+	if request == nil {
+		return nil
+	}
+	taken := true
+	go func() { taken = request() }()
+	return &taken
+}
+
+func (n *Node) read(in *input) {
+	ready := n.raft.Read(in.Lease)
+	if a := &n.step.answer; ready {
+		a.Ready = append(a.Ready, in.ID)
+	} else {
+		a.Refused = append(a.Refused, refusal{in.ID, n.step.shown.state.Leader})
+	}
+}
+
+func (n *Node) state() State {
+	n.step.observing = true
+	state := n.raft.State()
+	n.step.observing = false
+	if state.Role != "" {
+		state.Leads = state.Role == "leader"
+	}
+	if state.Leader == n.ID || state.Leader < 0 || state.Leader > n.Nodes {
+		state.Leader = 0
+	}
+	if state.Last < state.Snapshot.Index {
+		state.Last = state.Snapshot.Index
+	}
+	return state
+}
+
+// observe completes the answer.
+func (n *Node) observe() {
+	s := &n.step
+	state := n.state()
+	if n.turns.delayed != nil && isHalfChanged(&s.shown.state, &state) {
+		n.clock.ring(n.turns.delayed)
+		n.clock.settle()
+		state = n.state()
+	}
+	s.observing = true
+	s.shown.update(state, n.options.Hides, &s.answer)
+	s.observing = false
+
+	n.kernel.network.flush()
+	if next := n.clock.next(); next != never {
+		// A real sleep takes about a millisecond, however short it is meant to be.
+		if soonest := n.clock.now + int64(n.ElectionMin/256); next < soonest {
+			next = soonest
+		}
+		s.answer.Deadline = (next - s.offset + 999) / 1000
+	}
+}
+
+// end gives the last answer of this process.
+func (s *step) end(key, text string) {
+	the.turns.open = false
+	s.pipe.send(map[string]string{key: text})
+	os.Exit(2)
+}
+
+// crash reports a panic with the innermost place in the program's own code.
+func crash(value interface{}) {
+	the.turns.open = false
+	fmt.Fprintf(os.Stderr, "panic: %v\n\n%s", value, debug.Stack())
+	text := fmt.Sprintf("panic: %.200v", value)
+	calls := make([]uintptr, 64)
+	frames := runtime.CallersFrames(calls[:runtime.Callers(0, calls)])
+	for more := true; more; {
+		var frame runtime.Frame
+		if frame, more = frames.Next(); !isStandard(frame.Function) {
+			text += fmt.Sprintf(" in %s:%d in %s", path.Base(frame.File), frame.Line, path.Base(frame.Function))
+			break
+		}
+	}
+	if the.step.observing {
+		Fail("State failed: %s", text)
+	}
+	the.step.end("crashed", text)
+}

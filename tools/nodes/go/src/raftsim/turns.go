@@ -1,0 +1,158 @@
+package raftsim
+
+import (
+	"math/rand"
+	"runtime"
+	"strings"
+)
+
+const (
+	busyTurns  = 100000 // in one step: some goroutine polls without blocking
+	pollTurns  = 20     // that a place which polls gets in a step
+	delayShare = 16     // delays take at most one part in so many of a life
+	hotVisits  = 64     // a place does not become less likely after so many
+)
+
+// turns decides where goroutines give way to others.
+//
+// A yield changes the order of goroutines within a step. A race between two
+// critical sections often needs another message in between, so a goroutine can
+// also be delayed before a lock, until a later step. That happens only while no
+// mutex is held, because State would see the middle of a critical section.
+type turns struct {
+	chance         *rand.Rand
+	yields, delays bool // in this life
+	open           bool // neither happens in start, or in Try
+
+	// The first lock after an input is not delayed: the network does that.
+	first bool
+
+	delayed *alarm // at most one goroutine is
+	since   int64
+	rested  int64 // no delay begins before this
+
+	count   int // in this step
+	step    int
+	polls   bool // some place does
+	polling []*alarm
+	places  map[[3]uintptr]*place
+}
+
+// A place is where the program locks, selects or yields.
+type place struct {
+	own         bool // not in the standard library
+	visits      int
+	polls       bool
+	step, turns int
+}
+
+func (t *turns) seed(seed uint64) {
+	t.chance = rand.New(rand.NewSource(int64(seed) + 1))
+	t.yields, t.delays = t.chance.Intn(2) == 0, t.chance.Intn(4) != 0
+	t.places = map[[3]uintptr]*place{}
+}
+
+// here is the place from which turn was called.
+func (t *turns) here() *place {
+	var calls [3]uintptr
+	runtime.Callers(6, calls[:]) // up to simLock, or to the caller of select
+	p := t.places[calls]
+	if p == nil {
+		p = &place{}
+		t.places[calls] = p
+		for frames, more := runtime.CallersFrames(calls[:]), true; more; {
+			var frame runtime.Frame
+			if frame, more = frames.Next(); !strings.HasPrefix(frame.Function, "sync.") {
+				p.own = !isStandard(frame.Function)
+				break
+			}
+		}
+	}
+	return p
+}
+
+func turn(atLock bool, held int) {
+	t := &the.turns
+	if t.count++; t.polls || t.count > busyTurns {
+		t.visitBusy(t.here())
+	}
+	if !atLock || !t.open {
+		return
+	}
+	if t.delays && held == 0 && t.delayed == nil && the.clock.now >= t.rested {
+		t.visit(t.here())
+	}
+	if t.yields && t.chance.Intn(8) == 0 {
+		runtime.Gosched()
+	}
+}
+
+// visitBusy lets a goroutine that polls wait for the next step, which it would
+// otherwise keep from coming.
+func (t *turns) visitBusy(p *place) {
+	if p.step != t.step {
+		p.step, p.turns = t.step, 0
+	}
+	if p.turns++; p.turns > busyTurns/10 {
+		p.polls, t.polls = true, true
+	}
+	if p.polls && p.turns > pollTurns {
+		wait := the.clock.alarm(the.ElectionMin / 16)
+		t.polling = append(t.polling, wait)
+		<-wait.rung
+	}
+}
+
+// visit prefers places that are seldom reached, such as those of elections.
+func (t *turns) visit(p *place) {
+	if !p.own {
+		return
+	}
+	if t.first {
+		t.first = false
+		return
+	}
+	if p.visits < hotVisits {
+		p.visits++
+	}
+	if t.chance.Intn(1+p.visits) == 0 {
+		t.since = the.clock.now
+		t.delayed = the.clock.alarm(the.ElectionMin / 8)
+		<-t.delayed.rung
+		t.delayed, t.rested = nil, the.clock.now+(the.clock.now-t.since)*(delayShare-1)
+	}
+}
+
+// again gives the places that poll their turns anew.
+func (t *turns) again() {
+	t.count = 0
+	t.step++
+}
+
+// resume lets goroutines go on that have waited for an input to be handled.
+func (t *turns) resume(c *clock, wasDelayed *alarm) {
+	t.first = false
+	waits := t.polling
+	if wasDelayed != nil && t.chance.Intn(2) == 0 {
+		waits = append(waits, wasDelayed)
+	}
+	if t.polling = nil; len(waits) > 0 {
+		t.again()
+		for _, wait := range waits {
+			c.ring(wait)
+		}
+		c.settle()
+	}
+}
+
+// isHalfChanged tells whether a change that takes several critical sections may
+// be under way. No other goroutine has acted on that yet, so it is no defect.
+func isHalfChanged(before, now *State) bool {
+	if now.Last < before.Last {
+		return true
+	}
+	if now.Term == before.Term {
+		return before.Vote != 0 && now.Vote != before.Vote
+	}
+	return now.Vote != 0 && now.Vote == before.Vote || now.Leads && before.Leads
+}

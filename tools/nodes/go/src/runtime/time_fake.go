@@ -1,0 +1,167 @@
+//go:build faketime
+
+// This file replaces the runtime's own for the playground. With the edits in
+// build/edits.go, it gives package raftsim control of the clock, the scheduler
+// and the poller. The process has one thread, so nothing here is locked.
+
+package runtime
+
+import "unsafe"
+
+var faketime int64 = 1e9
+
+// In place of the random bytes of the system, from which hash keys are made.
+var simStartup = [16]byte{1, 2, 3, 4, 5, 6, 7, 8, 9}
+
+var sim struct {
+	wall    int64 // the time of day is faketime plus this
+	waiters gList // in simSettle; the last one wakes first
+	polled  []*pollDesc
+	held    int // mutexes that are locked or waited for
+
+	turn    func(atLock bool, held int)
+	panics  func(value any)
+	main    func()
+	inMain  bool
+	answers uintptr // the descriptor
+
+	settled, settledAtTick uint64
+}
+
+//go:nosplit
+func nanotime() int64 { return faketime }
+
+//go:linkname time_now time.now
+func time_now() (sec int64, nsec int32, mono int64) {
+	t := faketime + sim.wall
+	return t / 1e9, int32(t % 1e9), faketime
+}
+
+//go:nosplit
+func write(fd uintptr, p unsafe.Pointer, n int32) int32 { return write1(fd, p, n) }
+
+// simIdle is called by the scheduler when it has nothing to run. It returns a
+// goroutine to wake, or whether to look again.
+func simIdle() (*g, bool) {
+	if timeSleepUntil() <= faketime {
+		return nil, true
+	}
+	return sim.waiters.pop(), false
+}
+
+// simTurn is called where a goroutine of the program may give way to others.
+func simTurn(atLock bool) {
+	gp := getg()
+	if sim.turn != nil && gp == gp.m.curg && gp.goid != 1 && gp.m.locks == 0 &&
+		gp.m.preemptoff == "" && (atLock || !isSystemGoroutine(gp, false)) {
+		sim.turn(atLock, sim.held)
+	}
+}
+
+// SimLock and SimHeld are for package sync.
+func SimLock()           { simTurn(true); sim.held++ }
+func SimHeld(change int) { sim.held += change }
+
+func simPanic(value any) {
+	if sim.panics != nil {
+		sim.panics(value)
+	}
+}
+
+func simMain(own func()) func() {
+	sim.inMain = true
+	if sim.main != nil {
+		return sim.main
+	}
+	return own
+}
+
+// simTick handles the signal that comes every few seconds of processor time. If
+// no goroutine has settled since the last one, the step will not end.
+func simTick(pc uintptr) {
+	if sim.settled != sim.settledAtTick {
+		sim.settledAtTick = sim.settled
+		return
+	}
+	if f := findfunc(pc); f.valid() {
+		file, line := funcline(f, pc)
+		print("raftsim: a goroutine keeps running in ", funcname(f), ", ", file, ":", line, "\n")
+	}
+	answer := `{"error":"a goroutine has run for seconds without blocking. ` +
+		`If it polls a variable, the loop needs a lock, a select or a sleep"}` + "\n"
+	write1(sim.answers, stringStructOf(&answer).str, int32(len(answer)))
+	exit(2)
+}
+
+func simPollOpen(fd uintptr, pd *pollDesc) {
+	for uintptr(len(sim.polled)) <= fd {
+		sim.polled = append(sim.polled, nil)
+	}
+	sim.polled[fd] = pd
+}
+
+// The rest is declared and explained in raftsim/runtime.go.
+
+//go:linkname simSettle raftsim.awaitIdle
+func simSettle() int64 {
+	sim.settled++
+	sim.waiters.push(getg())
+	gopark(nil, nil, waitReasonZero, 0, 1)
+	return timeSleepUntil()
+}
+
+//go:linkname simSetClock raftsim.setClock
+func simSetClock(now, wall int64) { faketime, sim.wall = now, wall }
+
+//go:linkname simSetSeed raftsim.setSeed
+func simSetSeed(seed uint64) {
+	mp := getg().m
+	mp.p.ptr().schedtick = 0
+	simSeed(mp, seed)
+}
+
+//go:linkname simSetHooks raftsim.setHooks
+func simSetHooks(turn func(bool, int), panics func(any), answers int) {
+	sim.turn, sim.panics, sim.answers = turn, panics, uintptr(answers)
+}
+
+//go:linkname simReplaceMain raftsim.replaceMain
+func simReplaceMain(main func()) bool {
+	sim.main = main
+	return !sim.inMain
+}
+
+//go:linkname simWake raftsim.wakePoller
+func simWake(fd int) {
+	if fd < len(sim.polled) && sim.polled[fd] != nil {
+		var woken gList
+		netpollready(&woken, sim.polled[fd], 'r'+'w')
+		for gp := woken.pop(); gp != nil; gp = woken.pop() {
+			goready(gp, 0)
+		}
+	}
+}
+
+//go:linkname simHeap raftsim.heapBytes
+func simHeap() (now, live uint64) {
+	return *(*uint64)(unsafe.Pointer(&gcController.heapLive)), gcController.heapMarked
+}
+
+//go:linkname simIsStandard raftsim.isStandard
+func simIsStandard(function string) bool {
+	end := len(function)
+	for i := 0; i < len(function); i++ {
+		if function[i] == '/' {
+			end = i
+			break
+		} else if function[i] == '.' && end == len(function) {
+			end = i
+		}
+	}
+	for _, folder := range simStandardFolders {
+		if folder == function[:end] {
+			return true
+		}
+	}
+	return false
+}

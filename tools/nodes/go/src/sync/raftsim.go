@@ -1,0 +1,14 @@
+//go:build faketime
+
+package sync
+
+import "runtime"
+
+func simLock()   { runtime.SimLock() }
+func simUnlock() { runtime.SimHeld(-1) }
+
+func simTried(locked *bool) {
+	if *locked {
+		runtime.SimHeld(1)
+	}
+}
