@@ -47,7 +47,7 @@ func (t *toolchain) newJob(dir string, fields []string) *job {
 func (j *job) writeOverlay() (string, error) {
 	all := map[string][]byte{}
 	for path, content := range j.tool.overlay {
-		all[filepath.Join(j.tool.root, "src", path)] = content
+		all[filepath.Join(j.tool.links, "src", path)] = content
 	}
 	for path, content := range j.files {
 		all[path] = content
@@ -75,7 +75,7 @@ func (j *job) goCommand(verb string, arguments ...string) ([]byte, error) {
 		return nil, err
 	}
 	all := append([]string{verb, "-tags=faketime,raftsim", "-overlay=" + overlay}, j.flags...)
-	return goCommand(j.dir, j.env, append(append(all, arguments...), j.target)...)
+	return goCommand(j.dir, append(j.env, "GOROOT="+j.tool.links), append(append(all, arguments...), j.target)...)
 }
 
 // list returns the target and all that it imports, the target last.

@@ -57,6 +57,9 @@ func (j *job) update() error {
 	if j.isFresh() {
 		return nil
 	}
+	if err := j.tool.link(); err != nil {
+		return err
+	}
 	if err := j.tool.confirm(); err != nil {
 		return err
 	}

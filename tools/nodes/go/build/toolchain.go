@@ -20,6 +20,7 @@ type toolchain struct {
 	version string // "go1.19.8"
 	minor   int
 	root    string // GOROOT
+	links   string // the GOROOT of builds: see link
 	gopath  string
 	sources string            // tools/nodes/go
 	cache   string            // for this Go and this overlay
@@ -63,7 +64,33 @@ func findToolchain(sources, cache string) (*toolchain, error) {
 		return nil, err
 	}
 	t.cache = filepath.Join(cache, digest(output, t.overlay))
+	t.links = filepath.Join(cache, "root-"+digest(t.root))
 	return t, nil
+}
+
+// link makes a GOROOT of links to the real one, with folders for raftsim's
+// packages. In a module, Go looks past the overlay to see whether a package is a
+// standard one; and it takes no overlay for a Go that it has downloaded itself.
+func (t *toolchain) link() error {
+	for name := range t.overlay {
+		if strings.HasPrefix(name, "raftsim/") {
+			folder := filepath.Join(t.links, "src", filepath.Dir(name))
+			os.MkdirAll(folder, 0o777)
+			if err := os.WriteFile(filepath.Join(folder, "_overlaid.go"), nil, 0o666); err != nil {
+				return err
+			}
+		}
+	}
+	for _, folder := range []string{"", "src"} {
+		entries, _ := os.ReadDir(filepath.Join(t.root, folder))
+		for _, entry := range entries {
+			name := filepath.Join(folder, entry.Name())
+			if err := os.Symlink(filepath.Join(t.root, name), filepath.Join(t.links, name)); err != nil && !os.IsExist(err) {
+				return err
+			}
+		}
+	}
+	return nil
 }
 
 func (t *toolchain) refuse(reason interface{}) error {
