@@ -21,6 +21,9 @@ func (w *words) String() string        { return strings.Join(*w, " ") }
 func (w *words) Set(word string) error { *w = append(*w, word); return nil }
 
 func (j *job) build() error {
+	if l := j.findLab(); l != nil {
+		return l.build()
+	}
 	if err := j.prepare(); err != nil {
 		return err
 	}

@@ -1,0 +1,108 @@
+package raft
+
+import (
+	"math/rand"
+	"time"
+)
+
+// Ballot asks for a vote; as a Trial, only whether it would be given.
+type Ballot struct {
+	Epoch, From    int
+	Size, TopEpoch int
+	Trial          bool
+}
+
+// Verdict answers a Ballot.
+type Verdict struct {
+	Epoch   int
+	Refused bool
+}
+
+func (r *Raft) postponeElection() {
+	r.deadline = time.Now().Add(patience + time.Duration(rand.Int63n(int64(patience))))
+}
+
+func (r *Raft) watchLeader() {
+	for {
+		r.mu.Lock()
+		if !time.Now().Before(r.deadline) {
+			r.postponeElection()
+			if r.role != leader {
+				r.campaign(asksFirst)
+			}
+		}
+		// A deadline that is set meanwhile is not earlier than this.
+		wait := time.Until(r.deadline)
+		if wait > patience {
+			wait = patience
+		}
+		r.mu.Unlock()
+		time.Sleep(wait)
+	}
+}
+
+func (r *Raft) campaign(trial bool) {
+	ballot := Ballot{r.Epoch + 1, r.me, r.end(), r.epochAt(r.end()), trial}
+	if !trial {
+		r.Epoch, r.Choice, r.role = ballot.Epoch, r.me, candidate
+		r.save()
+	}
+	epoch, role, votes := r.Epoch, r.role, 1
+	r.eachPeer(func(peer int) {
+		var verdict Verdict
+		if !r.peers[peer].Call("Raft.Elect", &ballot, &verdict) {
+			return
+		}
+		r.mu.Lock()
+		defer r.mu.Unlock()
+		if r.learn(verdict.Epoch); verdict.Refused || r.Epoch != epoch || r.role != role {
+			return
+		}
+		if votes++; 2*votes > len(r.peers) && trial {
+			r.campaign(false)
+		} else if 2*votes > len(r.peers) {
+			r.lead()
+		}
+	})
+}
+
+// eachPeer starts a goroutine for each other server.
+func (r *Raft) eachPeer(do func(peer int)) {
+	for peer := range r.peers {
+		if peer != r.me {
+			go do(peer)
+		}
+	}
+}
+
+// Elect is the paper's RequestVote.
+func (r *Raft) Elect(ballot *Ballot, verdict *Verdict) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	top := r.epochAt(r.end())
+	behind := ballot.TopEpoch < top || ballot.TopEpoch == top && ballot.Size < r.end()
+	if ballot.Trial {
+		content := r.role == leader || time.Since(r.heard) < patience
+		*verdict = Verdict{r.Epoch, behind || content || ballot.Epoch <= r.Epoch}
+		return
+	}
+	verdict.Epoch = r.meet(ballot.Epoch)
+	taken := r.Choice != nobody && r.Choice != ballot.From
+	if verdict.Refused = behind || taken || ballot.Epoch < r.Epoch; verdict.Refused {
+		return
+	}
+	r.Choice = ballot.From
+	r.postponeElection()
+	if !forgetsVote {
+		r.save()
+	}
+}
+
+// meet learns the term of a request, and returns that of the reply.
+func (r *Raft) meet(epoch int) int {
+	before := r.Epoch
+	if r.learn(epoch); repliesOldTerm {
+		return before
+	}
+	return r.Epoch
+}

@@ -1,0 +1,200 @@
+package raft
+
+import "time"
+
+// Batch has the entries that follow an entry of the leader.
+type Batch struct {
+	Epoch, From       int
+	After, AfterEpoch int
+	Records           []record
+	Settled           int
+}
+
+// Image has the leader's snapshot.
+type Image struct {
+	Epoch, From   int
+	Cut, CutEpoch int
+	Bytes         []byte
+}
+
+type outcome int
+
+const (
+	stale outcome = iota
+	differs
+	stored
+)
+
+// Receipt answers a Batch or an Image.
+type Receipt struct {
+	Epoch   int
+	Outcome outcome
+	Retry   int // differs: the index to go on from
+}
+
+func (r *Raft) lead() {
+	r.role = leader
+	r.next, r.match = make([]int, len(r.peers)), make([]int, len(r.peers))
+	for peer := range r.next {
+		r.next[peer] = r.end() + 1
+	}
+	if beginsTerm {
+		r.Tail = append(r.Tail, record{Epoch: r.Epoch})
+		r.save()
+	}
+	go r.beat(r.Epoch)
+}
+
+func (r *Raft) leads(epoch int) bool { return r.role == leader && r.Epoch == epoch }
+
+func (r *Raft) beat(epoch int) {
+	for leads := true; leads; time.Sleep(heartbeat) {
+		r.mu.Lock()
+		if leads = r.leads(epoch); leads {
+			r.broadcast()
+		}
+		r.mu.Unlock()
+	}
+}
+
+func (r *Raft) broadcast() {
+	epoch := r.Epoch
+	r.eachPeer(func(peer int) {
+		for r.replicate(peer, epoch) {
+		}
+	})
+}
+
+// replicate makes one call, and reports whether another should follow at once.
+func (r *Raft) replicate(peer, epoch int) bool {
+	r.mu.Lock()
+	if !r.leads(epoch) {
+		r.mu.Unlock()
+		return false
+	}
+	if checksTooSoon {
+		r.mu.Unlock()
+		r.mu.Lock()
+	}
+	next := r.next[peer]
+	method, request, end := r.request(next - 1)
+	r.mu.Unlock()
+
+	var receipt Receipt
+	if !r.peers[peer].Call(method, request, &receipt) {
+		return false
+	}
+
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if r.learn(receipt.Epoch); !r.leads(epoch) {
+		return false
+	}
+	if receipt.Outcome == stored && end > r.match[peer] {
+		r.match[peer], r.next[peer] = end, end+1
+		r.count()
+	}
+	if receipt.Outcome == differs && r.next[peer] == next && receipt.Retry > r.match[peer] {
+		r.next[peer] = receipt.Retry
+		return true
+	}
+	return false
+}
+
+// request is for a follower that is thought to have the log up to `after`.
+func (r *Raft) request(after int) (method string, request interface{}, end int) {
+	if after < r.Cut {
+		return "Raft.Replace", &Image{r.Epoch, r.me, r.Cut, r.CutEpoch, r.image}, r.Cut
+	}
+	if after > r.end() {
+		after = r.end()
+	}
+	batch := &Batch{r.Epoch, r.me, after, r.epochAt(after), r.after(after), r.settled}
+	return "Raft.Extend", batch, r.end()
+}
+
+// count commits the last entry of this term that a majority has (5.4.2).
+func (r *Raft) count() {
+	for index := r.end(); index > r.settled; index-- {
+		copies := 1
+		for _, match := range r.match {
+			if match >= index {
+				copies++
+			}
+		}
+		enough := 2*copies > len(r.peers) || halfSuffices && 2*copies == len(r.peers)
+		if enough && (r.epochAt(index) == r.Epoch || commitsOld) {
+			r.settle(index)
+		}
+	}
+}
+
+// follow reports whether a request is from the leader of the current term.
+func (r *Raft) follow(epoch, from int, receipt *Receipt) bool {
+	if receipt.Epoch = r.meet(epoch); epoch < r.Epoch {
+		return false
+	}
+	if votesForLeader && r.Choice != from {
+		r.Choice = from
+		r.save()
+	}
+	r.role, r.heard = follower, time.Now()
+	r.postponeElection()
+	return true
+}
+
+// Extend is the paper's AppendEntries.
+func (r *Raft) Extend(batch *Batch, receipt *Receipt) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if !r.follow(batch.Epoch, batch.From, receipt) {
+		return
+	}
+	// What the snapshot covers is committed, so it is the leader's, too.
+	if batch.After > r.end() || batch.After >= r.Cut && r.epochAt(batch.After) != batch.AfterEpoch {
+		receipt.Outcome, receipt.Retry = differs, r.retryFrom(batch.After)
+		return
+	}
+	for i, each := range batch.Records {
+		index := batch.After + 1 + i
+		if index > r.end() || index > r.Cut && r.epochAt(index) != each.Epoch {
+			r.Tail = append(r.Tail[:index-r.Cut-1], batch.Records[i:]...)
+			r.save()
+			break
+		}
+	}
+	if end := batch.After + len(batch.Records); batch.Settled < end {
+		r.settle(batch.Settled)
+	} else {
+		r.settle(end)
+	}
+	receipt.Outcome = stored
+}
+
+// retryFrom skips all entries of the term that differs at index.
+func (r *Raft) retryFrom(index int) int {
+	if index > r.end() {
+		return r.end() + 1
+	}
+	for epoch := r.epochAt(index); index > r.settled+1 && r.epochAt(index-1) == epoch; {
+		index--
+	}
+	return index
+}
+
+// Replace is the paper's InstallSnapshot.
+func (r *Raft) Replace(image *Image, receipt *Receipt) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if !r.follow(image.Epoch, image.From, receipt) {
+		return
+	}
+	if image.Cut > r.settled || installsOld && image.Cut > r.Cut {
+		r.compact(image.Cut, image.CutEpoch, image.Bytes)
+		if installsOld {
+			r.settled, r.delivered = 0, 0
+		}
+		r.settle(image.Cut)
+	}
+	receipt.Outcome = stored
+}

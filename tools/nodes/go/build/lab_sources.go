@@ -1,0 +1,295 @@
+package main
+
+import (
+	"bytes"
+	"fmt"
+	"go/ast"
+	"go/build"
+	"go/parser"
+	"go/token"
+	"os"
+	"path"
+	"path/filepath"
+	"sort"
+	"strings"
+)
+
+// testerFolder has the lab's tester, and its Persister, since 2025.
+const testerFolder = "tester1"
+
+// A source is a file with edits that leave its lines where they are. Its Decls
+// are those that stay.
+type source struct {
+	*ast.File
+	path  string
+	text  []byte
+	files *token.FileSet
+	edits map[ast.Node]string
+	cut   bool // declarations were removed, so imports may be unused
+}
+
+// parseFolder returns the files of a package, also if there is an error.
+func parseFolder(folder string) (sources []*source, first error) {
+	entries, first := os.ReadDir(folder)
+	for _, entry := range entries {
+		name := entry.Name()
+		if matches, _ := build.Default.MatchFile(folder, name); !matches ||
+			!strings.HasSuffix(name, ".go") || strings.HasSuffix(name, "_test.go") {
+			continue
+		}
+		s := &source{path: filepath.Join(folder, name), files: token.NewFileSet(), edits: map[ast.Node]string{}}
+		var err error
+		if s.text, err = os.ReadFile(s.path); err == nil {
+			s.File, err = parser.ParseFile(s.files, s.path, s.text, 0)
+			sources = append(sources, s)
+		}
+		if first == nil {
+			first = err
+		}
+	}
+	return sources, first
+}
+
+func (s *source) textOf(n ast.Node) []byte { return s.text[n.Pos()-1 : n.End()-1] }
+
+func (s *source) replace(n ast.Node, text string) {
+	s.edits[n] = text + strings.Repeat("\n", bytes.Count(s.textOf(n), []byte("\n")))
+}
+
+// edited makes the compiler name the user's file in its errors.
+func (s *source) edited() []byte {
+	text := []byte("//line " + s.path + ":1:1\n")
+	var nodes []ast.Node
+	for n := range s.edits {
+		nodes = append(nodes, n)
+	}
+	sort.Slice(nodes, func(a, b int) bool { return nodes[a].Pos() < nodes[b].Pos() })
+	done := token.Pos(1)
+	for _, n := range nodes {
+		text = append(append(text, s.text[done-1:n.Pos()-1]...), s.edits[n]...)
+		done = n.End()
+	}
+	return append(text, s.text[done-1:]...)
+}
+
+func importPath(spec *ast.ImportSpec) string { return strings.Trim(spec.Path.Value, "\"`") }
+
+// importOf returns the import path that ends in base, or "".
+func (s *source) importOf(base string) string {
+	for _, spec := range s.Imports {
+		if path.Base(importPath(spec)) == base {
+			return importPath(spec)
+		}
+	}
+	return ""
+}
+
+// inspect visits what stays of a node.
+func (s *source) inspect(root ast.Node, visit func(ast.Node)) {
+	ast.Inspect(root, func(n ast.Node) bool {
+		_, gone := s.edits[n]
+		if n != nil && !gone {
+			visit(n)
+		}
+		return !gone
+	})
+}
+
+// takes returns the names that the file uses of an imported package.
+func (s *source) takes(spec *ast.ImportSpec) (names []string) {
+	name := path.Base(importPath(spec))
+	if spec.Name != nil {
+		name = spec.Name.Name
+	} else if name == testerFolder {
+		name = "tester"
+	}
+	s.inspect(s.File, func(n ast.Node) {
+		if selector, is := n.(*ast.SelectorExpr); is {
+			if x, is := selector.X.(*ast.Ident); is && x.Name == name && x.Obj == nil {
+				names = append(names, selector.Sel.Name)
+			}
+		}
+	})
+	return names
+}
+
+// takesOf is takes for the package in a folder of this name.
+func (s *source) takesOf(base string) (names []string) {
+	for _, spec := range s.Imports {
+		if path.Base(importPath(spec)) == base {
+			names = append(names, s.takes(spec)...)
+		}
+	}
+	return names
+}
+
+// usedImports removes the others.
+func (s *source) usedImports() (used []*ast.ImportSpec) {
+	for _, spec := range s.Imports {
+		if s.cut && s.takes(spec) == nil {
+			s.replace(spec, `_ "unsafe"`)
+		} else {
+			used = append(used, spec)
+		}
+	}
+	return used
+}
+
+// namesOf returns what a declaration declares; for a method, its type.
+func namesOf(decl ast.Decl) (names []string) {
+	ast.Inspect(decl, func(n ast.Node) bool {
+		switch n := n.(type) {
+		case *ast.GenDecl:
+			return true
+		case *ast.TypeSpec:
+			names = append(names, n.Name.Name)
+		case *ast.ValueSpec:
+			for _, name := range n.Names {
+				names = append(names, name.Name)
+			}
+		case *ast.FuncDecl:
+			name := ast.Expr(n.Name)
+			if n.Recv.NumFields() == 1 {
+				name = n.Recv.List[0].Type
+			}
+			if star, is := name.(*ast.StarExpr); is {
+				name = star.X
+			}
+			names = append(names, fmt.Sprint(name))
+		}
+		return false
+	})
+	return names
+}
+
+// keepOnly removes the declarations that the wanted ones do not need.
+func keepOnly(sources []*source, wanted []string) {
+	kept, seen := map[ast.Decl]bool{}, map[string]bool{}
+	for ; len(wanted) > 0; wanted = wanted[1:] {
+		if seen[wanted[0]] {
+			continue
+		}
+		seen[wanted[0]] = true
+		for _, s := range sources {
+			for _, decl := range s.Decls {
+				for _, name := range namesOf(decl) {
+					if name == wanted[0] && !kept[decl] {
+						kept[decl], wanted = true, append(wanted, s.mentions(decl)...)
+					}
+				}
+			}
+		}
+	}
+	for _, s := range sources {
+		s.cut = true
+		for _, decl := range s.Decls {
+			if !kept[decl] && namesOf(decl) != nil {
+				s.replace(decl, "")
+			}
+		}
+	}
+}
+
+// mentions returns the names in a node that may be of its package.
+func (s *source) mentions(root ast.Node) (names []string) {
+	unresolved := map[*ast.Ident]bool{}
+	for _, name := range s.Unresolved {
+		unresolved[name] = true
+	}
+	s.inspect(root, func(n ast.Node) {
+		if name, is := n.(*ast.Ident); is && (unresolved[name] || name.Obj != nil && s.Scope.Lookup(name.Name) == name.Obj) {
+			names = append(names, name.Name)
+		}
+	})
+	return names
+}
+
+func isAnnotation(name string) bool {
+	return strings.Contains(name, "Annotat") || strings.HasPrefix(name, "COLOR_")
+}
+
+// isTester reports whether a file of the solution's package is the tester's: it
+// uses more of labrpc or of the tester's package than a Raft has a need for.
+func (s *source) isTester() bool {
+	for _, name := range append(s.takesOf("labrpc"), s.takesOf(testerFolder)...) {
+		if name != "ClientEnd" && !strings.HasSuffix(name, "Persister") && !isAnnotation(name) {
+			return !s.declaresMake()
+		}
+	}
+	return false
+}
+
+// dropTester keeps of the tester's files only what the solution borrows.
+func dropTester(sources []*source) {
+	var testers []*source
+	var wanted []string
+	for _, s := range sources {
+		if s.isTester() {
+			testers = append(testers, s)
+		} else {
+			wanted = append(wanted, s.mentions(s.File)...)
+		}
+	}
+	keepOnly(testers, wanted)
+}
+
+// keepOfTester keeps what the solution uses of the tester's package. Functions
+// that annotate the tester's timeline then do nothing.
+func keepOfTester(tester, solution []*source) {
+	var wanted []string
+	for _, s := range solution {
+		wanted = append(wanted, s.takesOf(testerFolder)...)
+	}
+	for _, s := range tester {
+		for _, name := range wanted {
+			if found := s.Scope.Lookup(name); found != nil && found.Kind == ast.Fun && isAnnotation(name) {
+				function := found.Decl.(*ast.FuncDecl)
+				var zeros []string
+				for i := 0; function.Type.Results != nil && i < len(function.Type.Results.List); i++ {
+					zeros = append(zeros, fmt.Sprintf("*new(%s)", s.textOf(function.Type.Results.List[i].Type)))
+				}
+				s.replace(function.Body, "{ return "+strings.Join(zeros, ", ")+" }")
+			}
+		}
+	}
+	keepOnly(tester, wanted)
+}
+
+// sharedLoopVariable returns a place at which a variable of a loop can outlive its
+// turn: in a function literal, or as an address. It returns "" if there is none.
+func (s *source) sharedLoopVariable() (where string) {
+	loops := map[*ast.Object]token.Pos{}
+	declare := func(names ...ast.Expr) {
+		for _, each := range names {
+			if name, is := each.(*ast.Ident); is && name.Obj != nil && name.Obj.Pos() == name.Pos() {
+				loops[name.Obj] = name.Pos()
+			}
+		}
+	}
+	escapes := func(n ast.Node) {
+		s.inspect(n, func(inner ast.Node) {
+			if name, is := inner.(*ast.Ident); is && loops[name.Obj] != token.NoPos && loops[name.Obj] < n.Pos() {
+				where = fmt.Sprintf("%s: %s", s.files.Position(name.Pos()), name.Name)
+			}
+		})
+	}
+	s.inspect(s.File, func(n ast.Node) {
+		switch n := n.(type) {
+		case *ast.RangeStmt:
+			declare(n.Key, n.Value)
+		case *ast.ForStmt:
+			if init, is := n.Init.(*ast.AssignStmt); is {
+				declare(init.Lhs...)
+			}
+		case *ast.FuncLit:
+			escapes(n)
+		case *ast.UnaryExpr:
+			if _, indexes := n.X.(*ast.IndexExpr); n.Op == token.AND && !indexes {
+				if _, makes := n.X.(*ast.CompositeLit); !makes {
+					escapes(n)
+				}
+			}
+		}
+	})
+	return where
+}

@@ -1,0 +1,108 @@
+package lab
+
+import (
+	"fmt"
+	"reflect"
+	"time"
+
+	"raftsim"
+)
+
+// layout is what the survey has found out about a Raft. A place that it has not
+// found is nil.
+type layout struct {
+	Timeout   [2]time.Duration // of elections: shortest, longest
+	TermAdd   int              // 1 if terms begin at -1
+	Vote      *place
+	Commit    *place
+	Log       *place
+	EntryTerm *place // in an element of Log
+	Command   *place // likewise
+	Snapshot  *place // the index of its last entry
+	Dummies   [2]int // elements of Log before the first entry: without a snapshot, and with one
+	Asks      bool   // the service has to call CondInstallSnapshot
+	Methods   map[string]*method
+	Trials    map[string]bool // the shapes of pre-votes
+}
+
+// method is an RPC whose meaning is known.
+type method struct {
+	Kind            string // "vote", "append" or "install"
+	Term            *place
+	Index, LogTerm  *place // the candidate's last entry, or the one before Entries
+	Entries, Commit *place
+	Granted, Match  *place // in the reply
+}
+
+// shapeOf tells a pre-vote from a vote, also where one method serves both.
+func shapeOf(name string, args reflect.Value) string {
+	if args = inside(args); args.Kind() == reflect.Struct {
+		for i := 0; i < args.NumField(); i++ {
+			if field := args.Field(i); field.Kind() == reflect.Bool {
+				name += fmt.Sprint(" ", field.Bool())
+			}
+		}
+	}
+	return name
+}
+
+// request describes a call for raftsim. What is not certain has the kind "other",
+// which promises nothing.
+func (l *layout) request(name string, args interface{}) *raftsim.Message {
+	m := &raftsim.Message{Kind: "other", Label: name, Body: encode(args)}
+	known, v := l.Methods[name], reflect.ValueOf(args)
+	if known == nil || known.Kind == "vote" && l.Trials[shapeOf(name, v)] {
+		return m
+	}
+	m.Term = known.Term.number(v)
+	snapshot, hasSnapshot := markIn(m.Body)
+	switch {
+	case known.Kind == "vote":
+		m.Kind, m.LastIndex, m.LastTerm = "vote_request", known.Index.number(v), known.LogTerm.number(v)
+	case known.Kind == "append" && !hasSnapshot:
+		m.Kind, m.PrevIndex, m.PrevTerm = "append_request", known.Index.number(v), known.LogTerm.number(v)
+		m.Entries, m.Commit = known.Entries.length(v), known.Commit.number(v)
+	case known.Kind == "install" && hasSnapshot:
+		m.Kind, m.LastIndex, m.LastTerm = "install_request", snapshot.index, snapshot.term
+	}
+	return m
+}
+
+// log is a view of a Raft's log. It holds until the Raft runs again.
+type log struct {
+	*layout
+	slice          reflect.Value
+	dummies        int
+	snapshot, last uint64
+}
+
+func (l *layout) logOf(raft reflect.Value) log {
+	view := log{layout: l, slice: l.Log.in(raft), dummies: l.Dummies[0], snapshot: l.Snapshot.number(raft)}
+	if view.snapshot > 0 {
+		view.dummies = l.Dummies[1]
+	}
+	view.last = view.snapshot
+	if n := l.Log.length(raft) - view.dummies; n > 0 {
+		view.last += uint64(n)
+	}
+	return view
+}
+
+func (l *log) has(index uint64) bool { return index > l.snapshot && index <= l.last }
+
+// entry is empty for an index that the log does not have.
+func (l *log) entry(index uint64) raftsim.Entry {
+	if !l.has(index) {
+		return raftsim.Entry{}
+	}
+	v := l.slice.Index(int(index-l.snapshot) - 1 + l.dummies)
+	return raftsim.Entry{Term: l.EntryTerm.number(v), Command: commandOf(l.Command.in(v))}
+}
+
+// continues reports whether entries can follow the one at this place.
+func (l *log) continues(index, term uint64) bool {
+	return index <= l.snapshot || l.has(index) && l.entry(index).Term == term
+}
+
+// term is one of GetState or Start, as raftsim counts.
+func (l *layout) term(term int) uint64 { return uint64(term + l.TermAdd) }

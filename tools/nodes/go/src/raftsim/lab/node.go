@@ -1,0 +1,308 @@
+// Package lab runs a Raft that has the interface of the MIT 6.5840 labs as a node
+// of raftsim. It stands for the lab's network, tester and service.
+//
+// The lab does not fix the names of a solution's fields and RPCs. So the build
+// command first runs a survey, which finds them by what they do, and links its
+// result into the program.
+package lab
+
+import (
+	"bytes"
+	"encoding/base64"
+	"encoding/json"
+	"fmt"
+	"math/rand"
+	"os"
+	"reflect"
+	"time"
+
+	"raftsim"
+)
+
+// surveyed is the layout, as JSON in base 64. The linker sets it.
+var surveyed string
+
+// Main is given the solution's function Make.
+func Main(create interface{}) {
+	if surveyed == "" {
+		runSurvey(create, os.Args[2:])
+		return
+	}
+	n := &node{server: newServer(create)}
+	text, _ := base64.StdEncoding.DecodeString(surveyed)
+	if err := json.Unmarshal(text, &n.layout); err != nil {
+		raftsim.Fail("%v", err)
+	}
+	raftsim.Run(n.options(), n.begin)
+}
+
+func (l *layout) options() raftsim.Options {
+	// The lab never asks for a cluster of one, in which no reply starts anything.
+	o := raftsim.Options{Name: "lab", ElectionTimeout: l.Timeout, Storage: "immediate", MinNodes: 3}
+	// Each command costs as much as the log is long, because all of it is saved.
+	o.More = map[string]interface{}{"max_commands": 200, "max_value_bytes": 64}
+	if l.Snapshot != nil {
+		o.Features = []string{"snapshots"}
+	}
+	if l.Commit == nil {
+		o.Hides = append(o.Hides, "commit")
+	}
+	seesVotes := false
+	for _, m := range l.Methods {
+		seesVotes = seesVotes || m.Kind == "vote"
+	}
+	if !seesVotes {
+		o.Hides = append(o.Hides, "vote")
+	}
+	if l.Log == nil {
+		o.More["shows"] = []string{"role"}
+	}
+	return o
+}
+
+// node is one life of a server.
+type node struct {
+	layout
+	*server
+	sim     *raftsim.Node
+	service service
+	chance  *rand.Rand
+
+	current uint64 // the term
+	led     uint64 // the last term in which it was seen to lead
+	leads   bool
+	asked   time.Time // when a GetState began that has not returned
+	steps   int       // since then
+	commit  uint64
+	terms   map[uint64]uint64 // of the last entries of snapshots that it was given
+
+	notes, storedNotes notes
+	stored             [][]byte // what the disk has of the persister
+}
+
+// notes are what the kit itself keeps across lives.
+type notes struct {
+	// The vote that it has acted on, by a request or a grant. Its own field may
+	// hold something else without harm, such as the leader of the term.
+	VoteTerm uint64
+	Vote     int
+
+	Snapshot raftsim.Position
+}
+
+func (n *node) begin(sim *raftsim.Node) raftsim.Raft {
+	n.sim, n.chance = sim, rand.New(rand.NewSource(int64(sim.Seed)+3))
+	n.load()
+	n.terms = map[uint64]uint64{n.notes.Snapshot.Index: n.notes.Snapshot.Term}
+	n.service = service{node: n, wanted: make(chan bool, 1), hurry: make(chan bool)}
+	if saved, found := n.savedMark(); found {
+		n.terms[saved.index] = saved.term
+		n.service.restore(saved)
+	}
+	n.start(sim.ID, sim.Nodes, n.call)
+	go n.service.run()
+	if term, _ := n.GetState(); n.term(term) != n.notes.VoteTerm || !n.hasVote() {
+		n.notes.VoteTerm, n.notes.Vote = 0, 0
+	}
+	return raftsim.Raft{
+		State: n.state,
+		Serve: n.serve,
+		Propose: func(text string) bool {
+			_, _, leads := n.Start(command(text))
+			return leads
+		},
+		Snapshot: func(_, _ uint64) { signal(n.service.wanted) },
+	}
+}
+
+func signal(c chan bool) {
+	select {
+	case c <- true:
+	default:
+	}
+}
+
+// hasVote is false only if the field for the vote is known, and holds none.
+func (n *node) hasVote() bool {
+	return n.Vote == nil || n.Vote.number(n.raft)-1 < uint64(n.sim.Nodes)
+}
+
+func (n *node) vote(term uint64, candidate int) {
+	if term >= n.notes.VoteTerm {
+		n.notes.VoteTerm, n.notes.Vote = term, candidate
+	}
+}
+
+// A solution saves its whole log each time. Only blocks that differ are stored.
+const blockBytes = 256
+
+func blockKey(field, at int) string { return fmt.Sprint(field, "/", at/blockBytes) }
+
+func block(data []byte, at int) []byte {
+	if at >= len(data) {
+		return nil
+	}
+	if data = data[at:]; len(data) > blockBytes {
+		return data[:blockBytes]
+	}
+	return data
+}
+
+func (n *node) load() {
+	for i, field := range n.saved() {
+		for more := true; more; {
+			next := n.sim.Load(blockKey(i, len(*field)))
+			*field, more = append(*field, next...), len(next) == blockBytes
+		}
+		n.stored = append(n.stored, append([]byte(nil), *field...))
+	}
+	if text := n.sim.Load("notes"); text != nil {
+		json.Unmarshal(text, &n.notes)
+	}
+}
+
+func (n *node) store() {
+	var changes []raftsim.Change
+	for i, field := range n.saved() {
+		now, before := *field, n.stored[i]
+		if bytes.Equal(now, before) {
+			continue
+		}
+		for at := 0; at < len(now) || at < len(before); at += blockBytes {
+			if at >= len(now) {
+				changes = append(changes, raftsim.Delete(blockKey(i, at)))
+			} else if !bytes.Equal(block(now, at), block(before, at)) {
+				changes = append(changes, raftsim.Set(blockKey(i, at), block(now, at)))
+			}
+		}
+		n.stored[i] = append(before[:0], now...)
+	}
+	if n.notes != n.storedNotes {
+		text, _ := json.Marshal(n.notes)
+		changes, n.storedNotes = append(changes, raftsim.Set("notes", text)), n.notes
+	}
+	n.sim.Store(changes...)
+}
+
+// call is labrpc's: a call without a reply fails, sometimes soon and sometimes
+// only after the next election.
+func (n *node) call(to int, method string, args, reply interface{}) bool {
+	m := n.request(method, args)
+	switch {
+	case m.Kind == "vote_request" && n.Vote != nil && n.Vote.number(n.raft) != uint64(n.sim.ID):
+		m.Kind = "other" // its campaign is over
+	case m.Kind == "vote_request":
+		n.vote(m.Term, n.sim.ID)
+	case m.Kind == "append_request":
+		n.led = m.Term
+	}
+	n.reach(m.Term)
+	got := n.sim.Call(to, m, time.Duration(n.chance.Intn(2))*2*n.Timeout[1])
+	if got != nil {
+		decode(got.Body, reply)
+	}
+	return got != nil
+}
+
+// reach keeps up with the term while GetState cannot tell it.
+func (n *node) reach(term uint64) {
+	if term > n.current {
+		n.current, n.leads = term, false
+	}
+}
+
+func (n *node) serve(from int, m *raftsim.Message) *raftsim.Message {
+	if given, found := markIn(m.Body); found {
+		n.terms[given.index] = given.term
+	}
+	reply := n.handle(m.Label, m.Body)
+	r := &raftsim.Message{Label: m.Label + " reply", Body: encode(reply.Interface()), Term: m.Term}
+	known := n.Methods[m.Label]
+	switch m.Kind {
+	case "vote_request":
+		if r.Kind, r.Granted = "vote_response", known.Granted.yes(reply); r.Granted {
+			n.vote(m.Term, from)
+		}
+	case "append_request":
+		if r.Kind, r.Granted = "append_response", known.Granted.yes(reply); r.Granted {
+			r.Match = n.promised(m, known.Match, reply)
+		}
+	case "install_request":
+		r.Kind = "install_response"
+	}
+	// The term in the reply itself may be the one from before the call.
+	if r.Granted {
+		n.reach(m.Term)
+	} else if n.current > r.Term {
+		r.Term = n.current
+	}
+	return r
+}
+
+// promised is the last index that a successful reply stands for. Where the log
+// does not have that, the reply may mean less: a leader can ignore the replies to
+// heartbeats, or go by an index in the reply.
+func (n *node) promised(m *raftsim.Message, own *place, reply reflect.Value) uint64 {
+	log, end := n.logOf(n.raft), m.PrevIndex+uint64(m.Entries)
+	if m.Entries == 0 && !log.continues(m.PrevIndex, m.PrevTerm) {
+		return 0
+	}
+	if own != nil && end > log.last && own.number(reply) < end {
+		return own.number(reply)
+	}
+	return end
+}
+
+// ask calls GetState, which waits as long as a goroutine is blocked with the lock.
+func (n *node) ask() {
+	get := func() {
+		term, leads := n.GetState()
+		n.current, n.leads, n.asked = n.term(term), leads, time.Time{}
+	}
+	if n.asked.IsZero() {
+		n.asked, n.steps = time.Now(), 0
+		if raftsim.Try(get) {
+			return
+		}
+	}
+	raftsim.Try(func() { signal(n.service.hurry) })
+	if n.asked.IsZero() {
+		return
+	}
+	n.leads = n.leads || n.led == n.current && n.led > 0
+	// A pause lets the time pass without any steps.
+	if n.steps++; n.steps > 20 && time.Since(n.asked) > 20*n.Timeout[1] {
+		text := "deadlock: GetState() has not returned for 20 election timeouts" + n.service.stuck
+		raftsim.Try(func() { time.Sleep(1); panic(text) })
+	}
+}
+
+func (n *node) state() raftsim.State {
+	n.ask()
+	log := n.logOf(n.raft)
+	if !n.asked.IsZero() {
+		n.reach(log.entry(log.last).Term)
+	}
+	if n.leads && n.notes.VoteTerm < n.current {
+		n.vote(n.current, n.sim.ID)
+	}
+	n.service.report(&log)
+	n.notes.Snapshot = raftsim.Position{Index: log.snapshot, Term: n.terms[log.snapshot]}
+	n.store()
+
+	// By Figure 2 a late request may lower the commit index, which does no harm.
+	// Nor does it to raise it for a snapshot that the service has yet to install.
+	commit := n.Commit.number(n.raft)
+	if _, given := n.terms[commit]; commit > n.commit && (!given || commit <= log.snapshot) {
+		n.commit = commit
+	}
+	if n.commit < n.service.applied.index {
+		n.commit = n.service.applied.index
+	}
+	state := raftsim.State{Leads: n.leads, Term: n.current, Commit: n.commit,
+		Snapshot: n.notes.Snapshot, Last: log.last, Entry: log.entry}
+	if n.notes.VoteTerm == n.current {
+		state.Vote = n.notes.Vote
+	}
+	return state
+}

@@ -1,0 +1,180 @@
+package lab
+
+import (
+	"bytes"
+	"encoding/gob"
+	"fmt"
+	"reflect"
+	"strings"
+	"unsafe"
+)
+
+// ClientEnd takes the place of labrpc's.
+type ClientEnd struct {
+	call func(method string, args, reply interface{}) bool
+}
+
+// Call sends a request and waits for the reply; false if none comes.
+func (e *ClientEnd) Call(method string, args, reply interface{}) bool {
+	return e.call(method[strings.LastIndex(method, ".")+1:], args, reply)
+}
+
+// What the Rafts of all generations of the lab have.
+type api interface {
+	GetState() (term int, leads bool)
+	Start(command interface{}) (index, term int, leads bool)
+}
+
+// Since 2021.
+type snapshotter interface {
+	Snapshot(index int, snapshot []byte)
+}
+
+// In 2021 and 2022.
+type installer interface {
+	CondInstallSnapshot(term, index int, snapshot []byte) bool
+}
+
+// server is one Raft, with what the lab's tester gives to it.
+type server struct {
+	api
+	raft    reflect.Value
+	create  reflect.Value // Make
+	disk    reflect.Value // *Persister
+	applyCh reflect.Value
+}
+
+func newServer(create interface{}) *server {
+	t := reflect.TypeOf(create)
+	return &server{
+		create:  reflect.ValueOf(create),
+		disk:    reflect.New(t.In(2).Elem()),
+		applyCh: reflect.MakeChan(reflect.ChanOf(reflect.BothDir, t.In(3).Elem()), 0),
+	}
+}
+
+// start calls Make. Servers are numbered from 1 here, and from 0 in the lab.
+func (s *server) start(id, servers int, call func(to int, method string, args, reply interface{}) bool) {
+	peers := make([]*ClientEnd, servers)
+	for i := range peers {
+		to := i + 1
+		peers[i] = &ClientEnd{func(method string, args, reply interface{}) bool {
+			return call(to, method, args, reply)
+		}}
+	}
+	made := s.create.Call([]reflect.Value{reflect.ValueOf(peers), reflect.ValueOf(id - 1), s.disk, s.applyCh})
+	s.api = made[0].Interface().(api)
+	s.raft = reflect.ValueOf(s.api)
+}
+
+// saved returns the persister's slices of bytes. Its methods differ between the
+// generations, and these do not.
+func (s *server) saved() (fields []*[]byte) {
+	for disk, i := s.disk.Elem(), 0; i < disk.NumField(); i++ {
+		if field := disk.Field(i); field.Type() == reflect.TypeOf([]byte(nil)) {
+			fields = append(fields, (*[]byte)(unsafe.Pointer(field.UnsafeAddr())))
+		}
+	}
+	return fields
+}
+
+// handle gives a request to the Raft's method, and returns its reply.
+func (s *server) handle(method string, request []byte) reflect.Value {
+	handler := s.raft.MethodByName(method)
+	if !handler.IsValid() || handler.Type().NumIn() != 2 {
+		panic("a call names " + method + ", which is not an RPC handler of the Raft")
+	}
+	args, reply := reflect.New(handler.Type().In(0)), reflect.New(handler.Type().In(1).Elem())
+	decode(request, args.Interface())
+	handler.Call([]reflect.Value{args.Elem(), reply})
+	return reply
+}
+
+// Requests and replies travel as gobs, as in labrpc: unexported fields are lost,
+// and a zero does not overwrite what a reply held before.
+func encode(value interface{}) []byte {
+	var gobs bytes.Buffer
+	if err := gob.NewEncoder(&gobs).Encode(value); err != nil {
+		panic(err)
+	}
+	return gobs.Bytes()
+}
+
+func decode(gobs []byte, value interface{}) {
+	if err := gob.NewDecoder(bytes.NewReader(gobs)).Decode(value); err != nil {
+		panic(err)
+	}
+}
+
+// delivery is an ApplyMsg. The lab's tester fixes the names of its fields.
+type delivery struct {
+	isCommand, isSnapshot bool
+	index, term           int
+	command               string // none in an entry of the Raft's own
+	snapshot              []byte
+}
+
+func deliveryOf(message reflect.Value) delivery {
+	if valid := message.FieldByName("SnapshotValid"); valid.IsValid() && valid.Bool() {
+		return delivery{
+			isSnapshot: true,
+			index:      int(message.FieldByName("SnapshotIndex").Int()),
+			term:       int(message.FieldByName("SnapshotTerm").Int()),
+			snapshot:   message.FieldByName("Snapshot").Bytes(),
+		}
+	}
+	valid, index := message.FieldByName("CommandValid"), message.FieldByName("CommandIndex")
+	if !index.IsValid() { // before 2018
+		index = message.FieldByName("Index")
+	}
+	return delivery{
+		isCommand: !valid.IsValid() || valid.Bool(),
+		index:     int(index.Int()),
+		command:   commandOf(message.FieldByName("Command")),
+	}
+}
+
+// command is the type of all that Start is given, which tells it from what a
+// Raft puts into entries of its own.
+type command string
+
+func init() { gob.RegisterName("c", command("")) }
+
+var commandType = reflect.TypeOf(command(""))
+
+func commandOf(v reflect.Value) string {
+	if v = inside(v); v.IsValid() && v.Type() == commandType {
+		return v.String()
+	}
+	return ""
+}
+
+// mark is all that a snapshot holds, because raftsim keeps the state itself. It
+// is recognised in any message and in the persister, whatever surrounds it.
+type mark struct {
+	index, term uint64 // of the last entry
+	number      int    // its index as the service was told it
+}
+
+const markPrefix = "raftsim's snapshot "
+
+func (m mark) bytes() []byte {
+	return []byte(fmt.Sprintf("%s%d %d %d.", markPrefix, m.index, m.term, m.number))
+}
+
+func markIn(data []byte) (m mark, found bool) {
+	at := bytes.Index(data, []byte(markPrefix))
+	if at < 0 {
+		return m, false
+	}
+	_, err := fmt.Fscanf(bytes.NewReader(data[at+len(markPrefix):]), "%d %d %d.", &m.index, &m.term, &m.number)
+	return m, err == nil
+}
+
+// savedMark returns the snapshot in the persister.
+func (s *server) savedMark() (mark, bool) {
+	if disk, has := s.disk.Interface().(interface{ ReadSnapshot() []byte }); has {
+		return markIn(disk.ReadSnapshot())
+	}
+	return mark{}, false
+}

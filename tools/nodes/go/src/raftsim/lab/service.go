@@ -1,0 +1,125 @@
+package lab
+
+import (
+	"fmt"
+	"reflect"
+	"time"
+)
+
+// service reads applyCh and takes snapshots, in one goroutine as the lab's tester
+// does. It counts as the Raft tells it to, which is the log's way unless the Raft
+// hides entries of its own from it.
+type service struct {
+	*node
+	wanted chan bool // a snapshot
+	hurry  chan bool // ends a nap
+	stuck  string    // for the report of a deadlock
+
+	number   int // of the last entry
+	cut      int // of the last snapshot
+	restored int
+	pending  []event // of this step
+	applied  mark    // what raftsim knows
+}
+
+type event struct {
+	delivery
+	restores mark
+}
+
+func (s *service) run() {
+	cases := []reflect.SelectCase{
+		{Dir: reflect.SelectRecv, Chan: s.applyCh},
+		{Dir: reflect.SelectRecv, Chan: reflect.ValueOf(s.wanted)},
+	}
+	for {
+		chosen, message, open := reflect.Select(cases)
+		if !open {
+			return
+		}
+		if chosen == 0 {
+			s.take(deliveryOf(message))
+		}
+		if every := int(s.sim.SnapshotEvery); chosen == 1 || every > 0 && s.number >= s.cut+every {
+			s.snapshot()
+		} else if !s.leads && s.chance.Intn(32) == 0 {
+			s.nap()
+		}
+	}
+}
+
+// nap lets messages arrive while the Raft is in the middle of its deliveries.
+func (s *service) nap() {
+	select {
+	case <-time.After(time.Duration(s.chance.Int63n(int64(s.Timeout[0]/4) + 1))):
+	case <-s.hurry:
+	}
+}
+
+func (s *service) take(d delivery) {
+	switch {
+	case d.index <= 0 && d.command == "": // a placeholder, or the snapshot of nothing
+	case d.isSnapshot:
+		s.install(d)
+	case !d.isCommand:
+	case s.Asks && d.index <= s.restored: // on its way when CondInstallSnapshot agreed
+	default:
+		s.number, s.pending = d.index, append(s.pending, event{delivery: d})
+	}
+}
+
+func (s *service) install(d delivery) {
+	if s.Asks {
+		s.stuck = "; the service is in CondInstallSnapshot(), and does not read applyCh meanwhile"
+		agrees := s.api.(installer).CondInstallSnapshot(d.term, d.index, d.snapshot)
+		if s.stuck = ""; !agrees {
+			return
+		}
+	}
+	given, found := markIn(d.snapshot)
+	if !found {
+		panic("applyCh delivers a snapshot without the service's bytes")
+	} else if given.number != d.index {
+		panic(fmt.Sprintf("applyCh delivers the snapshot of index %d with SnapshotIndex %d", given.number, d.index))
+	} else if given.number != s.number {
+		s.restore(given)
+	}
+}
+
+func (s *service) restore(given mark) {
+	s.number, s.cut, s.restored = given.number, given.number, given.number
+	s.pending = append(s.pending, event{delivery{isSnapshot: true}, given})
+}
+
+func (s *service) snapshot() {
+	if s.layout.Snapshot == nil || s.number <= s.cut {
+		return
+	}
+	for len(s.pending) > 0 { // raftsim has to see the entries before they go
+		time.Sleep(time.Microsecond)
+	}
+	if s.cut = s.number; s.applied.term != 0 {
+		s.terms[s.applied.index] = s.applied.term
+	}
+	s.stuck = "; the service is in Snapshot(), and does not read applyCh meanwhile"
+	s.api.(snapshotter).Snapshot(s.number, s.applied.bytes())
+	s.stuck = ""
+}
+
+// report tells raftsim what was delivered in this step.
+func (s *service) report(log *log) {
+	for _, e := range s.pending {
+		if e.isSnapshot {
+			s.applied = e.restores
+			s.sim.Restored(s.applied.index)
+			continue
+		}
+		index := s.applied.index + uint64(e.index-s.applied.number)
+		for e.command != "" && log.has(index+1) && log.entry(index).Command == "" && log.has(index) {
+			index++
+		}
+		s.applied = mark{index, log.entry(index).Term, e.index}
+		s.sim.Applied(index, e.command)
+	}
+	s.pending = s.pending[:0]
+}

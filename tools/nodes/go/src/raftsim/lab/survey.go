@@ -1,0 +1,369 @@
+package lab
+
+import (
+	"encoding/base64"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"reflect"
+	"time"
+
+	"raftsim"
+)
+
+const (
+	surveySize = 5
+	surveyWait = 20 * time.Second // for an election; the lab allows 5
+)
+
+// survey runs a cluster within this process, as the lab's tester does, and
+// notes which fields go with what it knows to be so. In each round a leader is
+// elected, takes commands and is cut off; it lags behind in the next one.
+type survey struct {
+	findings
+	members []*member
+	leader  *member // of the last round
+	timeout []time.Duration
+
+	// A command whose index in the log is known. Start may count otherwise.
+	anchor      string
+	anchorIndex uint64
+	commands    int
+
+	seesLog            bool            // logOf is right
+	campaigns          map[string]bool // shapes of calls before the first leader
+	past               map[string]*exchange
+	installed, refused bool // by CondInstallSnapshot
+}
+
+type member struct {
+	*server
+	id           int
+	cut, slow    bool
+	term         uint64
+	leads        bool
+	applied      int
+	heard, asked time.Time // its last request from another; its first call since
+}
+
+// soon runs f, and waits a moment for it: a Raft may hold its lock for long.
+func soon(f func()) bool {
+	done := make(chan bool, 1)
+	go func() { f(); done <- true }()
+	select {
+	case <-done:
+		return true
+	case <-time.After(time.Millisecond):
+		return false
+	}
+}
+
+func (s *survey) refresh(m *member) bool {
+	returned := m.api != nil && soon(func() {
+		term, leads := m.GetState()
+		m.term, m.leads = s.term(term), leads
+	})
+	m.slow = m.slow && returned // it may be waiting for the service
+	return returned
+}
+
+// await reports whether the condition came true within the limit.
+func (s *survey) await(limit time.Duration, condition func() bool) bool {
+	for end := time.Now().Add(limit); time.Now().Before(end); time.Sleep(10 * time.Millisecond) {
+		for _, m := range s.members {
+			s.refresh(m)
+		}
+		if condition() {
+			return true
+		}
+	}
+	return false
+}
+
+func (s *survey) all(holds func(*member) bool) func() bool {
+	return func() bool {
+		for _, m := range s.members {
+			if !holds(m) {
+				return false
+			}
+		}
+		return true
+	}
+}
+
+// serve is the service.
+func (s *survey) serve(m *member) {
+	for {
+		for m.slow {
+			time.Sleep(10 * time.Millisecond)
+		}
+		message, open := m.applyCh.Recv()
+		if !open {
+			return
+		}
+		d := deliveryOf(message)
+		if raft, asks := m.api.(installer); asks && d.isSnapshot {
+			if !raft.CondInstallSnapshot(d.term, d.index, d.snapshot) {
+				s.refused = true
+				continue
+			}
+			s.installed = true
+		}
+		if d.index > m.applied {
+			m.applied = d.index
+		}
+	}
+}
+
+// begin starts the servers apart from each other. If their terms stay as they
+// are, what they send are pre-votes.
+func (s *survey) begin(create interface{}) {
+	for id := 1; id <= surveySize; id++ {
+		s.members = append(s.members, &member{server: newServer(create), id: id, cut: true})
+	}
+	first := 0
+	for _, m := range s.members {
+		m := m
+		time.Sleep(1234567 * time.Nanosecond) // many seed their timeouts by the clock
+		m.heard = time.Now()
+		m.start(m.id, surveySize, func(to int, name string, args, reply interface{}) bool {
+			return s.call(m, s.members[to-1], name, args, reply)
+		})
+		go s.serve(m)
+		if m.id == 1 {
+			walk(m.raft, func(at place, _ reflect.Value) { s.lengths[at.Name] = at.length(m.raft) })
+			if first, _ = m.GetState(); first < 0 {
+				s.TermAdd = -first
+			}
+		}
+	}
+	s.timeout = s.timeouts(s.members)
+	s.Trials = map[string]bool{}
+	if !s.await(2*time.Second, func() bool { return s.members[0].term > s.term(first) }) {
+		for shape := range s.campaigns {
+			s.Trials[shape] = true
+		}
+	}
+}
+
+// timeouts waits until servers that are cut off campaign.
+func (s *survey) timeouts(followers []*member) (all []time.Duration) {
+	for _, m := range followers {
+		s.await(surveyWait/4, func() bool { return !m.asked.IsZero() })
+		if waited := m.asked.Sub(m.heard); waited > time.Millisecond {
+			all = append(all, waited)
+		}
+	}
+	return all
+}
+
+// elect connects all but the last leader, and waits for one that they follow.
+func (s *survey) elect() (followers []*member) {
+	for _, m := range s.members {
+		m.cut = m == s.leader
+	}
+	var leader *member
+	if !s.await(surveyWait, func() bool {
+		for _, leader = range s.members {
+			if leader.leads && !leader.cut {
+				return s.all(func(m *member) bool { return m.cut || m.term == leader.term })()
+			}
+		}
+		return false
+	}) {
+		return nil
+	}
+	if s.leader == nil {
+		s.timeout = nil // a first timeout may be unlike the others
+	}
+	s.leader = leader
+	for _, m := range s.members {
+		if !m.cut && m != leader {
+			followers = append(followers, m)
+		}
+	}
+	return followers
+}
+
+// position returns where the leader's slice has a command, or -1.
+func (s *survey) position(command string) int {
+	log := s.Log.in(s.leader.raft)
+	for i := 0; i < s.Log.length(s.leader.raft); i++ {
+		if commandOf(s.Command.in(log.Index(i))) == command {
+			return i
+		}
+	}
+	return -1
+}
+
+// propose gives the leader a command and waits until the others apply it. The
+// mark has no index unless all went well.
+func (s *survey) propose() (at mark) {
+	s.commands++
+	text, leader := fmt.Sprint("command ", s.commands), s.leader
+	var number, term int
+	var taken bool
+	go func() { number, term, taken = leader.Start(command(text)) }()
+	applied := s.await(2*time.Second, s.all(func(m *member) bool {
+		return taken && (m.cut || m.slow || m.applied >= number)
+	}))
+	if s.Log == nil && s.commands >= 3 {
+		s.findLog(leader.raft)
+	}
+	position, anchor := s.position(text), s.Dummies[0]-1
+	if s.anchor != "" {
+		anchor = s.position(s.anchor)
+	}
+	if !taken || position < 0 || s.anchor != "" && anchor < 0 {
+		return mark{}
+	}
+	at = mark{s.anchorIndex + uint64(position-anchor), s.term(term), number}
+	s.sample(entryTerm, "", s.Log.in(leader.raft).Index(position), at.term)
+	if !applied {
+		return mark{}
+	}
+	s.anchor, s.anchorIndex = text, at.index
+	s.sample(commitIndex, "", leader.raft, at.index)
+	return at
+}
+
+// round reports whether a leader was elected.
+func (s *survey) round(compacts bool) bool {
+	followers := s.elect()
+	if followers == nil {
+		return false
+	}
+	s.replay()
+	s.leader.slow = true // so that its commit index gets ahead of what it applies
+	marks := [...]mark{s.propose(), s.propose(), s.propose(), s.propose()}
+	s.leader.slow = false
+	if at := marks[2]; compacts && at.index > 0 && marks[3].index > 0 {
+		s.compact(at)
+	}
+	for _, m := range s.members {
+		m.cut = true
+	}
+	s.timeout = append(s.timeout, s.timeouts(followers)...)
+	return true
+}
+
+// compact has all that have applied an entry before the anchor take a snapshot.
+func (s *survey) compact(at mark) {
+	s.await(time.Second, func() bool { return s.leader.applied > at.number })
+	before := s.position(s.anchor)
+	for _, m := range s.members {
+		saved, _ := m.savedMark()
+		s.sample(snapshotIndex, "", m.raft, saved.index)
+		if m.applied > at.number {
+			go m.api.(snapshotter).Snapshot(at.number, at.bytes())
+			time.Sleep(100 * time.Millisecond)
+			s.sample(snapshotIndex, "", m.raft, at.index)
+		}
+	}
+	if after := s.position(s.anchor); after >= 0 && after < before {
+		s.Dummies[1] = after - int(s.anchorIndex-at.index-1)
+	}
+}
+
+// run goes from the log to the messages, which it judges by the log, and then to
+// snapshots. It reports after each part, because the Raft may crash in the next.
+func (s *survey) run(create interface{}) error {
+	rounds := func(n int, compacts bool) (done int) {
+		for done < n && s.round(compacts) {
+			done++
+		}
+		return done
+	}
+	s.begin(create)
+	s.report()
+	if rounds(3, false) == 0 {
+		s.notes = []string{fmt.Sprintf("%d servers elect no leader within %v, although no message is lost", surveySize, surveyWait)}
+		return nil
+	}
+	s.EntryTerm, s.Commit = s.find(entryTerm, ""), s.find(commitIndex, "")
+	if s.EntryTerm == nil {
+		return s.withoutLog()
+	}
+	s.report()
+	s.seesLog = true
+	rounds(6, false)
+	s.findMethods()
+	if _, has := s.leader.api.(snapshotter); !has {
+		return s.checkGiven()
+	}
+	s.report()
+	s.seesLog, s.Dummies[1] = false, -1
+	rounds(4, true)
+	s.findMethods()
+	if s.Dummies[1] < 0 {
+		s.notes = append(s.notes, "Snapshot() did not shorten the log, so snapshots are not tested")
+	} else {
+		s.Snapshot = s.need(snapshotIndex, "", "snapshots are not tested")
+		s.Commit = s.find(commitIndex, "")
+	}
+	_, s.Asks = s.leader.api.(installer)
+	s.Asks = s.Asks && (s.installed || !s.refused) // later labs keep the method, and never call it
+	return s.checkGiven()
+}
+
+// withoutLog is an error if there must be a log.
+func (s *survey) withoutLog() error {
+	found, name := s.Log != nil, s.given[theLog]
+	s.Log, s.Commit = nil, nil
+	switch {
+	case name == "none":
+	case s.all(func(m *member) bool { return m.applied == 0 })():
+		s.notes = []string{"no command is applied, although no message is lost"}
+	case found:
+		return errors.New("cannot tell which field holds an entry's term; name it with --field entry-term=NAME")
+	default:
+		if name != "" {
+			name = " called " + name
+		}
+		return fmt.Errorf("cannot find the log: no slice%s has structs with the commands; name it with --field log=NAME, "+
+			"or give --field log=none to check only what is applied", name)
+	}
+	return nil
+}
+
+// report prints the layout for the build command, which takes the last one.
+func (s *survey) report() {
+	for i, each := range s.timeout {
+		if each = each.Round(time.Millisecond); i == 0 {
+			s.Timeout = [2]time.Duration{each, each}
+		} else if each < s.Timeout[0] {
+			s.Timeout[0] = each
+		} else if each > s.Timeout[1] {
+			s.Timeout[1] = each
+		}
+	}
+	text, _ := json.Marshal(s.layout)
+	raftsim.Print("layout " + base64.StdEncoding.EncodeToString(text) + "\n")
+}
+
+// runSurvey prints lines that begin with "layout", "found", "note" or "error".
+func runSurvey(create interface{}, fields []string) {
+	s := &survey{
+		findings: findings{
+			given: map[*meaning]string{}, evidence: map[subject]*samples{},
+			kinds: map[string]string{}, entries: map[string]*place{}, lengths: map[string]int{},
+		},
+		campaigns: map[string]bool{}, past: map[string]*exchange{},
+	}
+	err := s.give(fields)
+	if err == nil {
+		err = s.run(create)
+	}
+	if err != nil {
+		raftsim.Print("error " + err.Error() + "\n")
+		return
+	}
+	s.report()
+	for _, line := range s.summary() {
+		raftsim.Print("found " + line + "\n")
+	}
+	raftsim.Print(fmt.Sprintf("found election timeouts of %v to %v\n", s.Timeout[0], s.Timeout[1]))
+	for _, note := range s.notes {
+		raftsim.Print("note " + note + "\n")
+	}
+}

@@ -1,0 +1,118 @@
+package lab
+
+import (
+	"reflect"
+	"time"
+)
+
+// exchange is a request in a survey, with what its sender's state says of it.
+type exchange struct {
+	from, to       *member
+	method         string
+	body           []byte
+	kind           string // none if it is not known
+	term           uint64
+	index, logTerm uint64 // of the candidate's last entry, or the one before the entries
+	end            uint64 // the last index of the entries
+}
+
+// call is the survey's network, on which only servers that are cut off lose anything.
+func (s *survey) call(from, to *member, name string, args, reply interface{}) bool {
+	x := &exchange{from: from, to: to, method: name, body: encode(args)}
+	if from.asked.IsZero() {
+		from.asked = time.Now()
+	}
+	sent := reflect.New(reflect.TypeOf(args)) // the sender may use args again
+	decode(x.body, sent.Interface())
+	if s.refresh(from) {
+		s.studyRequest(x, sent)
+	}
+	if time.Sleep(time.Millisecond); from.cut || to.cut {
+		time.Sleep(50 * time.Millisecond)
+		return false
+	}
+	to.heard, to.asked = time.Now(), time.Time{}
+	answer := encode(s.deliver(x).Interface())
+	time.Sleep(time.Millisecond)
+	decode(answer, reply)
+	return true
+}
+
+func (s *survey) studyRequest(x *exchange, args reflect.Value) {
+	shape, log, carried := shapeOf(x.method, args), s.logOf(x.from.raft), holdings(args)
+	if s.leader == nil && s.all(func(m *member) bool { return !m.leads })() {
+		s.campaigns[shape] = true
+	}
+	_, hasSnapshot := markIn(x.body)
+	switch {
+	case hasSnapshot && carried == nil && s.kinds[x.method] != "append":
+		x.kind = "install"
+	case !s.seesLog || s.Trials[shape]:
+		return
+	case s.campaigns[shape]:
+		x.kind, x.index, x.logTerm = "vote", log.last, log.entry(log.last).Term
+		s.sample(lastIndex, x.method, args, x.index)
+		s.sample(lastTerm, x.method, args, x.logTerm)
+	case carried != nil && x.locate(&log, carried[0], args):
+		x.kind, s.entries[x.method] = "append", &carried[0].slice
+		s.sample(prevIndex, x.method, args, x.index)
+		s.sample(prevTerm, x.method, args, x.logTerm)
+		s.sample(leaderCommit, x.method, args, s.Commit.number(x.from.raft))
+	default:
+		return
+	}
+	x.term, s.kinds[x.method] = x.from.term, x.kind
+	s.sample(requestTerm, x.method, args, x.term)
+}
+
+// locate finds the entries of a request in its sender's log.
+func (x *exchange) locate(log *log, carried holding, args reflect.Value) bool {
+	for index := uint64(1); index <= log.last; index++ {
+		if position, has := carried.positions[log.entry(index).Command]; has {
+			x.index = index - uint64(position) - 1
+			x.logTerm, x.end = log.entry(x.index).Term, x.index+uint64(carried.slice.length(args))
+			return true
+		}
+	}
+	return false
+}
+
+// deliver learns from a reply where the paper leaves the receiver no choice.
+func (s *survey) deliver(x *exchange) reflect.Value {
+	to := x.to
+	if !s.seesLog || x.kind == "" || !s.refresh(to) {
+		return to.handle(x.method, x.body)
+	}
+	log, termBefore := s.logOf(to.raft), to.term
+	flag, fits := success, log.continues(x.index, x.logTerm)
+	if x.kind == "vote" {
+		top := log.entry(log.last).Term
+		flag, fits = granted, x.logTerm > top || x.logTerm == top && x.index >= log.last
+	}
+	reply := to.handle(x.method, x.body)
+	switch {
+	case !s.refresh(to):
+	case termBefore > x.term || !fits:
+		s.sample(flag, x.method, reply, 0)
+	case x.kind == "append" && to.term == x.term:
+		s.sample(flag, x.method, reply, 1)
+		s.sample(matchIndex, x.method, reply, x.end)
+	case termBefore < x.term && to.term == x.term:
+		s.sample(flag, x.method, reply, 1)
+		s.sample(theVote, "", to.raft, uint64(x.from.id))
+	}
+	if s.past[x.kind] == nil {
+		s.past[x.kind] = x
+	}
+	return reply
+}
+
+// replay delivers requests of earlier terms again, to see refusals.
+func (s *survey) replay() {
+	for _, kind := range []string{"vote", "append"} {
+		if x := s.past[kind]; x != nil && x.term < x.to.term {
+			soon(func() { s.deliver(x) })
+			delete(s.past, kind)
+		}
+	}
+}
