@@ -4,9 +4,15 @@
 
 #include "raft/internal.h"
 
+/* For what is written before it is read. */
+static void *allocate_uncleared(struct raft *raft, size_t size)
+{
+    return raft->allocator->resize(raft->allocator, NULL, 0, size);
+}
+
 void *raft__allocate(struct raft *raft, size_t size)
 {
-    void *block = raft->allocator->resize(raft->allocator, NULL, 0, size);
+    void *block = allocate_uncleared(raft, size);
     if (block != NULL) {
         memset(block, 0, size);
     }
@@ -82,7 +88,7 @@ bool raft__reserve_peers(struct raft *raft, uint32_t n)
     if (n <= old) {
         return true;
     }
-    unsigned char *room = raft__allocate(raft, room_size(raft, n));
+    unsigned char *room = allocate_uncleared(raft, room_size(raft, n));
     if (room == NULL) {
         return false;
     }
@@ -239,7 +245,7 @@ static bool reserve_outbox(struct raft *raft)
     if (n <= outbox->capacity) {
         return true;
     }
-    struct raft_output *items = raft__allocate(raft, n * sizeof *items);
+    struct raft_output *items = allocate_uncleared(raft, n * sizeof *items);
     if (items == NULL) {
         return false;
     }

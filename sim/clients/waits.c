@@ -35,6 +35,7 @@ struct client_waits {
     struct span *spans; /* the first one is the whole run */
     size_t capacity;
     uint32_t n_spans;
+    bool are_ignored;
 };
 
 static uint32_t add_span(struct client_waits *waits, uint64_t from_us,
@@ -185,7 +186,7 @@ void clients__wait_begins(struct sim_clients *clients, struct client *client,
 {
     struct client_wait *own = &client->wait;
     struct drought *drought = &clients->waits->droughts[kind_of(client)];
-    if (client->sort == CLIENT_PROBE) {
+    if (client->sort == CLIENT_PROBE || clients->waits->are_ignored) {
         return;
     }
     if (own->given_up == 0 || own->ended_us != now_us) {
@@ -267,6 +268,16 @@ void sim_clients_judge_waits(struct sim_clients *clients,
                              struct sim_wait_judge *judge)
 {
     clients->waits->judge = judge;
+}
+
+bool sim_clients_ignore_waits(struct sim_clients *clients)
+{
+    struct client_waits *waits = clients->waits;
+    if (waits->n_spans == 1) {
+        waits->are_ignored = true;
+        waits->judge = NULL;
+    }
+    return waits->are_ignored;
 }
 
 uint32_t sim_clients_watch(struct sim_clients *clients, uint64_t from_us,

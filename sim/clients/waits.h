@@ -129,6 +129,9 @@ struct sim_clients;
 void sim_clients_judge_waits(struct sim_clients *clients,
                              struct sim_wait_judge *judge);
 
+/* Notes no more waits, unless a time is watched; returns whether that is so. */
+bool sim_clients_ignore_waits(struct sim_clients *clients);
+
 /* Waits in the time from `from_us` until `until_us` are looked at as well, and
  * held against `limit_us`: call it before anything is done with the clients.
  * What lies outside is no part of a wait. Returns the number of this time; 0 is

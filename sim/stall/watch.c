@@ -100,6 +100,9 @@ SIM_RARE static void note(struct sim_watch *watch)
 
 void sim_watch_look(struct sim_watch *watch, bool undone)
 {
+    if (watch->is_off) {
+        return;
+    }
     uint64_t seen = sim_faults_count(watch->faults) + watch->cluster->roles +
                     watch->cluster->views;
     if (seen != watch->seen || undone) {

@@ -16,6 +16,7 @@ struct sim_watch {
     struct sim_timeline own;
     struct sim_timeline led; /* only whether any node leads, which reaches back
                                 further than `own` when faults are many */
+    bool is_off;             /* nobody will ask */
     uint64_t
         seen; /* faults, and changes of roles and members, at the last look */
 };

@@ -328,10 +328,14 @@ void report_print_json(const struct report *report, FILE *out)
     sim_json_put_number(json, "nodes", report->scenario->nodes);
     put_lacks(json, report);
     put_figures(json, report->outcome);
-    put_waits(json, result, report->scenario->nodes);
+    if (!report->options->is_brief) {
+        put_waits(json, result, report->scenario->nodes);
+    }
     sim_json_put_bool(json, "checks", report->options->simulation.checks);
     put_properties(json, report, result);
-    put_situations(json, result);
+    if (!report->options->is_brief) {
+        put_situations(json, result);
+    }
     put_end(json, report);
     print_line(json, report->repeat, out);
 }

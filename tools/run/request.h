@@ -37,7 +37,7 @@ struct run_request {
     uint64_t max_alike;
     bool strict;
     const char *trace; /* a path; or NULL */
-    bool verbose, json, quiet;
+    bool verbose, json, brief, quiet;
 };
 
 /* The types that only a request has, named after their fields. */
@@ -237,6 +237,13 @@ static const struct option_row run_request_rows[] = {
      .commands = "run replay",
      .help = "Print each run's summary as one line of JSON, and nothing else, "
              "on standard output. Seeds and hashes are strings."},
+    {.name = "brief",
+     .type = &option_flag,
+     .offset = offsetof(struct run_request, brief),
+     .reach = REACH_WORKERS,
+     .commands = "run",
+     .help = "With --json: leave out coverage, latencies and the longest wait, "
+             "which makes the runs faster."},
     {.name = "quiet",
      .letter = 'q',
      .type = &option_flag,

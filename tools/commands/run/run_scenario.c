@@ -212,6 +212,9 @@ enum exit_code run_scenario(struct run *run, const char *path,
     struct sim_remarks remarks = {0};
     simulation->seed = seed;
     run->runner.remarks = &remarks;
+    run->runner.is_brief =
+        (run->request.json ? run->request.brief : run->many) &&
+        !run->request.guided;
     run->runner.trace = run->trace;
     if (run->trace != NULL && simulation->trace_format == SIM_TRACE_STORY) {
         fprintf(run->trace, "# %s, seed %" PRIu64 "\n", input_name(path),

@@ -339,6 +339,7 @@ static enum exit_code cmd_sweep(const struct command_line *line)
             : EXIT_BAD_INPUT;
     if (code == EXIT_AS_EXPECTED) {
         sweep->plan.is_foreign = command->command != NULL;
+        sweep->request.brief = !sweep->plan.is_foreign;
         sweep->program =
             command->command != NULL ? command->command : line->program;
         char *path = self_path(sweep->program);

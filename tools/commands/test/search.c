@@ -73,6 +73,7 @@ struct plan_item test_item(const struct test *test, uint64_t place,
                             is_swarm(place) ? "" : "test/", name);
     struct plan_item item = {test->request, test->type, .path = path};
     item.request.portable = true;
+    item.request.brief = true;
     item.request.rules = true;
     item.request.election_timeout_us = test->verdict.election_timeout_us;
     item.request.double_check = test_topics[topic_at(place)].twice ? 1 : 0;
