@@ -58,8 +58,17 @@ void sim_remarks_add(struct sim_remarks *remarks, enum sim_remark_kind kind,
                      const char *pointer, const char *format, ...)
 {
     va_list list;
-    if (sim_remarks_find(remarks, pointer) != NULL) {
+    size_t alike = 0;
+    for (size_t i = 0; i < remarks->count; i++) {
+        alike += remarks->items[i].kind == kind;
+    }
+    if (alike > SIM_MAX_REMARKS_OF_KIND ||
+        sim_remarks_find(remarks, pointer) != NULL) {
         return;
+    }
+    if (alike == SIM_MAX_REMARKS_OF_KIND) {
+        format = "this place has a remark like those before it; any others are "
+                 "left out";
     }
     va_start(list, format);
     int size = vsnprintf(NULL, 0, format, list);

@@ -49,7 +49,10 @@ struct sim_remarks {
     size_t count, capacity;
 };
 
-/* Adds one, with a text as for printf(), unless its place has one. */
+#define SIM_MAX_REMARKS_OF_KIND 100u
+
+/* Adds one, with a text as for printf(), unless its place has one. After so
+ * many of a kind, a last one says that the others are left out. */
 void sim_remarks_add(struct sim_remarks *remarks, enum sim_remark_kind kind,
                      const char *pointer, const char *format, ...)
     __attribute__((format(printf, 4, 5)));

@@ -5,6 +5,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/rare.h"
+#include "sim/base/timetable.h"
 #include "sim/clients/histogram.h"
 #include "sim/clients/internal.h"
 
@@ -35,6 +36,8 @@ struct client_waits {
     struct span *spans; /* the first one is the whole run */
     size_t capacity;
     uint32_t n_spans;
+    struct sim_timetable by_start;      /* of the spans */
+    struct sim_timetable_cursor cursor; /* those that a wait can still lie in */
     bool are_ignored;
 };
 
@@ -45,6 +48,7 @@ static uint32_t add_span(struct client_waits *waits, uint64_t from_us,
                             (size_t)waits->n_spans + 1, sizeof *waits->spans);
     waits->spans[waits->n_spans] = (struct span){
         .from_us = from_us, .until_us = until_us, .limit_us = limit_us};
+    sim_timetable_add(&waits->by_start, from_us);
     return waits->n_spans++;
 }
 
@@ -69,6 +73,8 @@ void clients__waits_free(struct client_waits *waits)
     free(waits->by_node);
     free(waits->silent);
     free(waits->spans);
+    sim_timetable_free(&waits->by_start);
+    sim_timetable_cursor_free(&waits->cursor);
     free(waits);
 }
 
@@ -163,20 +169,46 @@ static void count(const struct sim_clients *clients,
     }
 }
 
+/* No wait that is still to end began before that. */
+static uint64_t oldest_us(const struct sim_clients *clients, uint64_t now_us)
+{
+    uint64_t since_us = now_us;
+    for (uint32_t i = 0; i < clients->count; i++) {
+        const struct client_wait *own = &clients->items[i].wait;
+        if ((own->waits || own->ended_us == now_us) &&
+            own->since_us < since_us) {
+            since_us = own->since_us;
+        }
+    }
+    return since_us;
+}
+
+/* Spans pile up to so many before those that are over are taken out. */
+#define FEW_SPANS 16u
+
 /* The same for each time that is looked at. */
 SIM_RARE static void compare_all(const struct sim_clients *clients,
                                  const struct client *client, uint64_t now_us,
                                  enum sim_wait_end end)
 {
     struct client_waits *waits = clients->waits;
-    for (uint32_t i = 0; i < waits->n_spans; i++) {
-        struct span *span = &waits->spans[i];
+    struct sim_timetable_cursor *cursor = &waits->cursor;
+    sim_timetable_advance(&waits->by_start, cursor, now_us);
+    uint64_t over_us =
+        cursor->n_begun > FEW_SPANS ? oldest_us(clients, now_us) : 0;
+    size_t kept = 0;
+    for (size_t i = 0; i < cursor->n_begun; i++) {
+        struct span *span = &waits->spans[cursor->begun[i]];
+        if (span->until_us > over_us) {
+            cursor->begun[kept++] = cursor->begun[i];
+        }
         count(clients, client, span, now_us, end, &span->ended);
         compare(clients, client, span, now_us, end, &span->longest);
         if (end != SIM_WAIT_ANSWERED) {
             compare(clients, client, span, now_us, end, &span->unanswered);
         }
     }
+    cursor->n_begun = kept;
 }
 
 /* --- one client ----------------------------------------------------------- */

@@ -6,28 +6,21 @@
 #include "sim/base/text.h"
 #include "sim/run/expect_internal.h"
 
-static const struct sim_expect_answers *
-answers_of(const struct sim_expect_tracker *tracker,
-           const struct sim_expect_window *window)
-{
-    const struct sim_expect_answers *answers = tracker->answers;
-    while (answers != NULL && answers->window != window) {
-        answers = answers->next;
-    }
-    return answers;
-}
-
 void sim_expect_watch(struct sim_expect_tracker *tracker,
                       const struct sim_scenario *scenario,
                       struct sim_clients *clients)
 {
-    tracker->answers = scenario->expect_answers;
+    const struct sim_expect *expect = tracker->expect;
     tracker->clients = clients;
-    for (uint32_t i = 0; i < tracker->count; i++) {
-        struct stretch *stretch = &tracker->stretches[i];
-        const struct sim_expect_window *window = stretch->window;
-        const struct sim_expect_answers *answers = answers_of(tracker, window);
-        if (answers != NULL && answers->within_us > 0) {
+    for (const struct sim_expect_answers *answers = scenario->expect_answers;
+         answers != NULL; answers = answers->next) {
+        const struct sim_expect_window *window = answers->window;
+        struct stretch *stretch =
+            &tracker->stretches[window == &expect->whole
+                                    ? 0
+                                    : window - expect->during + 1];
+        stretch->answers = answers;
+        if (answers->within_us > 0) {
             stretch->watched =
                 sim_clients_watch(clients, window->from_us,
                                   window->until_us < scenario->duration_us
@@ -38,12 +31,9 @@ void sim_expect_watch(struct sim_expect_tracker *tracker,
     }
 }
 
-uint64_t expect__answers_at_least(const struct sim_expect_tracker *tracker,
-                                  const struct stretch *stretch)
+uint64_t expect__answers_at_least(const struct stretch *stretch)
 {
-    const struct sim_expect_answers *answers =
-        answers_of(tracker, stretch->window);
-    return answers != NULL ? answers->at_least : 0;
+    return stretch->answers != NULL ? stretch->answers->at_least : 0;
 }
 
 void expect__judge_answered_within(struct sim_expect_tracker *tracker,
@@ -53,7 +43,7 @@ void expect__judge_answered_within(struct sim_expect_tracker *tracker,
     if (stretch->watched == 0) {
         return;
     }
-    uint64_t within_us = answers_of(tracker, stretch->window)->within_us;
+    uint64_t within_us = stretch->answers->within_us;
     struct sim_wait_counts counts =
         sim_clients_count_waits(tracker->clients, stretch->watched, end_us);
     const struct sim_wait *wait =

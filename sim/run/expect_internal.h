@@ -9,6 +9,7 @@
 #define SIM_EXPECT_INTERNAL_H
 
 #include "sim/base/text.h"
+#include "sim/base/timetable.h"
 #include "sim/run/expect.h"
 
 /* How something that was missed may still come true. It is held against the run
@@ -44,6 +45,7 @@ enum phase { AHEAD, OPEN, CLOSED };
 /* A stretch of time and what was seen of it. */
 struct stretch {
     const struct sim_expect_window *window;
+    const struct sim_expect_answers *answers; /* NULL: it expects none */
     char pointer[32]; /* "/expect" or "/expect/during/1" */
     enum phase phase;
     struct sim_expect_sample start; /* its numbers; the rest may be gone */
@@ -71,10 +73,12 @@ struct missed {
 struct sim_expect_tracker {
     const struct sim_expect *expect;
     const struct sim_log_tree *tree;
-    const struct sim_expect_answers *answers;
     struct sim_clients *clients;
     struct stretch *stretches; /* the whole run, then /expect/during */
     uint32_t count;
+    struct sim_timetable by_start;
+    struct sim_timetable_cursor cursor; /* lists those that are open */
+    uint64_t opens_us;                  /* the next of the others */
     uint64_t next_us;
     uint32_t leaderless; /* open stretches that have seen no leader yet */
     uint32_t n_awaiting; /* open stretches that await an election */
@@ -111,8 +115,7 @@ struct sim_words expect__in_words(const char *name);
 /* --- expect_answers.c ----------------------------------------------------- */
 
 /* 0: any number will do. */
-uint64_t expect__answers_at_least(const struct sim_expect_tracker *tracker,
-                                  const struct stretch *stretch);
+uint64_t expect__answers_at_least(const struct stretch *stretch);
 
 /* Notes the longest wait if it was too long. */
 void expect__judge_answered_within(struct sim_expect_tracker *tracker,

@@ -7,6 +7,7 @@ MEASURE is the program of that name in tools/benchmark. The same part of a run i
 counted by callgrind under a script of 1,000 steps and under one of 20,000, of which as
 many happen in that part. What a step takes follows what is due, so a script that is
 20 times as long may cost 10% more instructions, for longer searches and such.
+The same holds for as many message rules, and as many time windows.
 """
 
 import json
@@ -24,11 +25,33 @@ SHORT, LONG = 1000, 20000
 MOST = 1.10
 PART = ["--skip-steps", "300", "--steps", "700"]
 
-# How each step of the script begins, by its number.
+CUT = {"cut": {"from": 1, "to": 2}, "for": "1ms"}
+
+
+def script(begin):
+    return lambda n: {"faults": [{**begin(i), **CUT} for i in range(n)]}
+
+
+def rules(n):
+    messages = [{"number": 2 * i + 1, "delay": "1ms"} for i in range(n)]
+    return {"network": {"messages": messages}}
+
+
+def windows(n):
+    during = [
+        {"from": f"{5 * i}ms", "until": f"{5 * i + 5}ms", "answered_within": "9s"}
+        for i in range(n)
+    ]
+    return {"expect": {"progress_within": "never", "during": during}}
+
+
+# The keys of a scenario with so many steps, rules or windows.
 WAYS = {
-    "at": lambda i: {"at": f"{100 + 2 * i}ms"},
-    "after": lambda i: {"after": "2ms"},
-    "when": lambda i: {"when": {"committed": i + 2}},
+    "at": script(lambda i: {"at": f"{100 + 2 * i}ms"}),
+    "after": script(lambda i: {"after": "2ms"}),
+    "when": script(lambda i: {"when": {"committed": i + 2}}),
+    "messages": rules,
+    "during": windows,
 }
 
 
@@ -39,11 +62,8 @@ def write(folder, way, steps):
         "nodes": 3,
         "duration": "1h",
         "workload": {"clients": 4, "rate": "200/s"},
-        "faults": [
-            {**WAYS[way](i), "cut": {"from": 1, "to": 2}, "for": "1ms"}
-            for i in range(steps)
-        ],
         "expect": {"progress_within": "never"},
+        **WAYS[way](steps),
     }
     with open(path, "w", encoding="utf-8") as file:
         json.dump(scenario, file)
@@ -69,8 +89,8 @@ def main():
         )
         good = good and long <= MOST * short
         print(
-            f'"{way}": {short:.0f} instructions a step under {SHORT:,} steps of the '
-            f"script, {long:.0f} under {LONG:,}: {long / short:.2f} times, "
+            f'"{way}": {short:.0f} instructions a step under {SHORT:,} of them, '
+            f"{long:.0f} under {LONG:,}: {long / short:.2f} times, "
             f"at most {MOST:.2f}"
         )
     return 0 if good else 1

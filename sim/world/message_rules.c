@@ -1,0 +1,89 @@
+#include "sim/world/message_rules.h"
+
+#include <stdlib.h>
+
+#include "sim/base/memory.h"
+#include "sim/base/timetable.h"
+
+/* Each link counts the messages of each kind, and all of them. */
+#define ANY_KIND SIM_MESSAGE_KIND_COUNT
+
+struct counter {
+    uint64_t sent;
+    struct sim_timetable_cursor cursor;
+};
+
+struct sim_message_rules {
+    const struct sim_scenario *scenario;
+    struct sim_timetable by_first;
+    struct counter **links; /* [from - 1][to - 1]; NULL: nothing was sent yet */
+};
+
+struct sim_message_rules *
+sim_message_rules_new(const struct sim_scenario *scenario)
+{
+    if (scenario->n_rules == 0) {
+        return NULL;
+    }
+    struct sim_message_rules *rules = sim_calloc(1, sizeof *rules);
+    rules->scenario = scenario;
+    rules->links = sim_calloc((size_t)scenario->nodes * scenario->nodes,
+                              sizeof(struct counter *));
+    for (uint32_t i = 0; i < scenario->n_rules; i++) {
+        sim_timetable_add(&rules->by_first, scenario->rules[i].first);
+    }
+    return rules;
+}
+
+void sim_message_rules_free(struct sim_message_rules *rules)
+{
+    if (rules == NULL) {
+        return;
+    }
+    uint32_t n = rules->scenario->nodes;
+    for (size_t i = 0; i < (size_t)n * n; i++) {
+        for (uint32_t kind = 0; rules->links[i] != NULL && kind <= ANY_KIND;
+             kind++) {
+            sim_timetable_cursor_free(&rules->links[i][kind].cursor);
+        }
+        free(rules->links[i]);
+    }
+    sim_timetable_free(&rules->by_first);
+    free((void *)rules->links);
+    free(rules);
+}
+
+static uint32_t count(struct sim_message_rules *rules, struct counter *link,
+                      uint32_t from, uint32_t to, uint32_t kind)
+{
+    struct counter *counter = &link[kind];
+    struct sim_timetable_cursor *cursor = &counter->cursor;
+    counter->sent++;
+    sim_timetable_advance(&rules->by_first, cursor, counter->sent);
+    size_t kept = 0;
+    for (size_t i = 0; i < cursor->n_begun; i++) {
+        const struct sim_message_rule *rule =
+            &rules->scenario->rules[cursor->begun[i]];
+        if ((rule->from == SIM_NONE || rule->from == from) &&
+            (rule->to == SIM_NONE || rule->to == to) &&
+            (rule->has_kind ? (uint32_t)rule->kind : ANY_KIND) == kind &&
+            counter->sent <= rule->last) {
+            cursor->begun[kept++] = cursor->begun[i];
+        }
+    }
+    cursor->n_begun = kept;
+    return kept > 0 ? cursor->begun[0] : rules->scenario->n_rules;
+}
+
+uint32_t sim_message_rules_take(struct sim_message_rules *rules, uint32_t from,
+                                uint32_t to, enum sim_message_kind kind)
+{
+    struct counter **link =
+        &rules->links[(size_t)(from - 1) * rules->scenario->nodes + to - 1];
+    if (*link == NULL) {
+        *link = sim_calloc(ANY_KIND + 1, sizeof(struct counter));
+    }
+    uint32_t of_any = count(rules, *link, from, to, ANY_KIND);
+    uint32_t of_kind = count(rules, *link, from, to, (uint32_t)kind);
+    return of_any < of_kind ? of_any : of_kind;
+}

@@ -1,0 +1,20 @@
+/* Finds the rule of /network/messages that covers a message, in a time that
+ * does not grow with the number of rules. */
+#ifndef SIM_MESSAGE_RULES_H
+#define SIM_MESSAGE_RULES_H
+
+#include "sim/scenario/scenario.h"
+
+struct sim_message_rules;
+
+/* NULL if the scenario has no rules; it outlives the result. */
+struct sim_message_rules *
+sim_message_rules_new(const struct sim_scenario *scenario);
+void sim_message_rules_free(struct sim_message_rules *rules);
+
+/* Counts the message. Returns the place of the first rule that covers it, or
+ * else the number of rules. */
+uint32_t sim_message_rules_take(struct sim_message_rules *rules, uint32_t from,
+                                uint32_t to, enum sim_message_kind kind);
+
+#endif
