@@ -7,6 +7,9 @@
 
 #include "sim/base/memory.h"
 
+/* Most runs of a swarm fit, so their records are never moved. */
+#define FIRST_ROOM 16384u
+
 /* --- records -------------------------------------------------------------- */
 
 /* One more, all zero but for time and place. Valid until the next. */
@@ -114,6 +117,10 @@ struct sim_recorder *sim_recorder_new(const struct sim_log_tree *tree,
     rec->leases = leases;
     rec->check = SIM_CHECK_COUNT;
     rec->failed = REC_NONE;
+    rec->records = sim_grow(NULL, &rec->records_capacity, FIRST_ROOM,
+                            sizeof *rec->records);
+    rec->messages = sim_grow(NULL, &rec->messages_capacity, FIRST_ROOM,
+                             sizeof *rec->messages);
     rec->latest = sim_calloc((size_t)n_nodes + 1, sizeof *rec->latest);
     rec->stored = sim_calloc((size_t)n_nodes + 1, sizeof *rec->stored);
     rec->machines = sim_calloc((size_t)n_nodes + 1, sizeof *rec->machines);

@@ -203,6 +203,15 @@ static bool begins_with_other_state(const struct rule_step *s)
     return true;
 }
 
+static bool is_at_stake(const struct rule_step *s)
+{
+    return s->after->commit_index != s->before->commit_index ||
+           s->after->commit_index > s->after->last.index ||
+           s->r->n_applied > 0 || s->r->snapshot.index > 0 ||
+           s->r->input == SIM_INPUT_START ||
+           rules__receives(s, SIM_MESSAGE_INSTALL_REQUEST);
+}
+
 static const struct sim_rule rules[] = {
     {"commit_never_falls", SIM_SAFETY, REC_OF_COMMIT,
      "A server's commit index increases monotonically (paper, Figure 2).",
@@ -258,5 +267,5 @@ static const struct sim_rule rules[] = {
                  ", though the log says otherwise of a command"}}},
 };
 
-const struct sim_rule_topic rules__commit = {"Commits and snapshots", rules,
-                                             sizeof rules / sizeof *rules};
+const struct sim_rule_topic rules__commit = {
+    "Commits and snapshots", rules, sizeof rules / sizeof *rules, is_at_stake};

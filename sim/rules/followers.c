@@ -154,6 +154,11 @@ static bool ignores_snapshot(const struct rule_step *s)
                       request->place.index, s->before->commit_index);
 }
 
+static bool is_at_stake(const struct rule_step *s)
+{
+    return is_asked_for_vote(s);
+}
+
 static const struct sim_rule rules[] = {
     {"heeds_leader", SIM_SAFETY, REC_OF_BREACH,
      "A server that has heard from its leader within the shortest election "
@@ -176,5 +181,5 @@ static const struct sim_rule rules[] = {
      .step = ignores_snapshot},
 };
 
-const struct sim_rule_topic rules__followers = {"What followers owe", rules,
-                                                sizeof rules / sizeof *rules};
+const struct sim_rule_topic rules__followers = {
+    "What followers owe", rules, sizeof rules / sizeof *rules, is_at_stake};

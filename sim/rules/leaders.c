@@ -233,5 +233,5 @@ static const struct sim_rule rules[] = {
      .step = leads_removed, .hidden_by = SIM_ASSUMES_LATE_MESSAGES},
 };
 
-const struct sim_rule_topic rules__leaders = {"What leaders owe", rules,
-                                              sizeof rules / sizeof *rules};
+const struct sim_rule_topic rules__leaders = {
+    "What leaders owe", rules, sizeof rules / sizeof *rules, NULL};

@@ -295,6 +295,20 @@ static bool uses_other_members(const struct rule_step *s)
                       sim_words_place(latest).text);
 }
 
+static bool is_at_stake(const struct rule_step *s)
+{
+    return changes_log(s) ||
+           sim_position_compare(s->before->configuration,
+                                s->after->configuration) != 0 ||
+           s->r->input == SIM_INPUT_START ||
+           (s->request.expected != SIM_NO_TIP &&
+            (s->request.expected != s->r->tip ||
+             s->input->message.n_entries > 0 ||
+             sim_position_compare(
+                 s->request.prev,
+                 sim_log_tree_position(s->rec->tree, s->r->tip)) != 0));
+}
+
 static const struct sim_rule rules[] = {
     {"leader_appends", SIM_SAFETY, REC_OF_LOG,
      "A leader never overwrites or deletes entries in its own log (paper, "
@@ -352,5 +366,5 @@ static const struct sim_rule rules[] = {
                  ", though nobody requested these members"}}},
 };
 
-const struct sim_rule_topic rules__log = {"Logs and members", rules,
-                                          sizeof rules / sizeof *rules};
+const struct sim_rule_topic rules__log = {
+    "Logs and members", rules, sizeof rules / sizeof *rules, is_at_stake};

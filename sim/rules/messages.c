@@ -298,5 +298,5 @@ static const struct sim_rule rules[] = {
      .step = withholds_entries},
 };
 
-const struct sim_rule_topic rules__messages = {"Messages", rules,
-                                               sizeof rules / sizeof *rules};
+const struct sim_rule_topic rules__messages = {
+    "Messages", rules, sizeof rules / sizeof *rules, NULL};

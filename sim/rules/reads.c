@@ -375,6 +375,11 @@ static bool never_answers(const struct rule_step *s)
            rules__say(s->how, ", and never answers it");
 }
 
+static bool is_at_stake(const struct rule_step *s)
+{
+    return s->r->n_ready > 0;
+}
+
 static const struct sim_rule rules[] = {
     {"witness_has_no_state", SIM_SAFETY, REC_OF_ANSWER,
      "Reads are answered from the state machine (dissertation, 6.4), which a "
@@ -408,5 +413,5 @@ static const struct sim_rule rules[] = {
      .read = reads_unconfirmed, .misses_messages = true},
 };
 
-const struct sim_rule_topic rules__reads = {"Reads", rules,
-                                            sizeof rules / sizeof *rules};
+const struct sim_rule_topic rules__reads = {
+    "Reads", rules, sizeof rules / sizeof *rules, is_at_stake};

@@ -1,4 +1,7 @@
 /* Holds records and messages against the rows of all topics. */
+#undef NDEBUG
+#include <assert.h>
+
 #include "sim/rules/internal.h"
 
 #define HOW_SIZE 1024u
@@ -88,8 +91,8 @@ static const struct sim_rule *check_topic(const struct sim_rule_topic *topic,
     return NULL;
 }
 
-static const struct sim_rule *check_step(const struct sim_recorder *rec,
-                                         uint32_t record, struct sim_text *how)
+static inline struct rule_step step_of(const struct sim_recorder *rec,
+                                       uint32_t record, struct sim_text *how)
 {
     static const struct sim_view unborn;
     const struct rec_record *r = rec__get(rec, record);
@@ -106,6 +109,13 @@ static const struct sim_rule *check_step(const struct sim_recorder *rec,
         .how = how,
     };
     s.request = rules__find_request(&s);
+    return s;
+}
+
+static const struct sim_rule *check_step(const struct sim_recorder *rec,
+                                         uint32_t record, struct sim_text *how)
+{
+    struct rule_step s = step_of(rec, record, how);
     bool commits_first = rec__commits_first(rec, record);
     const struct sim_rule *rule = NULL;
     for (size_t i = 0; rule == NULL && i < TOPIC_COUNT; i++) {
@@ -207,6 +217,83 @@ const struct sim_rule *sim_rules_check_message(const struct sim_recorder *rec,
 
 /* --- the whole run ------------------------------------------------------- */
 
+/* --- a whole run --------------------------------------------------------- */
+
+#define MAX_RULES_OF_TOPIC 16u
+
+/* The rules about safety, which nearly all steps and messages pass quickly.
+ * Only one that does not is held against all rules, in their order. Lists end
+ * with NULL. */
+struct sieve {
+    const struct sim_rule *of_steps[TOPIC_COUNT][MAX_RULES_OF_TOPIC + 1];
+    const struct sim_rule *of_messages[MAX_RULES_OF_TOPIC + 1];
+    struct sim_text how; /* nobody reads it */
+};
+
+static void fill_sieve(struct sieve *sieve)
+{
+    size_t n_messages = 0;
+    for (size_t t = 0; t < TOPIC_COUNT; t++) {
+        size_t n_steps = 0;
+        for (size_t i = 0; i < topics[t]->count; i++) {
+            const struct sim_rule *rule = &topics[t]->rules[i];
+            assert(n_steps < MAX_RULES_OF_TOPIC &&
+                   n_messages < MAX_RULES_OF_TOPIC);
+            if (rule->kind == SIM_SAFETY &&
+                (rule->step != NULL || rule->read != NULL)) {
+                sieve->of_steps[t][n_steps++] = rule;
+            }
+            if (rule->kind == SIM_SAFETY && rule->message != NULL) {
+                sieve->of_messages[n_messages++] = rule;
+            }
+        }
+    }
+}
+
+static bool record_passes(const struct sim_recorder *rec, uint32_t record,
+                          struct sieve *sieve)
+{
+    enum rec_kind kind = rec__get(rec, record)->kind;
+    if (kind != REC_STEP || record == rec->failed) {
+        return kind != REC_STEP && kind != REC_START;
+    }
+    struct rule_step s = step_of(rec, record, &sieve->how);
+#pragma GCC unroll 16
+    for (size_t t = 0; t < TOPIC_COUNT; t++) {
+        const struct sim_rule *const *rule = sieve->of_steps[t];
+        if (*rule == NULL ||
+            (topics[t]->is_at_stake != NULL && !topics[t]->is_at_stake(&s))) {
+            continue;
+        }
+        for (; *rule != NULL; rule++) {
+            if ((*rule)->read == NULL ? (*rule)->step(&s)
+                                      : is_broken(*rule, &s)) {
+                return false;
+            }
+        }
+    }
+    return true;
+}
+
+static bool message_passes(const struct sim_recorder *rec, uint32_t number,
+                           struct sieve *sieve)
+{
+    const struct rec_message *sent = &rec->messages[number];
+    if (sent->left_us == SIM_NEVER) {
+        return true;
+    }
+    struct rule_message m = {rec, sent, rec__get(rec, sent->made),
+                             rec__disk(rec, sent->from, sent->left),
+                             &sieve->how};
+    for (const struct sim_rule *const *rule = sieve->of_messages;
+         *rule != NULL && m.disk != NULL; rule++) {
+        if ((*rule)->message(&m)) {
+            return false;
+        }
+    }
+    return true;
+}
+
 static bool counts(const struct sim_rule *rule, bool safety_only)
 {
     return rule != NULL && (!safety_only || rule->kind == SIM_SAFETY);
@@ -215,14 +302,23 @@ static bool counts(const struct sim_rule *rule, bool safety_only)
 struct sim_breach sim_rules_check_run(const struct sim_recorder *rec,
                                       bool safety_only)
 {
+    char buffer[HOW_SIZE];
+    struct sieve sieve = {.how = sim_text_in(buffer, sizeof buffer)};
+    fill_sieve(&sieve);
     for (uint32_t at = 0; at < rec->n_records; at++) {
-        const struct sim_rule *rule = sim_rules_check_record(rec, at, NULL);
+        const struct sim_rule *rule =
+            safety_only && record_passes(rec, at, &sieve)
+                ? NULL
+                : sim_rules_check_record(rec, at, NULL);
         if (counts(rule, safety_only)) {
             return (struct sim_breach){rule, at, REC_NONE};
         }
     }
     for (uint32_t i = 0; i < rec->n_messages; i++) {
-        const struct sim_rule *rule = sim_rules_check_message(rec, i, NULL);
+        const struct sim_rule *rule =
+            safety_only && message_passes(rec, i, &sieve)
+                ? NULL
+                : sim_rules_check_message(rec, i, NULL);
         if (counts(rule, safety_only)) {
             return (struct sim_breach){rule, REC_NONE, i};
         }

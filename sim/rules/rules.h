@@ -58,6 +58,9 @@ struct sim_rule_topic {
     const char *title;
     const struct sim_rule *rules;
     size_t count;
+    /* For speed only: false if the step cannot be the first of its node to
+     * break one of them that is about safety. NULL: any step can. */
+    bool (*is_at_stake)(const struct rule_step *);
 };
 
 /* From 0 on; NULL after the last. */

@@ -52,5 +52,5 @@ static const struct sim_rule rules[] = {
                  "on its disk"}}},
 };
 
-const struct sim_rule_topic rules__storage = {"Stable storage", rules,
-                                              sizeof rules / sizeof *rules};
+const struct sim_rule_topic rules__storage = {
+    "Stable storage", rules, sizeof rules / sizeof *rules, NULL};

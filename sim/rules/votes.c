@@ -250,6 +250,16 @@ static bool stays_pre_candidate(const struct rule_step *s)
                    ", and does not campaign, though it has the pre-votes of ");
 }
 
+static bool is_at_stake(const struct rule_step *s)
+{
+    struct sim_hard_state had = s->before->hard_state;
+    struct sim_hard_state has = s->after->hard_state;
+    return had.term != has.term || had.vote != has.vote ||
+           s->before->role != s->after->role ||
+           s->after->role == SIM_CANDIDATE ||
+           (s->input != NULL && s->input->message.term > has.term);
+}
+
 static const struct sim_rule rules[] = {
     {"term_never_falls", SIM_SAFETY, REC_OF_BREACH,
      "A server's current term increases monotonically (paper, 5.1).",
@@ -291,5 +301,5 @@ static const struct sim_rule rules[] = {
      .step = stays_pre_candidate},
 };
 
-const struct sim_rule_topic rules__votes = {"Terms and elections", rules,
-                                            sizeof rules / sizeof *rules};
+const struct sim_rule_topic rules__votes = {
+    "Terms and elections", rules, sizeof rules / sizeof *rules, is_at_stake};

@@ -6,8 +6,11 @@
 #include <string.h>
 
 #include "sim/builtin/raft_node.h"
+#include "sim/rules/rules.h"
+#include "sim/run/internal.h"
 #include "tests/support/broken_node.h"
 #include "tests/support/broken_run.h"
+#include "tests/support/sim_harness.h"
 #include "tests/support/why_harness.h"
 
 #define N_SEEDS 8u
@@ -395,6 +398,43 @@ Test(broken_nodes, each_defect_has_a_story)
         expect_story(&defects[i], &told);
         sim_why_story_free(&told.story);
     }
+}
+
+/* A run is sieved for speed; each step and message on its own says the same. */
+Test(broken_nodes, the_first_breach_of_a_run_is_not_missed)
+{
+    size_t found = 0;
+    for (size_t i = 0; i < 2 * N_DEFECTS; i++) {
+        const struct defect *defect = &defects[i / 2];
+        char text[4096];
+        snprintf(text, sizeof text, "{'description': 'For a test.', %s}",
+                 i % 2 == 0 ? defect->body : everything);
+        struct sim_scenario *scenario = harness_parse(text, 1);
+        struct sim_options options = {.seed = 1,
+                                      .node_type = &defect->type->base,
+                                      .checks = true,
+                                      .explain = true,
+                                      .max_steps = 20000};
+        struct sim_simulation *simulation =
+            sim_simulation_new(scenario, &options);
+        sim_simulation_advance(simulation, UINT64_MAX);
+        const struct sim_recorder *rec = simulation->cluster->recorder;
+        const struct sim_rule *first = NULL;
+        for (uint32_t at = 0;
+             first == NULL && at < rec->n_records + rec->n_messages; at++) {
+            first = at < rec->n_records
+                        ? sim_rules_check_record(rec, at, NULL)
+                        : sim_rules_check_message(
+                              rec, at - (uint32_t)rec->n_records, NULL);
+            first = first != NULL && first->kind == SIM_SAFETY ? first : NULL;
+        }
+        cr_expect_eq(sim_rules_check_run(rec, true).rule, first, "%s",
+                     defect->type->base.name);
+        found += first != NULL;
+        sim_simulation_free(simulation);
+        sim_scenario_free(scenario);
+    }
+    cr_assert_gt(found, N_DEFECTS);
 }
 
 static bool is_of_members_or_clients(enum sim_property property)
