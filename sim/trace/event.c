@@ -245,7 +245,8 @@ static void add_words(struct sim_text *text,
                      "first",
                      number);
     } else if (kind == SIM_WORLD_TRIAL) {
-        sim_text_add(text, "audit: node %u has to %s", node, event->words);
+        sim_text_add(text, "audit: node %u has to %s", node,
+                     event->words != NULL ? event->words : "go on");
     } else if (node != SIM_NONE) {
         sim_text_add(text, "%s%u%s", plain[kind].before, node,
                      plain[kind].after);

@@ -14,7 +14,8 @@ struct counter {
 };
 
 struct sim_message_rules {
-    const struct sim_scenario *scenario;
+    const struct sim_message_rule *items;
+    uint32_t count, n_nodes;
     struct sim_timetable by_first;
     struct counter **links; /* [from - 1][to - 1]; NULL: nothing was sent yet */
 };
@@ -26,7 +27,9 @@ sim_message_rules_new(const struct sim_scenario *scenario)
         return NULL;
     }
     struct sim_message_rules *rules = sim_calloc(1, sizeof *rules);
-    rules->scenario = scenario;
+    rules->items = scenario->rules;
+    rules->count = scenario->n_rules;
+    rules->n_nodes = scenario->nodes;
     rules->links = sim_calloc((size_t)scenario->nodes * scenario->nodes,
                               sizeof(struct counter *));
     for (uint32_t i = 0; i < scenario->n_rules; i++) {
@@ -40,7 +43,7 @@ void sim_message_rules_free(struct sim_message_rules *rules)
     if (rules == NULL) {
         return;
     }
-    uint32_t n = rules->scenario->nodes;
+    uint32_t n = rules->n_nodes;
     for (size_t i = 0; i < (size_t)n * n; i++) {
         for (uint32_t kind = 0; rules->links[i] != NULL && kind <= ANY_KIND;
              kind++) {
@@ -62,8 +65,7 @@ static uint32_t count(struct sim_message_rules *rules, struct counter *link,
     sim_timetable_advance(&rules->by_first, cursor, counter->sent);
     size_t kept = 0;
     for (size_t i = 0; i < cursor->n_begun; i++) {
-        const struct sim_message_rule *rule =
-            &rules->scenario->rules[cursor->begun[i]];
+        const struct sim_message_rule *rule = &rules->items[cursor->begun[i]];
         if ((rule->from == SIM_NONE || rule->from == from) &&
             (rule->to == SIM_NONE || rule->to == to) &&
             (rule->has_kind ? (uint32_t)rule->kind : ANY_KIND) == kind &&
@@ -72,14 +74,14 @@ static uint32_t count(struct sim_message_rules *rules, struct counter *link,
         }
     }
     cursor->n_begun = kept;
-    return kept > 0 ? cursor->begun[0] : rules->scenario->n_rules;
+    return kept > 0 ? cursor->begun[0] : rules->count;
 }
 
 uint32_t sim_message_rules_take(struct sim_message_rules *rules, uint32_t from,
                                 uint32_t to, enum sim_message_kind kind)
 {
     struct counter **link =
-        &rules->links[(size_t)(from - 1) * rules->scenario->nodes + to - 1];
+        &rules->links[(size_t)(from - 1) * rules->n_nodes + to - 1];
     if (*link == NULL) {
         *link = sim_calloc(ANY_KIND + 1, sizeof(struct counter));
     }
