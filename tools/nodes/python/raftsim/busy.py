@@ -7,10 +7,12 @@ the next event. The files do not change, and their bytecode has a cache of its o
 
 import ast
 import builtins
+import gc
 import sys
 from collections.abc import Callable
 from importlib.machinery import SourceFileLoader
-from types import CodeType
+from io import FileIO
+from types import CodeType, FunctionType
 from typing import Any
 
 from .patching import is_library
@@ -58,10 +60,30 @@ class Counters(ast.NodeTransformer):
         return [added.body[0], loop]
 
 
+def compile_file(path: str) -> CodeType:
+    with FileIO(path) as file:
+        return compile_counted(file.readall(), path)
+
+
 def compile_counted(source: bytes, path: str) -> CodeType:
     tree = Counters(path).visit(ast.parse(source, path))
     code: CodeType = compile(tree, path, "exec", dont_inherit=True)
     return code
+
+
+def count_in_loaded(path: str) -> None:
+    """Gives counters to the functions of a file that was compiled before the kit."""
+    codes = [compile_file(path)]
+    for code in codes:
+        codes += [inner for inner in code.co_consts if isinstance(inner, CodeType)]
+    if not any(ENTER in code.co_names for code in codes):
+        return
+    counted = {(code.co_name, code.co_firstlineno): code for code in codes
+               if code.co_name != "<lambda>"}
+    for thing in gc.get_objects():
+        if type(thing) is FunctionType and thing.__code__.co_filename == path:
+            old = thing.__code__
+            thing.__code__ = counted.get((old.co_name, old.co_firstlineno), old)
 
 
 def install() -> None:

@@ -8,6 +8,11 @@ from . import problems
 from .node import Node
 from .pipe import Json
 
+# Many short runs find more than a few long ones, and few Rafts that are written for
+# study are meant for large values.
+MAX_COMMANDS = 200
+MAX_VALUE_BYTES = 64
+
 METHODS = {
     "start": "(self): start the server of node self.me, as your main program does",
     "state": "(self): return role, term, vote, log, number_of_committed_entries",
@@ -41,4 +46,5 @@ def declare(kind: Any) -> Json:
             "shows": ["role", "log", "commit"] + ["vote"] * kind.shows_vote,
             "storage": "files", "election_timeout_us": timeouts_us(kind),
             "min_nodes": kind.min_nodes, "stays_alive": True,
+            "max_commands": MAX_COMMANDS, "max_value_bytes": MAX_VALUE_BYTES,
             **({"max_nodes": kind.max_nodes} if kind.max_nodes else {})}

@@ -7,7 +7,7 @@ import sys
 from os import _exit, fork, waitpid
 from typing import Any, NoReturn
 
-from . import prints, problems
+from . import busy, prints, problems
 from .addresses import addresses
 from .chance import entropy
 from .clock import wall
@@ -118,7 +118,8 @@ class Life:
         if state is None:
             return
         answer, self.answer = self.answer, {}
-        self.observer.report(state, answer)
+        self.observer.report(state, network.told, answer)
+        network.told.clear()
         if self.leaving:
             answer["send"], self.leaving = self.leaving, []
         if disk.changes:
@@ -188,6 +189,7 @@ def run(kind: type[Node]) -> NoReturn:
     with the imports done, and with nothing of another life."""
     declaration = declare(kind)
     entropy.check_imports()
+    busy.count_in_loaded(problems.GLUE)
     gc.disable()
     gc.collect()
     gc.freeze()

@@ -52,6 +52,7 @@ class Network:
         self.next_number = 1
         self.n_free_ports = 0
         self.probe_us = 0
+        self.told: set[int] = set()  # the nodes that the Raft has written to in this step
         self.has_sent = False  # to another node
 
     def begin(self, seed: int) -> None:
@@ -90,6 +91,7 @@ class Network:
         else:
             nodes = [self.route("udp", address)]
         for node in filter(None, nodes):
+            self.told.add(node)
             self.datagrams.append({"to": node, "kind": "other", "label": "udp",
                                    "text": preview(data),
                                    "frames": [["udp", address[1], port, encode(data)]]})
@@ -185,6 +187,7 @@ class Network:
                 self.frames.setdefault(stream.node, []).append(frame)
                 if len(data) > 1 and stream.node not in self.texts:
                     self.texts[stream.node] = preview(data)
+                    self.told.add(stream.node)
             self.unacknowledged.pop(number, None)
             if stream.is_over():
                 self.streams.pop(number, None)

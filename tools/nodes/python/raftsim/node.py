@@ -5,11 +5,10 @@ import os
 import sys
 import types
 from collections.abc import Iterable
-from io import FileIO
 from typing import Any
 
 from .addresses import Address
-from .busy import compile_counted
+from .busy import compile_file
 from .problems import GLUE
 
 
@@ -82,9 +81,7 @@ class Node:
         self.script.__file__ = path
         sys.argv = [path, *map(str, arguments)]
         sys.path.insert(0, os.path.dirname(path))
-        with FileIO(path) as file:
-            code = compile_counted(file.readall(), path)
-        exec(code, vars(self.script))
+        exec(compile_file(path), vars(self.script))
 
     def find(self, class_name: str) -> Any:
         """The object of the class with that name, for state() and propose(): one that

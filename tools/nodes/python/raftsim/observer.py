@@ -142,14 +142,17 @@ class Observer:
                     "snapshot. The kit needs the whole log: in start(), turn compaction "
                     "off, or set its threshold to 10**9.")
 
-    def hide_half_changes(self, role: str, term: int, vote: int) -> tuple[str, int]:
+    def hide_half_changes(self, role: str, term: int, vote: int,
+                          answers: bool) -> tuple[str, int]:
         """A thread may be held up between two assignments, as in 'term = 7; save();
         role = FOLLOWER'. While one is, the old role or vote does not count in the new
-        term, and a vote that changes waits for its term."""
+        term, and a vote that changes waits for its term. But a node that `answers` the
+        one it has voted for may well have done so again."""
         if term > self.raw_term:
             self.stale_role = self.stale_vote = True
         self.stale_role &= role == self.raw_role == "leader" and scheduler.unfinished > 0
         self.stale_vote &= vote == self.raw_vote and scheduler.unfinished > 0
+        self.stale_vote &= not answers
         self.raw_role, self.raw_vote, self.raw_term = role, vote, term
         if len(self.node.nodes) == 1:
             return role, vote
@@ -168,7 +171,7 @@ class Observer:
             return vote or self.vote
         return self.node.me if role == "leader" else 0
 
-    def report(self, state: Any, answer: Json) -> None:
+    def report(self, state: Any, told: set[int], answer: Json) -> None:
         if not isinstance(state, (tuple, list)) or len(state) != 5:
             problems.mistake(f"state() returned {state!r:.80}. Write: {STATE}")
         role, vote = self.role_of(state[0]), self.vote_of(state[2])
@@ -184,7 +187,7 @@ class Observer:
         self.read_log(list(state[3]), answer)
         if self.term == 0 and self.node.first_start:
             self.check_first(role, term, state[2], vote, commit)
-        self.role, vote = self.hide_half_changes(role, term, vote)
+        self.role, vote = self.hide_half_changes(role, term, vote, vote in told)
         self.vote = self.vote_given(self.role, term, vote)
         self.term, self.commit = term, min(commit, len(self.log))
         answer.update(role=self.role, term=term, commit=self.commit)
