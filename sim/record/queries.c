@@ -335,6 +335,22 @@ uint64_t rec__term_of_vote(const struct sim_recorder *rec,
                : 0;
 }
 
+/* A message that cannot be read, of a node that has voted so in that term: a
+ * thread may send its answer when the node has gone on to a later one. */
+static bool may_be_late_vote(const struct sim_recorder *rec,
+                             const struct rec_message *sent, uint64_t term)
+{
+    bool is_opaque = sent != NULL && sent->message.kind == SIM_MESSAGE_OTHER;
+    for (uint32_t at = is_opaque ? sent->made : REC_NONE; at != REC_NONE;
+         at = rec__get(rec, at)->before) {
+        struct sim_hard_state had = rec__get(rec, at)->view.hard_state;
+        if (had.term <= term) {
+            return had.term == term && had.vote == sent->to;
+        }
+    }
+    return false;
+}
+
 struct sim_set rec__votes(const struct sim_recorder *rec, uint32_t record,
                           struct sim_set *stale)
 {
@@ -350,13 +366,32 @@ struct sim_set rec__votes(const struct sim_recorder *rec, uint32_t record,
         if (rec__view_before(rec, at).hard_state.term != term) {
             break;
         }
-        uint64_t voted_in = rec__term_of_vote(rec, sent);
+        uint64_t voted_in = may_be_late_vote(rec, sent, term)
+                                ? term
+                                : rec__term_of_vote(rec, sent);
         if (voted_in > 0) {
             sim_set_add(voted_in == term ? &votes : stale, sent->from);
         }
     }
     *stale = sim_set_without(stale, &votes);
     return votes;
+}
+
+/* Up to that record. A thread may send its answer when the node has gone on to
+ * a later term. */
+static bool had_in_term(const struct sim_recorder *rec, uint32_t record,
+                        uint64_t term, sim_tip entry)
+{
+    for (uint32_t at = record; at != REC_NONE; at = rec__get(rec, at)->before) {
+        const struct rec_record *step = rec__get(rec, at);
+        if (step->view.hard_state.term < term) {
+            break;
+        }
+        if (sim_log_tree_contains(rec->tree, step->tip, entry)) {
+            return true;
+        }
+    }
+    return false;
 }
 
 /* Of an answer that does not say how far the log matches, the disk tells. A
@@ -366,9 +401,7 @@ static bool acknowledges(const struct sim_recorder *rec,
                          sim_tip entry)
 {
     if (sent != NULL && sent->message.kind == SIM_MESSAGE_OTHER) {
-        const struct rec_record *made = rec__get(rec, sent->made);
-        return made->view.hard_state.term == term &&
-               sim_log_tree_contains(rec->tree, made->tip, entry);
+        return had_in_term(rec, sent->made, term, entry);
     }
     if (sent == NULL || sent->message.term != term ||
         !rec__is_acknowledgement(&sent->message)) {
