@@ -144,8 +144,17 @@ func (l *lab) add(sources []*source) error {
 
 const labrpcText = "package labrpc\n\nimport \"raftsim/lab\"\n\ntype ClientEnd = lab.ClientEnd\n"
 
+// replaceLabrpc keeps of the real one only constants that the solution uses.
 func (l *lab) replaceLabrpc(sources []*source) []*source {
-	keepOnly(sources, nil)
+	var wanted []string
+	for _, s := range l.raft {
+		for _, name := range s.takesOf("labrpc") {
+			if name != "ClientEnd" {
+				wanted = append(wanted, name)
+			}
+		}
+	}
+	keepOnly(sources, wanted)
 	l.files[filepath.Join(l.labrpc, "raftsim.go")] = []byte(labrpcText)
 	return sources
 }

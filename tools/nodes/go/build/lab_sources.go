@@ -209,11 +209,19 @@ func isAnnotation(name string) bool {
 }
 
 // isTester reports whether a file of the solution's package is the tester's: it
-// uses more of labrpc or of the tester's package than a Raft has a need for.
-func (s *source) isTester() bool {
+// uses more of labrpc or of the tester's package than a Raft has a need for, or a
+// type of such a file.
+func (s *source) isTester(testers []*source) bool {
 	for _, name := range append(s.takesOf("labrpc"), s.takesOf(testerFolder)...) {
 		if name != "ClientEnd" && !strings.HasSuffix(name, "Persister") && !isAnnotation(name) {
-			return !s.declaresMake()
+			return true
+		}
+	}
+	for _, name := range s.Unresolved {
+		for _, tester := range testers {
+			if found := tester.Scope.Lookup(name.Name); found != nil && found.Kind == ast.Typ {
+				return true
+			}
 		}
 	}
 	return false
@@ -223,10 +231,15 @@ func (s *source) isTester() bool {
 func dropTester(sources []*source) {
 	var testers []*source
 	var wanted []string
+	for range sources {
+		for _, s := range sources {
+			if !s.cut && !s.declaresMake() && s.isTester(testers) {
+				s.cut, testers = true, append(testers, s)
+			}
+		}
+	}
 	for _, s := range sources {
-		if s.isTester() {
-			testers = append(testers, s)
-		} else {
+		if !s.cut {
 			wanted = append(wanted, s.mentions(s.File)...)
 		}
 	}

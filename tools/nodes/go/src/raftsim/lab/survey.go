@@ -32,6 +32,7 @@ type survey struct {
 
 	seesLog            bool            // logOf is right
 	campaigns          map[string]bool // shapes of calls before the first leader
+	sent               map[string]bool
 	past               map[string]*exchange
 	installed, refused bool // by CondInstallSnapshot
 }
@@ -348,7 +349,7 @@ func runSurvey(create interface{}, fields []string) {
 			given: map[*meaning]string{}, evidence: map[subject]*samples{},
 			kinds: map[string]string{}, entries: map[string]*place{}, lengths: map[string]int{},
 		},
-		campaigns: map[string]bool{}, past: map[string]*exchange{},
+		campaigns: map[string]bool{}, sent: map[string]bool{}, past: map[string]*exchange{},
 	}
 	err := s.give(fields)
 	if err == nil {

@@ -1,6 +1,7 @@
 package lab
 
 import (
+	"fmt"
 	"reflect"
 	"time"
 )
@@ -19,13 +20,19 @@ type exchange struct {
 // call is the survey's network, on which only servers that are cut off lose anything.
 func (s *survey) call(from, to *member, name string, args, reply interface{}) bool {
 	x := &exchange{from: from, to: to, method: name, body: encode(args)}
-	if from.asked.IsZero() {
-		from.asked = time.Now()
-	}
 	sent := reflect.New(reflect.TypeOf(args)) // the sender may use args again
 	decode(x.body, sent.Interface())
-	if s.refresh(from) {
-		s.studyRequest(x, sent)
+	shape := shapeOf(name, sent)
+	if s.leader == nil && s.refresh(from) && s.all(func(m *member) bool { return !m.leads })() {
+		s.campaigns[shape] = true
+	}
+	if from.asked.IsZero() && (s.leader == nil || s.campaigns[shape]) {
+		from.asked = time.Now()
+	}
+	// A request that is sent again tells nothing of its sender's present state.
+	if key := fmt.Sprint(from.id, to.id, string(x.body)); !s.sent[key] && s.refresh(from) {
+		s.sent[key] = true
+		s.studyRequest(x, shape, sent)
 	}
 	if time.Sleep(time.Millisecond); from.cut || to.cut {
 		time.Sleep(50 * time.Millisecond)
@@ -38,18 +45,15 @@ func (s *survey) call(from, to *member, name string, args, reply interface{}) bo
 	return true
 }
 
-func (s *survey) studyRequest(x *exchange, args reflect.Value) {
-	shape, log, carried := shapeOf(x.method, args), s.logOf(x.from.raft), holdings(args)
-	if s.leader == nil && s.all(func(m *member) bool { return !m.leads })() {
-		s.campaigns[shape] = true
-	}
+func (s *survey) studyRequest(x *exchange, shape string, args reflect.Value) {
+	log, carried := s.logOf(x.from.raft), holdings(args)
 	_, hasSnapshot := markIn(x.body)
 	switch {
 	case hasSnapshot && carried == nil && s.kinds[x.method] != "append":
 		x.kind = "install"
 	case !s.seesLog || s.Trials[shape]:
 		return
-	case s.campaigns[shape]:
+	case s.campaigns[shape] && !x.from.leads:
 		x.kind, x.index, x.logTerm = "vote", log.last, log.entry(log.last).Term
 		s.sample(lastIndex, x.method, args, x.index)
 		s.sample(lastTerm, x.method, args, x.logTerm)
