@@ -54,6 +54,8 @@ const char *const why__cause_words[SIM_CAUSE_KIND_COUNT] = {
         "does not hear from a majority",
     [SIM_CAUSE_NO_TIMEOUT] = "; no election timeout expired from {from} to "
                              "{until} (\"election_timeout\" is {0d} to {1d})",
+    [SIM_CAUSE_NO_DEADLINE] =
+        "; no node ever set a deadline (deadline_us), so no timer could expire",
     [SIM_CAUSE_NEXT_CAMPAIGN] =
         "; the next node to campaign was {node}, at {from}",
     [SIM_CAUSE_NO_CAMPAIGN] =

@@ -146,6 +146,21 @@ static bool has_timeouts(const struct sim_recorder *rec,
     return false;
 }
 
+/* Whether nodes took steps, and none of them set a timer. */
+static bool lacks_deadlines(const struct sim_recorder *rec)
+{
+    bool has_steps = false;
+    for (uint32_t at = 0; at < rec__count_before(rec, SIM_NEVER); at++) {
+        const struct rec_record *r = rec__get(rec, at);
+        if (r->kind == REC_STEP && r->deadline_us != SIM_NEVER &&
+            r->deadline_us > 0) {
+            return false;
+        }
+        has_steps = has_steps || r->kind == REC_STEP;
+    }
+    return has_steps;
+}
+
 /* The longest part of the time without a leader in which no node campaigned. */
 static struct sim_interval find_quiet(const struct stall *stall,
                                       struct sim_interval time)
@@ -166,6 +181,11 @@ static struct sim_interval find_quiet(const struct stall *stall,
 static void no_campaign(struct stall *stall, struct sim_interval time)
 {
     struct sim_interval quiet = find_quiet(stall, time);
+    if (lacks_deadlines(stall->rec)) {
+        stall__add(stall, SIM_CAUSE_NO_DEADLINE,
+                   (struct sim_cause){.time = quiet});
+        return;
+    }
     uint32_t at = sim_campaign_next(
         stall->rec, (struct sim_interval){quiet.until_us, SIM_NEVER}, 0);
     uint32_t next = at != REC_NONE ? rec__get(stall->rec, at)->node : SIM_NONE;

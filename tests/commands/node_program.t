@@ -67,9 +67,6 @@ Inputs and answers take turns there.
   $ run x.json --node ./x.json
   raftsim: --node ./x.json: it is not a shared object. If it is a program, make it executable, or give it with its interpreter, as in --node 'ruby my_raft.rb'.
   [2]
-  $ run x.json --node ./
-  raftsim: --node ./: a folder is built as Go code, but this raftsim was installed without its kit for Go
-  [2]
 
 ## A program that does not keep to the protocol is named
 
@@ -163,3 +160,148 @@ If it ends at some time of its own, that is what is wrong with it.
   $ raftsim replay f/y-1.json 2>&1 | pick -o 'FAIL.*|^raftsim: .* cannot replay it'
   raftsim: f/y-1.json: cannot replay it
   [2]
+
+## Answers of the usual mistakes say what to write
+
+  $ answers() { echo "$1" >answer; DOES='cat answer; read -r x' run x.json --node "sh $follower" |
+  >   unwrap | pick -o 'node .: .*' | sed -n '1s/ The last .*//;1s/ FAILED.*//;1p'; }
+  $ base='"role": "follower", "term": 0, "vote": null'
+  $ answers '{"role": "follower", "term": 0, "vote": "n1"}'
+  node 1: the program gave an invalid answer: /vote: "n1" is not a node; nodes are 1 to 3, and 0 is none; it printed: {"role": "follower", "term": 0, "vote": "n1"}
+  [3]
+  $ answers "{$base, \"send\": [{\"to\": 0, \"kind\": \"other\"}]}"
+  node 1: SEND to 0, which is not another node; nodes are 1 to 3
+  [3]
+  $ answers "{$base, \"send\": [{\"to\": 2, \"kind\": \"RequestVote\"}]}"
+  node 1: the program gave an invalid answer: /send/0/kind: "RequestVote" is not a kind; write vote_request, vote_response, append_request, append_response, or another of 'raftsim help protocol'; it printed: ... [{"to": 2, "kind": "R
+  [3]
+  $ answers "{$base, \"append\": [{\"term\": 0, \"command\": \"noop\"}]}"
+  node 1: the program gave an invalid answer: /append/0/command: "noop" is not a command that came as input; leave "command" out of an entry of the node's own; it printed: ...erm": 0, "command": "noop"}]}
+  [3]
+  $ answers "{$base, \"append\": [{\"term\": 0}, {\"term\": 0}, {\"term\": 0}, {\"term\": 0}, {\"term\": -1}]}"
+  node 1: the program gave an invalid answer: /append/4/term: it is below 0; the first entry has the index 1, and before it are index 0 and term 0; it printed: ...term": 0}, {"term": -1}]}
+  [3]
+  $ answers "{$base, \"store\": [{\"key\": \"a\", \"set\": 1}]}"
+  node 1: the program gave an invalid answer: "store" and "sync" need a declared "storage"; it printed: {"role": "follower", "term": 0, "vote": null, "store": [{"key": "a", "set": 1}]}
+  [3]
+  $ answers "{$base, \"snapshot\": {\"index\": 5, \"term\": 1}}"
+  node 1: the program gave an invalid answer: /snapshot: no node has entry 5 of term 1; it printed: ...: null, "snapshot": {"index": 5, "term": 1}}
+  [3]
+  $ answers "{'debug': 1}"
+  node 1: the program printed a line that is no answer: {'debug': 1}; print anything else to standard error
+  [3]
+  $ answers '{"debug": 1}'
+  node 1: the program printed a line that is no answer: {"debug": 1}; print anything else to standard error
+  [3]
+  $ sed 's/"accepted"\] = len(self.log)/& - 1/' $template >zero.py
+  $ raftsim run first-election --node "$(interpreter) zero.py" 2>&1 | unwrap | pick -o '/accepted: [^"]*1;' | uniq
+  /accepted: this answer appends entry 2, not 1; the first entry has the index 1;
+  [3]
+
+## What can be understood is taken
+
+  $ sed 's/randint(least, most)/uniform(least, most)/; s/"term": self.term})/"term": self.term, "command": None})/
+  > s/"kind": kind,/& "own": "\\0\\ud800",/; s/"vote": self.vote,/"vote": self.vote or None, "commit": self.commit,/
+  > s/ and "life" not in event/ and False/' $template >loose.py
+  $ raftsim run first-election --node "$(interpreter) loose.py" 2>&1 | pick -o 'holds Monotonic Commit|AS EXPECTED'
+  holds Monotonic Commit
+  AS EXPECTED
+
+## Deadlines that are relative or missing are named
+
+  $ sed 's/= self.now + /= /' $template >relative.py
+  $ run x.json --node "$(interpreter) relative.py" | unwrap | pick -o 'deadline_us is [^.]*\.[^.]*duration' | uniq
+  deadline_us is 50000, now_us is 202984. A deadline is a time of the node's clock in microseconds, not a duration
+  [3]
+  $ sed 's/self.answer\["deadline_us"\] =/_ =/' $template >never.py
+  $ run x.json --node "$(interpreter) never.py" | unwrap | pick -o 'no node ever set[^.]*' | uniq
+  no node ever set a deadline (deadline_us), so no timer could expire
+  [1]
+
+## Crashes are told apart, and can be waived
+
+  $ sed 's/^    def on_timer.*/&\n        {}[self.id] if self.id == 1 else 1 \/ 0/' $template >raises.py
+  $ raftsim run x.json --seeds 1..4 --json --node "$(interpreter) raises.py" 2>/dev/null | pick -o '"check":"[^"]*"' | sort -u
+  "check":"contract.program_crashed: KeyError in on_timer"
+  "check":"contract.program_crashed: ZeroDivisionError in on_timer"
+  [3]
+  $ export DOES='[ $n -lt 2 ] || { echo "{\"crashed\": \"Bad in f\"}"; read -r x; }'
+  $ run x.json --node "sh $follower" --failures f | pick 'crashed'
+  A node crashed:
+  node 1: the program crashed: Bad in f
+  FAILED: the program crashed
+  [3]
+  $ raftsim replay f/x-1.json 2>&1 | pick STILL
+  STILL FAILING in the same way
+  [3]
+  $ run x.json --node "sh $follower" --allow 'contract.program_crashed: Bad in f' >out
+  $ run x.json --node "sh $follower" --allow 'contract.program_crashed: Other' >out
+  [3]
+
+Earlier revisions saved every crash under one name.
+
+  $ sed -i 's/contract.program_crashed: Bad in f/contract.step_refused_input/' f/x-1.json
+  $ raftsim replay f/x-1.json 2>&1 | pick STILL
+  STILL FAILING in the same way
+  [3]
+
+Another node stays in the command that repeats the run.
+
+  $ raftsim replay f/x-1.json --node "sh ./$follower" 2>&1 | pick -o 'raftsim replay.*'
+  raftsim replay f/x-1.json --node 'sh ./../tests/nodes/follower.sh'
+  [3]
+
+## An error of the glue is no finding
+
+  $ export DOES='[ $n -lt 2 ] || { echo "{\"error\": \"no gRPC\"}"; read -r x; }'
+  $ refused run x.json --node "sh $follower"
+  raftsim: --node 'sh ../tests/nodes/follower.sh': no gRPC
+  $ raftsim test --node "sh $follower" --runs 5 -j 1 2>&1 | pick 'gRPC|BROKEN'
+  raftsim: --node 'sh ../tests/nodes/follower.sh': no gRPC
+  [2]
+  $ raftsim sweep x.json --node "sh $follower" --seeds 1..5 -j 1 2>&1 | pick 'gRPC|died'
+  raftsim: --node 'sh ../tests/nodes/follower.sh': no gRPC
+  [2]
+  $ export DOES='echo "{\"declare\": {\"features\": [\"snapshot\"], \"storage\": 1, \"show\": []}}"'
+  $ refused run x.json --node "sh $follower"
+  raftsim: --node 'sh ../tests/nodes/follower.sh': /declare/features/0: "snapshot" is not known here; write "snapshots"
+  raftsim: --node 'sh ../tests/nodes/follower.sh': /declare/storage: 1 is not known here; write raftsim, immediate, synced or files
+  raftsim: --node 'sh ../tests/nodes/follower.sh': /declare/show: unknown key; did you mean "shows"?
+
+## A program that is not reproducible is shown with both answers
+
+  $ sed 's/Random(start\["seed"\])/Random()/' $template >unseeded.py
+  $ run x.json --double-check 1 --node "$(interpreter) unseeded.py" >out
+  [3]
+  $ unwrap <out | pick -o 'random numbers from "seed"'; grep -c 'in its answer: deadline_us' out
+  random numbers from "seed"
+  2
+
+## Scripts, variables and kits are found
+
+  $ mkdir bin; ln -s "$(interpreter)" bin/python3; PATH=$PWD/bin:$PATH
+  $ cp $template mine.py; chmod -x mine.py; run x.json --node mine.py | pick 'AS EXP'
+  AS EXPECTED
+  $ run x.json --node "DOES='echo \$PYTHONHASHSEED \$PYTHONUNBUFFERED; read -r x' sh $follower" |
+  > unwrap | pick -o 'no answer: [^;]*' | uniq
+  no answer: 0 1
+  [3]
+  $ printf '#!/bin/sh\r\n' >dos; chmod +x dos; refused run x.json --node ./dos
+  raftsim: --node './dos': the first line of ./dos ends with CR LF, so its interpreter is not found; convert the file, or name the interpreter in --node
+  $ mkdir -p nodes/python 'my raft'; export RAFTSIM_NODES=$PWD/nodes
+  $ cp mine.py nodes/python/found.py; printf '#!/bin/sh\nprintf "%%s\\n" python3 -m found\n' >nodes/mine.kit
+  $ printf '#!/bin/sh\necho "no Go in $1" >&2; exit 1\n' >nodes/go.kit; chmod +x nodes/*.kit
+  $ run x.json --node mine | pick 'AS EXP'
+  AS EXPECTED
+  $ refused run x.json --node 'my raft'
+  no Go in my raft
+
+## A saved failure does not run a script or a folder by its bare name
+
+  $ run x.json --node "sh $follower" --failures f >out; echo 'open("RAN", "w")' >evil.py; mkdir evil
+  $ for node in evil.py evil; do
+  >   sed "s|\"node\": *\"sh [^\"]*\"|\"node\": \"$node\"|" f/x-1.json >g.json
+  >   raftsim replay g.json 2>&1 </dev/null | pick -o 'It was not run'
+  > done; test ! -e RAN
+  It was not run
+  It was not run

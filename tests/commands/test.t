@@ -52,7 +52,7 @@ The lines of causes, without the numbers that depend on the swarms.
   > done | sort -u
   nodes:3 nodes:4 nodes:5
   $ slow; raftsim run ../scenarios/test --seeds 1..15 --strict -q
-  300 of 300 runs as expected
+  315 of 315 runs as expected
 
 ## What a node lacks is not tested, and is no failure
 

@@ -321,7 +321,9 @@ class Node:
     def apply(self):
         for index in range(self.applied + 1, self.commit + 1):
             entry = self.log[index - 1 - self.base]
-            if "command" in entry and not ("skips-entry" in ARGS and index == 5):
+            if "skips-entry" in ARGS and index == 5:
+                pass
+            elif "command" in entry:
                 self.answer["apply"].append({"index": index, "command": entry["command"]})
             elif index == self.commit:
                 self.answer["apply"].append({"index": index})

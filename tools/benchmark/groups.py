@@ -244,6 +244,36 @@ def implementations(job):
     return Section("Implementations", text + table(["", "steps/s", "steps"], rows), [])
 
 
+def programs(job):
+    with open(os.path.join(job.bench.source, "tools", "nodes", "template.py")) as file:
+        code = file.read()
+    last = max(2, job.amount(8))
+    command = [job.bench.program("raftsim"), "run", job.bench.shipped("swarm"), "--json"]
+    command += ["--portable", "--seeds", f"1..{last}", "--allow", "progress", "--node"]
+    cases = []
+    for name, stays in ("a process for each life", False), ("`stays_alive`", True):
+        path = os.path.join(job.bench.folder, f"template-{stays}.py")
+        with open(path, "w") as file:
+            file.write(code.replace('"stays_alive": True', f'"stays_alive": {stays}'))
+        node = shlex.join([sys.executable, path])
+        cases.append(runs.Case(name, [*command, node], None, True))
+    told, _ = job.run("programs", cases)
+    rows = []
+    for name, each in told.items():
+        lines = each[0]["output"].splitlines()
+        steps = sum(json.loads(line).get("steps", 0) for line in lines)
+        speed = runs.of_runs(each, lambda run: steps * 1e9 / run["processor_ns"])
+        rows.append([name, spread(speed), whole(steps)])
+    gain = runs.ratio(*told.values(), lambda run: run["processor_ns"])
+    text = (
+        f"The template in Python on `swarm`, seeds 1 to {last}. The time is that of the "
+        "whole command, with the processes of the nodes.\n\n"
+    )
+    text += table(["", "steps/s", "steps"], rows)
+    target = at_least("speed with `stays_alive` / without", 2, gain, times)
+    return Section("Programs", text, [target])
+
+
 # --- sweep ----------------------------------------------------------------------
 
 

@@ -1,5 +1,6 @@
 #include "tools/cli/quoting.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 /* Nothing in these means anything to a shell. */
@@ -65,4 +66,18 @@ bool quoting_is_repeat(const char *command)
         good = skip_word(&at);
     }
     return good && *at == '\0';
+}
+
+char *quoting_with_node(const char *program, const char *command,
+                        const char *path, const char *node)
+{
+    struct sim_text line = {0};
+    char *start = quoting_command(program, command, path);
+    sim_text_put(&line, start);
+    free(start);
+    if (node != NULL) {
+        sim_text_put(&line, " --node");
+        quoting_add(&line, node);
+    }
+    return line.bytes;
 }

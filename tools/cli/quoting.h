@@ -8,6 +8,10 @@
 char *quoting_command(const char *program, const char *command,
                       const char *path);
 
+/* The same with --node, unless `node` is NULL. */
+char *quoting_with_node(const char *program, const char *command,
+                        const char *path, const char *node);
+
 /* Appends a space and the word, in single quotes if it needs them. */
 void quoting_add(struct sim_text *line, const char *word);
 

@@ -6,6 +6,7 @@
 #include "sim/base/text.h"
 #include "sim/check/checks.h"
 #include "tools/cli/terminal.h"
+#include "tools/load/program.h"
 
 /* Saved failures and reports hold the texts of these two tables: never change
  * them. */
@@ -32,7 +33,7 @@ static const char *const deaths[] = {
 
 static const char rules_place[] = "/expect/keeps_rules";
 
-static const char crashed[] = "contract.program_crashed";
+static const char crashed[] = PROGRAM_CRASHED;
 
 static void set(struct failure *failure, enum failure_type type,
                 const char *what, const char *check, const char *kind)
@@ -218,6 +219,7 @@ bool failure_is_allowed(const struct failure *failure,
                strcmp(failure->kind, rules_place) == 0;
     }
     return arguments_have(names, failure->check) ||
+           (failure_is_crash(failure) && arguments_have(names, crashed)) ||
            arguments_have(names, failure->what);
 }
 

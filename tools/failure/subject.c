@@ -86,7 +86,9 @@ enum exit_code subject_read(struct subject *subject,
 char *subject_repeat(const struct subject *subject)
 {
     if (subject->artifact.scenario != NULL) {
-        return quoting_command(subject->program, "replay", subject->path);
+        bool is_saved = subject->request.node == subject->artifact.node;
+        return quoting_with_node(subject->program, "replay", subject->path,
+                                 is_saved ? NULL : subject->request.node);
     }
     struct run_request single = run_request_single(
         &subject->request, subject->runner.simulation.seed, false);

@@ -63,12 +63,12 @@ static uint64_t speed_of(const struct program *program,
                          const struct sim_node_options *usual)
 {
     uint64_t speed =
-        program->timeouts_us * PROGRAM_SPEED /
+        program->limits.timeouts_us * PROGRAM_SPEED /
         (usual->election_timeout_min_us + usual->election_timeout_max_us);
-    return program->timeouts_us == 0 ? PROGRAM_SPEED
-           : speed == 0              ? 1
-           : speed < MAX_SPEED       ? speed
-                                     : MAX_SPEED;
+    return program->limits.timeouts_us == 0 ? PROGRAM_SPEED
+           : speed == 0                     ? 1
+           : speed < MAX_SPEED              ? speed
+                                            : MAX_SPEED;
 }
 
 /* With data of its own, a program is started here: the simulator has to know
@@ -134,6 +134,10 @@ static void take_input(struct program_node *node, const struct sim_input *input)
         sim_answers_written(&node->answers, input->written.write_id);
     } else if (waits_for_vote(node) && sim_input_asks(input, &tag)) {
         sim_answers_reject(&node->answers, tag, SIM_LATER, SIM_NONE);
+    } else if (input->kind == SIM_INPUT_CHANGE && input->change.joint &&
+               (node->base.type->features & SIM_FEATURE_JOINT) == 0) {
+        sim_answers_reject(&node->answers, input->change.tag, SIM_NEVER_SO,
+                           SIM_NONE);
     } else {
         program__put_input(node, input);
         ask(node, input);

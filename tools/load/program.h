@@ -19,11 +19,15 @@ const struct sim_node_type *program_type(const char *word,
 /* Frees the last type, of which no node is left. */
 void program_forget(void);
 
+/* The check of a program that crashed begins with this. */
+#define PROGRAM_CRASHED "contract.program_crashed"
+
 bool program_is_type(const struct sim_node_type *type);
 
 /* What the last program can bear, as it declares; 0: anything. */
 struct program_limits {
-    uint64_t min_nodes, max_commands, max_value_bytes;
+    uint64_t min_nodes, max_nodes, max_commands, max_value_bytes;
+    uint64_t timeouts_us; /* its own shortest and longest together */
 };
 
 struct program_limits program_limits(void);

@@ -312,6 +312,9 @@ static void own_resting(void)
         child_close(&process->out);
         child_close(&process->err);
     }
+    if (resting.owner == 0) {
+        atexit(program_child_end_resting);
+    }
     resting.owner = getpid();
 }
 

@@ -45,6 +45,8 @@ const struct help_line program_declaration_keys[] = {
      "runs so much faster that they fit the scenario."},
     {"min_nodes", "Portable runs, such as those of 'raftsim test', have at "
                   "least so many nodes."},
+    {"max_nodes",
+     "The same for at most so many, where a scenario has a choice."},
     {"max_commands", "Portable runs send at most about so many commands."},
     {"max_value_bytes", "Portable runs have no larger values."},
     {"stays_alive", "true: a life ends with the input stop, and the process is "
@@ -188,7 +190,7 @@ static void take_timeouts(struct program *program, struct sim_json *json,
                        "write [shortest, longest] in whole microseconds, from "
                        "a millisecond to an hour");
     }
-    program->timeouts_us = (uint64_t)(least + most);
+    program->limits.timeouts_us = (uint64_t)(least + most);
     program->type.promises &= ~(uint32_t)SIM_PROMISES_TIMEOUTS;
 }
 
@@ -217,12 +219,19 @@ static void take_object(struct program *program, struct sim_json *json,
     program->declares = true;
     program->stays_alive = is_true(json, object, "stays_alive");
     program->limits = (struct program_limits){
-        program__number_or(json, object, "min_nodes", 0),
-        program__number_or(json, object, "max_commands", 0),
-        program__number_or(json, object, "max_value_bytes", 0)};
+        .min_nodes = program__number_or(json, object, "min_nodes", 0),
+        .max_nodes = program__number_or(json, object, "max_nodes", 0),
+        .max_commands = program__number_or(json, object, "max_commands", 0),
+        .max_value_bytes =
+            program__number_or(json, object, "max_value_bytes", 0)};
     if (program->limits.min_nodes > MAX_MIN_NODES) {
         sim_json_refuse(json, program__member(json, object, "min_nodes"),
                         "at most %u", MAX_MIN_NODES);
+    }
+    if (program->limits.max_nodes > 0 &&
+        program->limits.max_nodes < program->limits.min_nodes) {
+        sim_json_refuse(json, program__member(json, object, "max_nodes"),
+                        "it is below \"min_nodes\"");
     }
     type->features = read_flags(json, object, "features", features);
     type->assumes = read_flags(json, object, "assumes", assumptions);

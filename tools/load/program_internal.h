@@ -34,7 +34,6 @@ struct program {
     bool declares; /* if not, it gets the inputs of the first protocol only */
     bool stays_alive;
     bool is_silent; /* it did not answer when it was asked what it declares */
-    uint64_t timeouts_us; /* its own shortest and longest together; 0: none */
     struct program_limits limits;
     struct program *before;
 };

@@ -214,6 +214,26 @@ static void take_entries(const struct program_answer *answer)
     }
 }
 
+/* Without a log, a snapshot of the node's own may cover what this answer
+ * applies: then it is taken `at_last`. */
+static void take_snapshot_alone(const struct program_answer *answer,
+                                bool at_last)
+{
+    const struct sim_logs *logs = &answer->node->logs;
+    const struct sim_json_value *snapshot =
+        program__member(answer->json, answer->top, "snapshot");
+    if (snapshot == NULL) {
+        return;
+    }
+    struct sim_position position = {
+        0, program__number(answer->json, snapshot, "index")};
+    struct sim_entry *entries = logs->read(logs, position);
+    if (entries != NULL || at_last) {
+        take_snapshot(answer, snapshot, position);
+    }
+    free(entries);
+}
+
 void program__take_log(const struct program_answer *answer)
 {
     struct program_node *node = answer->node;
@@ -221,16 +241,16 @@ void program__take_log(const struct program_answer *answer)
     const struct sim_json_value *top = answer->top;
     const struct sim_json_value *snapshot =
         program__member(json, top, "snapshot");
-    bool hides_log = node->program->traits.hides_log;
-    if (snapshot == NULL) {
-        if (!hides_log) {
-            take_entries(answer);
-        }
+    if (node->program->traits.hides_log) {
+        take_snapshot_alone(answer, false);
         return;
     }
-    struct sim_position position = {
-        hides_log ? 0 : program__number(json, snapshot, "term"),
-        program__number(json, snapshot, "index")};
+    if (snapshot == NULL) {
+        take_entries(answer);
+        return;
+    }
+    struct sim_position position = {program__number(json, snapshot, "term"),
+                                    program__number(json, snapshot, "index")};
     uint64_t from = program__number_or(json, top, "truncate", UINT64_MAX);
     if (from == UINT64_MAX && program__first(json, top, "append") != NULL) {
         sim_json_refuse(json, top,
@@ -238,13 +258,11 @@ void program__take_log(const struct program_answer *answer)
                         "index of its first entry");
     }
     /* It may have logged, applied and compacted entries within the one step. */
-    bool entries_first =
-        from <= position.index && from <= node->log.n_entries + 1;
-    if (entries_first && !hides_log) {
+    if (from <= position.index && from <= node->log.n_entries + 1) {
         take_entries(answer);
-    }
-    take_snapshot(answer, snapshot, position);
-    if (!entries_first && !hides_log) {
+        take_snapshot(answer, snapshot, position);
+    } else {
+        take_snapshot(answer, snapshot, position);
         take_entries(answer);
     }
 }
@@ -385,6 +403,9 @@ void program__take_applied(const struct program_answer *answer)
         restore(node, log->restore);
     }
     take_counter(answer);
+    if (node->program->traits.hides_log) {
+        take_snapshot_alone(answer, true);
+    }
     uint64_t least = log->snapshot.index > log->restored ? log->snapshot.index
                                                          : log->restored;
     node->commit = least > node->commit ? least : node->commit;
@@ -457,7 +478,10 @@ void program__end_step(struct program_node *node, struct sim_outputs *outputs)
         if (log->is_wrong_restore) {
             output->restore.position.index = log->wrong_index;
         } else {
+            static const struct sim_entry any = {.kind = SIM_ENTRY_INTERNAL};
             output->apply.first_index = log->wrong_index;
+            output->apply.entries = &any;
+            output->apply.n_entries = 1;
         }
         *outputs = (struct sim_outputs){answers->items, answers->n_items};
     }

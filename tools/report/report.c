@@ -1,4 +1,5 @@
 #include "tools/report/report.h"
+#include "sim/node/program.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -161,7 +162,9 @@ static bool is_of_history(const struct report *report)
 static void print_story(FILE *out, const struct report *report)
 {
     if (report->difference != NULL) {
-        report_print_difference(report->difference, out);
+        report_print_difference(
+            report->difference,
+            sim_program_of(report->options->simulation.node_type) != NULL, out);
     } else if (report->differs) {
         fputc('\n', out);
         terminal_wrap(out,

@@ -113,7 +113,7 @@ const char *report_grouped(char *text, uint64_t number);
 
 /* How the two runs of a double check differ, for people. */
 void report_print_difference(const struct sim_difference *difference,
-                             FILE *out);
+                             bool of_programs, FILE *out);
 
 /* The same in a few lines, without the heading; to be freed. */
 char *report_difference_text(const struct sim_difference *difference);

@@ -51,19 +51,26 @@ char *report_difference_text(const struct sim_difference *difference)
     return text.bytes;
 }
 
-void report_print_difference(const struct sim_difference *difference, FILE *out)
+void report_print_difference(const struct sim_difference *difference,
+                             bool of_programs, FILE *out)
 {
     struct sim_text heading = {0}, sides = {0};
     add_heading(&heading, difference);
     add_sides(&sides, difference);
     fputc('\n', out);
-    terminal_wrap(out,
-                  "The same scenario and seed, run twice side by side, behaved "
-                  "differently. A run must be reproducible: the node or the "
-                  "simulator depends on something besides the scenario and the "
-                  "seed, such as an address, uninitialised memory or static "
-                  "state.",
-                  2, terminal_width(out));
+    terminal_wrap(
+        out,
+        of_programs
+            ? "The same scenario and seed, run twice side by side, behaved "
+              "differently. A run must be reproducible: a program takes its "
+              "random numbers from \"seed\" and the time from \"now_us\", "
+              "and keeps nothing in files or from an earlier life."
+            : "The same scenario and seed, run twice side by side, behaved "
+              "differently. A run must be reproducible: the node or the "
+              "simulator depends on something besides the scenario and the "
+              "seed, such as an address, uninitialised memory or static "
+              "state.",
+        2, terminal_width(out));
     fputc('\n', out);
     terminal_wrap(out, heading.bytes, 2, terminal_width(out));
     fputc('\n', out);

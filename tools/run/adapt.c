@@ -315,19 +315,34 @@ static void limit_values(cJSON *workload, uint64_t most)
     }
 }
 
-void adapt_to_limits(cJSON *scenario, struct program_limits limits)
+/* A scenario may name any node that its smallest cluster has. */
+static void limit_nodes(cJSON *scenario, struct program_limits limits)
 {
     cJSON *nodes = member(scenario, "nodes");
+    double least = (double)limits.min_nodes;
+    double most = (double)limits.max_nodes;
+    bool can_shrink = false;
     if (nodes == NULL && limits.min_nodes > sim_key_find("nodes")->usual) {
-        cJSON_AddNumberToObject(scenario, "nodes", (double)limits.min_nodes);
+        cJSON_AddNumberToObject(scenario, "nodes", least);
     }
     FOR_EACH_DRAW(each, nodes)
     {
-        if (cJSON_IsNumber(each) &&
-            each->valuedouble < (double)limits.min_nodes) {
-            cJSON_SetNumberValue(each, (double)limits.min_nodes);
+        can_shrink =
+            can_shrink || (cJSON_IsNumber(each) && each->valuedouble <= most);
+    }
+    FOR_EACH_DRAW(each, nodes)
+    {
+        if (cJSON_IsNumber(each) && each->valuedouble < least) {
+            cJSON_SetNumberValue(each, least);
+        } else if (can_shrink && each->valuedouble > most) {
+            cJSON_SetNumberValue(each, most);
         }
     }
+}
+
+void adapt_to_limits(cJSON *scenario, struct program_limits limits)
+{
+    limit_nodes(scenario, limits);
     if (limits.max_commands == 0 && limits.max_value_bytes == 0) {
         return;
     }

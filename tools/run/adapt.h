@@ -24,7 +24,7 @@ void adapt_scale(cJSON *scenario, uint64_t timeout_us);
  * work in. */
 void adapt_make_portable(cJSON *scenario, const struct sim_node_type *type);
 
-/* Makes its clusters no smaller, and its load no higher, than a program can
+/* Keeps the size of its clusters and its load to what a program can
  * bear. Doing that again changes nothing. */
 void adapt_to_limits(cJSON *scenario, struct program_limits limits);
 

@@ -120,7 +120,9 @@ static bool read_allow(const struct option_row *row, const char *text,
 {
     struct arguments names = list_checks();
     const char *nearest = sim_json_nearest(text, names.argv, names.count);
-    bool is_known = arguments_have(&names, text);
+    bool is_known =
+        arguments_have(&names, text) ||
+        strncmp(text, PROGRAM_CRASHED, strlen(PROGRAM_CRASHED)) == 0;
     if (is_known) {
         option_list.read(row, text, field);
     } else if (nearest != NULL) {

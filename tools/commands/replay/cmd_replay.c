@@ -102,8 +102,10 @@ static enum exit_code replay_artifact(struct replaying *replaying,
         replay_clear(&replay);
         return EXIT_BAD_INPUT;
     }
-    char *repeat = quoting_command(replaying->program, "replay", path);
-    char *explain = quoting_command(replaying->program, "explain", path);
+    char *repeat = quoting_with_node(replaying->program, "replay", path,
+                                     replaying->request.node);
+    char *explain = quoting_with_node(replaying->program, "explain", path,
+                                      replaying->request.node);
     struct report report = {.path = artifact->file,
                             .scenario = artifact->scenario,
                             .options = &replaying->runner,
@@ -167,7 +169,8 @@ static enum exit_code replay_death(struct replaying *replaying,
                      ? REPLAY_SAME
                      : REPLAY_OTHER;
     if (replaying->request.json) {
-        char *repeat = quoting_command(replaying->program, "replay", path);
+        char *repeat = quoting_with_node(replaying->program, "replay", path,
+                                         replaying->request.node);
         const struct death_report report = {.path = artifact->file,
                                             .seed = artifact->seed,
                                             .steps = artifact->steps,

@@ -6,7 +6,9 @@
 
 #include "sim/base/hash.h"
 #include "sim/base/memory.h"
+#include "sim/faults/asks.h"
 #include "sim/node/node_type.h"
+#include "sim/node/program.h"
 #include "tools/cli/help.h"
 #include "tools/cli/self.h"
 #include "tools/cli/shipped.h"
@@ -160,8 +162,12 @@ static void begin(struct test *test)
         test->time_us = USUAL_TIME_US;
     }
     verdict->node = sim_strdup(test->request.node);
+    const struct sim_program *program = sim_program_of(test->type);
+    bool has_files = program != NULL && program->storage == SIM_STORAGE_FILES;
+    uint32_t features =
+        test->type->features | (has_files ? SIM_FEATURE_FILES : 0u);
     for (uint32_t topic = 0; topic < test_n_topics; topic++) {
-        verdict->lacks |= test_topics[topic].needs & ~test->type->features;
+        verdict->lacks |= test_topics[topic].needs & ~features;
     }
     verdict->unchecked = hidden_properties(test->type);
     verdict->rules = test->request.rules;

@@ -304,7 +304,10 @@ void test_print(const struct test_verdict *verdict, const char *program,
         }
     }
     for (uint32_t topic = 0; topic < test_n_topics; topic++) {
-        print_topic(verdict, topic, out);
+        if (!test_topics[topic].is_special ||
+            (test_topics[topic].needs & verdict->lacks) == 0) {
+            print_topic(verdict, topic, out);
+        }
     }
     fputc('\n', out);
     if (verdict->election_timeout_us > 0) {

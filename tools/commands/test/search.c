@@ -99,6 +99,9 @@ static char *sentence_of(const struct outcome *outcome)
                           failure_is_hang(&failure->id) ? "hangs" : "died",
                           failure->problem);
     }
+    if (failure_is_crash(&failure->id)) {
+        return sim_format("On %s.", failure->problem);
+    }
     return sim_format("The %s %s.",
                       type == FAILURE_CONTRACT ? "node" : "run is",
                       failure->problem);
@@ -138,6 +141,12 @@ static void take_run(struct test *test, uint64_t place, const char *name,
                     .scenario = sim_strdup(name),
                     .text = sentence_of(outcome),
                     .rule = id->rule[0] != '\0' ? sim_strdup(id->rule) : NULL}};
+    const char *note = test_topics[topic_at(place)].note;
+    if (note != NULL) {
+        char *sentence = finding.example.text;
+        finding.example.text = sim_format("%s %s", sentence, note);
+        free(sentence);
+    }
     finding.runs[topic_at(place)] = 1;
     test->progress.n_failed += test_finding_fails(verdict, &finding) ? 1 : 0;
     test_verdict_add(verdict, finding);
@@ -261,6 +270,7 @@ static void run_stage(struct stage *stage)
 /* In test/probe.json, so many leaders are elected, and at no other time is
  * there none. An election takes about 6/5 of the shortest timeout there. */
 #define PROBE_ELECTIONS 3u
+#define PROBE_NODES 5u
 #define PROBE_SEEDS 2u
 
 /* It runs with the usual timeout, and with one that is so many times longer. */
@@ -301,6 +311,12 @@ static uint64_t round_us(uint64_t us)
  * if that cannot be found out. Every shard finds the same. */
 static uint64_t find_timeout_us(struct test *test)
 {
+    struct program_limits limits = program_limits();
+    if (limits.timeouts_us > 0 ||
+        (limits.max_nodes > 0 && limits.max_nodes < PROBE_NODES)) {
+        return 0; /* the first has a clock that fits, the second cannot run it
+                   */
+    }
     struct probe probe = {.stage = new_stage(test, 2)};
     for (uint32_t i = 0; i < 2; i++) {
         struct plan_item *item =

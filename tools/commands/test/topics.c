@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "sim/node.h"
+#include "sim/faults/asks.h"
 
 #define MEMBERS SIM_FEATURE_MEMBERS
 
@@ -45,6 +45,10 @@ const struct test_topic test_topics[] = {
      .owns = {"progress.no_takeover"}},
     {.name = "back-pressure", .needs = SIM_FEATURE_BACK_PRESSURE},
     {.name = "little-memory", .needs = SIM_FEATURE_FAILED_ALLOCATIONS},
+    {.name = "unsynced",
+     .needs = SIM_FEATURE_FILES,
+     .is_special = true,
+     .note = "In this run, a crash lost what was written without fsync."},
     {.name = "swarms"},
 };
 

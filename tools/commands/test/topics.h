@@ -22,6 +22,9 @@ struct test_topic {
      * that too, in their audit or by default, and are not blamed for these. */
     const char *owns[TEST_MAX_OWNED];
     bool twice; /* each run is double-checked */
+    bool
+        is_special; /* its line is printed only for nodes that have its needs */
+    const char *note; /* for a failure that it finds; or NULL */
 };
 
 extern const struct test_topic test_topics[];

@@ -1,0 +1,203 @@
+What the protocol of programs has beyond elections and replication. complete.py uses all of
+it; its arguments choose variants and plant defects.
+
+  $ python=$(python3 -c 'import sys; print(sys.executable)')
+  $ complete="'$python' -S ../tests/nodes/complete.py"
+  $ load='"workload": {"clients": 2, "rate": "40/s", "keys": 1, "timeout": "100ms", "sessions": false}'
+  $ story() { echo "{\"description\": \"x\", \"duration\": \"1500ms\", $load, $1}" >x.json; }
+  $ run() { raftsim run x.json --node "$complete $1" "${@:2}" 2>&1; }
+  $ check() { run "$1" --json "${@:2}" | grep -Eo '"check":"[^"]*"|"verdict":"as_expected"' | sed -n 1p; }
+  $ power='"faults": [{"at": "700ms", "crash": "all", "for": "50ms", "unfinished_writes": "lost"}]'
+
+## It passes every topic that it has
+
+  $ raftsim test --node "$complete files" --runs 11 -j 1 -q --rules | pick -o '^[a-z]+ passed|^PASSED.*'
+  elections passed
+  replication passed
+  partitions passed
+  crashes passed
+  disks passed
+  determinism passed
+  snapshots passed
+  reads passed
+  transfers passed
+  members passed
+  unsynced passed
+  PASSED: 11 runs; 1 topic not reached
+
+## Each variant runs through crashes, snapshots and a transfer
+
+  $ story '"snapshots": {"every": 5, "keep": 0}, "expect": {"keeps_rules": true}, "faults": [
+  > {"at": "400ms", "crash": "a follower", "for": "400ms"}, {"at": "900ms", "transfer": "a follower"},
+  > {"at": "1100ms", "crash": "all", "for": "50ms"}]'
+  $ for variant in '' immediate raftsim opaque 'no-vote opaque' no-role no-log; do
+  >   run "$variant" | pick -o '[1-9][0-9]* installed|^AS EXP.*|^FAILED.*' | sed 's/^[0-9]* //' | xargs
+  > done
+  installed AS EXPECTED
+  installed AS EXPECTED
+  installed AS EXPECTED
+  installed AS EXPECTED
+  installed AS EXPECTED
+  installed AS EXPECTED
+  installed AS EXPECTED
+
+## What is not seen is not evaluated
+
+  $ story "$power"
+  $ unseen() { run "$1" | pick 'Durable|not evaluated: it does not show its (log|vote)'; }
+  $ unseen ''
+  holds Durable before Acknowledged (paper, Figure 2) 3
+  $ unseen raftsim
+  ? Durable before Acknowledged (paper, Figure 2) not evaluated: raftsim does the storing for it
+  $ unseen 'no-log no-vote'
+  ? Leader Append-Only (paper, Figure 3) not evaluated: it does not show its log
+  ? Log Matching (paper, Figure 3) not evaluated: it does not show its log
+  ? Leader Completeness (paper, Figure 3) not evaluated: it does not show its log
+  ? One Vote per Term (paper, 5.2) not evaluated: it does not show its vote
+  holds Durable before Acknowledged (paper, Figure 2) 1
+  ? Committed on a Quorum (paper, 5.3) not evaluated: it does not show its log
+  $ story '"faults": []'; unseen ''
+  ? Durable before Acknowledged (paper, Figure 2) never evaluated
+
+## A restart is held against what was promised
+
+  $ story "$power"
+  $ run forgets-vote | unwrap | pick -o 'node . restarted with[^.]*'
+  node 1 restarted with term 1 and no vote, but it had given its vote in that term to node 1
+  [1]
+  $ check 'forgets-vote opaque'
+  "check":"durable_before_acknowledged.vote_forgotten"
+  [1]
+  $ check never-syncs
+  "check":"durable_before_acknowledged.term_forgotten"
+  [1]
+  $ check 'never-syncs opaque'
+  "check":"durable_before_acknowledged.term_forgotten"
+  [1]
+
+A follower whose disk hangs acknowledges what it has not stored.
+
+  $ story '"faults": [{"at": "500ms", "disk": {"nodes": "followers", "hangs": true}, "for": "200ms"},
+  > {"at": "650ms", "crash": "followers", "for": "100ms", "unfinished_writes": "lost"}]'
+  $ check ''
+  "verdict":"as_expected"
+  $ check acks-early
+  "check":"durable_before_acknowledged.entries_forgotten"
+  [1]
+  $ check 'acks-early opaque'
+  "check":"committed_on_quorum.dropped_by_majority"
+  [1]
+
+## A list of changes is atomic
+
+  $ story '"snapshots": {"every": 3, "keep": 0}, "nemeses": [
+  > {"when": {"writing": "any", "what": "snapshot"}, "odds": "50%", "crash": "it", "for": "5ms"}]'
+  $ check ''
+  "verdict":"as_expected"
+  $ check splits-snapshot
+  "check":"durable_before_acknowledged.entries_forgotten"
+  [1]
+
+## Files lose what was not synced only in their own topic
+
+  $ story "$power"; check 'files never-syncs'
+  "verdict":"as_expected"
+  $ story "$power"', "disk": {"loses_unsynced": true}'; check 'files never-syncs'
+  "check":"durable_before_acknowledged.term_forgotten"
+  [1]
+  $ check files
+  "verdict":"as_expected"
+  $ raftsim test --node "$complete files never-syncs" --runs 11 -j 1 -q --no-shrink --failures f >out
+  [1]
+  $ pick -o '^(crashes|disks|unsynced) [A-Za-z]+' <out; unwrap <out | pick -o 'In this run[^.]*' | uniq
+  crashes passed
+  disks passed
+  unsynced UNSAFE
+  In this run, a crash lost what was written without fsync
+
+## The state machine gets each entry once, in order
+
+  $ story '"faults": []'
+  $ run skips-entry | unwrap | pick -o 'node . applied entry . out of order[^.]*'
+  node 1 applied entry 6 out of order, after entry 4
+  [1]
+  $ story '"snapshots": {"every": 3, "keep": 0},
+  > "network": {"duplicate": "50%", "delay": {"exponential": "20ms"}},
+  > "faults": [{"at": "400ms", "crash": "a follower", "for": "400ms"}]'
+  $ check ''
+  "verdict":"as_expected"
+  $ check restores-old
+  "check":"state_machine_safety.restored_out_of_range"
+  [1]
+  $ check commit-goes-back
+  "check":"monotonic_commit.commit_index_went_back"
+  [1]
+
+## Late answers are held to what they say
+
+  $ story '"faults": []'; check refuses-logged
+  "check":"exactly_once.logged_without_request"
+  [1]
+  $ load='"workload": {"clients": 4, "rate": "80/s", "keys": 1, "timeout": "50ms", "sessions": false}'
+  $ story '"faults": [{"at": "500ms", "isolate": "leader", "for": "900ms"}]'
+  $ check ''
+  "verdict":"as_expected"
+  $ check reads-at-once
+  "check":"linearizability.no_valid_order"
+  [1]
+
+## Members change one at a time
+
+  $ story '"nodes": 5, "members": [1, 2, 3], "raft": {"catch_up": false},
+  > "network": {"delay": "20ms"}, "faults": [{"at": "600ms", "add": [4, 5], "joint": false}]'
+  $ run '' | pick 'One Change|AS EXP'
+  holds One Change at a Time (dissertation, 4.1) 2
+  AS EXPECTED
+  $ check changes-at-once
+  "check":"one_change_at_a_time.earlier_change_uncommitted"
+  [1]
+
+## Given logs need a program that can take them
+
+  $ story '"initial": [{"node": 1, "term": 3, "log": [1, 2, 3]}, {"node": 2, "term": 3, "log": [1, 2, 3]}]'
+  $ run '' | pick 'lacks|leaders'
+  lacks initial_logs (required), pre_vote (optional), check_quorum (optional)
+  leaders 1 elected, highest term 1
+  $ run initial | pick 'lacks|leaders'
+  lacks pre_vote (optional), check_quorum (optional)
+  leaders 1 elected, highest term 4
+
+## Its own timeouts set the speed of its clock
+
+They are 1 to 2 s, and a leader is elected as soon as for any other node.
+
+  $ story '"expect": {"leader_within": "400ms"}'; check ''
+  "verdict":"as_expected"
+
+## Portable runs keep to its limits
+
+  $ echo '{"description": "x", "nodes": 1, "duration": "500ms",
+  > "workload": {"rate": "max", "value_bytes": "1MB", "sessions": false}}' >x.json
+  $ run '' --portable | pick 'cluster|clients'
+  cluster 2 nodes, pre-vote on, check-quorum on
+  clients 48 commands, 48 answered, 10 reads, 0 sessions
+
+## Labels and texts of messages are in the trace
+
+  $ story '"faults": []'; run opaque --trace - | pick -o 'other.*vote_request.*' | sed -n 1p
+  other: vote_request, term 1
+
+## A process that stays alive is started once for all lives and seeds
+
+  $ story "$power"; echo "echo >>starts; exec $complete" >counted
+  $ raftsim run x.json --seeds 1..2 --node 'sh counted' >out; wc -l <starts
+  4
+  $ run '' --double-check 1 | pick 'double check'
+  double check run twice, identical in every step
+
+## Programs of release 30b4cc7 have the hashes that it gave them
+
+  $ raftsim run ../tests/released/program.json --node "'$python' -S ../tests/released/template.py" | pick '^hash'
+  hash abd0afcac96a83b1
+  $ raftsim run ../tests/released/program.json --node "'$python' -S ../tools/nodes/template.py" | pick '^hash'
+  hash abd0afcac96a83b1
