@@ -31,6 +31,8 @@ static const struct excuse {
     {"network.messages", "It is how `shrink` writes down what `drop`, `delay` "
                          "and `duplicate` drew."},
     {"disk.fsync_lies", BEYOND_RAFT},
+    {"disk.loses_unsynced",
+     "It is a topic of its own, or it would hide all else in most programs."},
     {"initial", "It cannot be drawn; crashes and partitions make such logs."},
     {"faults.link.messages=other", "No message of raft/ is of this kind."},
     {"faults.lost_writes", BEYOND_RAFT},
