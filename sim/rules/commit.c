@@ -35,10 +35,13 @@ static bool hides_commits(const struct rule_step *s)
     return type != NULL && (type->shows & SIM_SHOWS_COMMIT_INDEX) == 0;
 }
 
-/* It may have committed long before, in any role, and waited for its disk. */
+/* It may have committed long before, in any role, and waited for its disk or
+ * for the thread that applies. */
 static bool applies_late(const struct rule_step *s)
 {
-    return hides_commits(s) && s->r->input == SIM_INPUT_WRITTEN;
+    return hides_commits(s) &&
+           (s->r->input == SIM_INPUT_WRITTEN ||
+            rec__assumes(s->rec, s->r->node, SIM_ASSUMES_LATE_MESSAGES));
 }
 
 /* --- leaders ------------------------------------------------------------- */

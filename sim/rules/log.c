@@ -80,11 +80,22 @@ static bool changes_log(const struct rule_step *s)
     return s->r->tip != s->tip_before;
 }
 
+/* A follower may delete the entry that fails the consistency check at once,
+ * with all that follow it: it conflicts with the leader's. */
+static bool drops_previous(const struct rule_step *s)
+{
+    return !rec__has_entry(s->rec, s->tip_before, s->request.prev) &&
+           sim_log_tree_contains(s->rec->tree, s->tip_before, s->r->tip) &&
+           sim_log_tree_position(s->rec->tree, s->r->tip).index + 1 ==
+               s->request.prev.index;
+}
+
 /* Whether the step stores entries of a request, or answers that the log has
  * them. */
 static bool takes_request(const struct rule_step *s)
 {
-    return changes_log(s) || rules__grants(s, SIM_MESSAGE_APPEND_RESPONSE);
+    return (changes_log(s) && !drops_previous(s)) ||
+           rules__grants(s, SIM_MESSAGE_APPEND_RESPONSE);
 }
 
 static void say_match(const struct rule_step *s, uint64_t index)
