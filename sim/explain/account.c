@@ -103,7 +103,7 @@ static void add_faults(struct why_account *account, uint64_t until_us)
             r->time_us > until_us) {
             continue;
         }
-        enum sim_world_event_kind kind = r->event->kind;
+        enum sim_world_event_kind kind = r->rare->event->kind;
         bool answer = kind == SIM_WORLD_ANSWER_LOST;
         bool ends =
             kind == SIM_WORLD_FAULT_END || kind == SIM_WORLD_SCENARIO_END;

@@ -176,7 +176,7 @@ static void put_records(const struct part *part, struct sim_json_writer *json)
         if (rec->records[i].kind == REC_EVENT) {
             char words[SIM_WHY_LINE_SIZE];
             struct sim_text text = sim_text_in(words, sizeof words);
-            sim_world_event_describe(&text, rec->records[i].event);
+            sim_world_event_describe(&text, rec->records[i].rare->event);
             sim_json_put_text(json, NULL, words);
         }
     }

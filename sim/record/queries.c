@@ -282,8 +282,8 @@ uint64_t rec__applied(const struct sim_recorder *rec, uint32_t node,
         if (r->n_applied > 0) {
             return r->applied_from + r->n_applied - 1;
         }
-        if (r->restored.index > 0) {
-            return r->restored.index;
+        if (r->rare->restored.index > 0) {
+            return r->rare->restored.index;
         }
     }
     return 0;

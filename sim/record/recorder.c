@@ -29,6 +29,7 @@ static struct rec_record *add(struct sim_recorder *rec, enum rec_kind kind,
         .step = rec->step,
         .time_us = rec->time_us,
         .options = rec->machines[node].options,
+        .rare = &rec->nothing_rare,
         .received = REC_NONE,
     };
     if (kind == REC_START || kind == REC_CRASH || kind == REC_STEP) {
@@ -39,6 +40,16 @@ static struct rec_record *add(struct sim_recorder *rec, enum rec_kind kind,
     }
     rec->n_records++;
     return record;
+}
+
+/* To be written to. */
+static struct rec_rare *rare_of(struct sim_recorder *rec,
+                                struct rec_record *record)
+{
+    if (record->rare == &rec->nothing_rare) {
+        record->rare = sim_calloc(1, sizeof *record->rare);
+    }
+    return record->rare;
 }
 
 /* Returns the place of a copy. */
@@ -57,7 +68,8 @@ static size_t keep_text(struct sim_recorder *rec, const char *words,
 void sim_recorder_event(struct sim_recorder *rec,
                         const struct sim_world_event *event)
 {
-    add(rec, REC_EVENT, SIM_NONE)->event = sim_world_event_copy(event);
+    rare_of(rec, add(rec, REC_EVENT, SIM_NONE))->event =
+        sim_world_event_copy(event);
 }
 
 /* --- clients -------------------------------------------------------------- */
@@ -137,7 +149,10 @@ void sim_recorder_free(struct sim_recorder *rec)
         return;
     }
     for (size_t i = 0; i < rec->n_records; i++) {
-        free(rec->records[i].event);
+        if (rec->records[i].rare != &rec->nothing_rare) {
+            free(rec->records[i].rare->event);
+            free(rec->records[i].rare);
+        }
     }
     free(rec->latest);
     free(rec->stored);
@@ -157,7 +172,8 @@ void sim_recorder_set_node(struct sim_recorder *rec, uint32_t node,
 {
     assert(node >= 1);
     assert(node <= rec->n);
-    rec->machines[node] = (struct rec_machine){type, options};
+    rec->machines[node] =
+        (struct rec_machine){.type = type, .options = options};
 }
 
 void sim_recorder_set_time(struct sim_recorder *rec, uint64_t step,
@@ -193,7 +209,7 @@ void sim_recorder_boot(struct sim_recorder *rec, uint32_t node, sim_tip durable,
 {
     struct rec_record *record = add(rec, REC_START, node);
     record->view = *view;
-    record->first_index = first_index;
+    rare_of(rec, record)->first_index = first_index;
     record->disk = hard_state;
     record->tip = durable;
 }
@@ -235,14 +251,14 @@ static void note_tag(struct sim_recorder *rec, struct rec_record *record,
     rec->tags = sim_grow(rec->tags, &rec->tags_capacity, rec->n_tags + 1,
                          sizeof *rec->tags);
     if (record->n_ready == 0) {
-        record->ready = rec->n_tags;
+        record->ready = (uint32_t)rec->n_tags;
     }
     rec->tags[rec->n_tags] = tag;
     rec->n_tags++;
     record->n_ready++;
 }
 
-static void note_apply(struct rec_record *record,
+static void note_apply(struct sim_recorder *rec, struct rec_record *record,
                        const struct sim_output *output)
 {
     if (record->n_applied == 0) {
@@ -252,11 +268,12 @@ static void note_apply(struct rec_record *record,
     for (uint32_t i = 0; i < output->apply.n_entries; i++) {
         const struct sim_entry *entry = &output->apply.entries[i];
         if (entry->kind == SIM_ENTRY_SESSION && entry->session != 0) {
-            record->closed = entry->session;
+            rare_of(rec, record)->closed = entry->session;
         }
-        if (entry->verdict != SIM_COMMAND_FRESH && record->change_index == 0) {
-            record->change_index = output->apply.first_index + i;
-            record->verdict = entry->verdict;
+        if (entry->verdict != SIM_COMMAND_FRESH &&
+            record->rare->change_index == 0) {
+            rare_of(rec, record)->change_index = output->apply.first_index + i;
+            rare_of(rec, record)->verdict = entry->verdict;
         }
     }
 }
@@ -267,21 +284,21 @@ static void note_output(struct sim_recorder *rec, struct rec_record *record,
     switch (output->kind) {
     case SIM_OUTPUT_WRITE:
         if (output->write.has_hard_state) {
-            record->unreported = output->write.id;
+            rec->machines[record->node].hard_state_write = output->write.id;
         }
         if (output->write.has_snapshot) {
-            record->snapshot = output->write.snapshot.position;
+            rare_of(rec, record)->snapshot = output->write.snapshot.position;
         }
         break;
     case SIM_OUTPUT_ACCEPTED:
         record->accepted = true;
-        record->place = output->accepted.position;
+        record->accepted_index = output->accepted.position.index;
         break;
     case SIM_OUTPUT_RESTORE:
-        record->restored = output->restore.position;
+        rare_of(rec, record)->restored = output->restore.position;
         break;
     case SIM_OUTPUT_APPLY:
-        note_apply(record, output);
+        note_apply(rec, record, output);
         break;
     case SIM_OUTPUT_READY:
         note_tag(rec, record, output->ready.tag);
@@ -315,18 +332,16 @@ void sim_recorder_step(struct sim_recorder *rec,
     record->deadline_us = record->before == REC_NONE
                               ? SIM_NEVER
                               : rec->records[record->before].deadline_us;
-    record->unreported = record->before == REC_NONE
-                             ? 0
-                             : rec->records[record->before].unreported;
+    struct rec_machine *machine = &rec->machines[seen->node];
     if (seen->input->kind == SIM_INPUT_WRITTEN &&
-        seen->input->written.write_id >= record->unreported) {
-        record->unreported = 0;
+        seen->input->written.write_id >= machine->hard_state_write) {
+        machine->hard_state_write = 0;
     }
     record->in_session = seen->input->kind == SIM_INPUT_PROPOSAL &&
                          seen->input->proposal.session != 0;
-    record->transfer_to = seen->input->kind == SIM_INPUT_TRANSFER
-                              ? seen->input->transfer.to
-                              : SIM_NONE;
+    if (seen->input->kind == SIM_INPUT_TRANSFER) {
+        rare_of(rec, record)->transfer_to = seen->input->transfer.to;
+    }
     record->lease = seen->input->kind == SIM_INPUT_READ &&
                     seen->input->read.lease && rec->leases;
     if (!sim_input_asks(seen->input, &record->tag)) {
@@ -342,6 +357,7 @@ void sim_recorder_step(struct sim_recorder *rec,
     for (size_t i = 0; i < seen->outputs->count; i++) {
         note_output(rec, record, &seen->outputs->items[i]);
     }
+    record->is_unreported = machine->hard_state_write > 0;
 }
 
 /* --- messages ------------------------------------------------------------- */

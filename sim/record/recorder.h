@@ -31,6 +31,20 @@ enum rec_kind {
     REC_EVENT,   /* of the world */
 };
 
+/* What few records have. A long run has millions of the others. */
+struct rec_rare {
+    uint64_t first_index;          /* START: of the entries on its disk */
+    struct sim_world_event *event; /* EVENT: its own; else NULL */
+    /* STEP: */
+    struct sim_position snapshot;        /* that it wrote; {0, 0}: none */
+    struct sim_position restored;        /* that it took; {0, 0}: none */
+    uint64_t change_index;               /* of `verdict`; 0: none */
+    enum sim_verdict_of_session verdict; /* of the first applied command that
+                                            was not fresh */
+    uint32_t transfer_to; /* TRANSFER; SIM_NONE: the best suited */
+    uint64_t closed;      /* session that was closed by an applied entry */
+};
+
 struct rec_record {
     enum rec_kind kind;
     uint32_t node;   /* SIM_NONE: an EVENT */
@@ -41,42 +55,36 @@ struct rec_record {
     uint64_t time_us;
     const struct sim_node_options *options; /* of the node in this life; NULL:
                                                nothing is known */
+    struct rec_rare *rare; /* its own, or the recorder's, which is all zero */
     struct sim_view view;
+    struct sim_hard_state disk; /* DURABLE; START: what it begins with */
     sim_tip tip;
-    struct sim_hard_state disk;    /* DURABLE; START: what it begins with */
-    uint64_t first_index;          /* START: of the entries on its disk */
-    bool by_write;                 /* CRASH */
-    struct sim_world_event *event; /* EVENT: its own; else NULL */
+    bool by_write; /* CRASH */
     /* STEP: */
+    bool lease;         /* READ */
+    bool accepted;      /* what is asked for was */
+    bool put_off;       /* it was rejected with SIM_LATER */
+    bool answered;      /* READ: it was, or was rejected */
+    bool in_session;    /* PROPOSAL */
+    bool is_unreported; /* it has not been told yet that its latest hard state
+                           is durable */
     enum sim_input_kind input;
-    uint64_t local_us;         /* the node's clock */
-    uint32_t received;         /* the message that is the input, or REC_NONE */
-    uint64_t tag;              /* what is asked for; 0: nothing */
-    bool lease;                /* READ */
-    bool accepted;             /* what is asked for was */
-    bool put_off;              /* it was rejected with SIM_LATER */
-    bool answered;             /* READ: it was, or was rejected */
-    bool in_session;           /* PROPOSAL */
-    uint32_t transfer_to;      /* TRANSFER; SIM_NONE: the best suited */
-    uint64_t deadline_us;      /* its timer after it; SIM_NEVER */
-    uint64_t unreported;       /* the write of its latest hard state, until it
-                                  is told that this is durable; else 0 */
-    struct sim_position place; /* there */
-    struct sim_position snapshot;        /* that it wrote; {0, 0}: none */
-    struct sim_position restored;        /* that it took; {0, 0}: none */
-    uint64_t applied_from, n_applied;    /* entries */
-    uint64_t change_index;               /* of `verdict`; 0: none */
-    enum sim_verdict_of_session verdict; /* of the first applied command that
-                                            was not fresh */
-    uint64_t closed;       /* session that was closed by an applied entry */
-    size_t ready, n_ready; /* tags of reads that may be answered, in
-                              struct sim_recorder's `tags` */
+    uint32_t received;       /* the message that is the input, or REC_NONE */
+    uint32_t n_applied;      /* entries, */
+    uint64_t applied_from;   /* from this one on */
+    uint64_t tag;            /* what is asked for; 0: nothing */
+    uint64_t accepted_index; /* where it was accepted */
+    uint64_t local_us;       /* the node's clock */
+    uint64_t deadline_us;    /* its timer after it; SIM_NEVER */
+    uint32_t ready, n_ready; /* tags of reads that may be answered, in
+                                struct sim_recorder's `tags` */
 };
 
 /* What is known of a node in its latest life. */
 struct rec_machine {
     const struct sim_node_type *type;
     const struct sim_node_options *options; /* NULL: nothing is known */
+    uint64_t hard_state_write; /* its latest, until it is reported; else 0 */
 };
 
 /* What became of a message. */
@@ -121,6 +129,7 @@ struct sim_recorder {
     uint32_t *latest; /* by node: its last START, CRASH or STEP; REC_NONE */
     uint32_t *stored; /* by node: its last START or DURABLE; REC_NONE */
     struct rec_machine *machines; /* by node */
+    struct rec_rare nothing_rare;
     struct rec_record *records;
     size_t n_records, records_capacity;
     struct rec_message *messages;

@@ -166,7 +166,7 @@ static bool commits_beyond_request(const struct rule_step *s)
 
 static bool snapshots_uncommitted(const struct rule_step *s)
 {
-    uint64_t index = s->r->snapshot.index;
+    uint64_t index = s->r->rare->snapshot.index;
     bool is_sent = rules__receives(s, SIM_MESSAGE_INSTALL_REQUEST) &&
                    s->input->message.place.index == index;
     return !is_sent && is_uncommitted(s, index);
@@ -197,10 +197,10 @@ static bool installs_by_index(const struct rule_step *s)
 static bool begins_with_other_state(const struct rule_step *s)
 {
     uint64_t had = s->before->snapshot.index;
-    if (s->r->input != SIM_INPUT_START || s->r->restored.index == had) {
+    if (s->r->input != SIM_INPUT_START || s->r->rare->restored.index == had) {
         return false;
     }
-    if (s->r->restored.index == 0 || had == 0) { /* or the line says so */
+    if (s->r->rare->restored.index == 0 || had == 0) { /* or the line says so */
         sim_text_add(s->how, ", though its snapshot ends at %" PRIu64, had);
     }
     return true;
@@ -210,7 +210,7 @@ static bool is_at_stake(const struct rule_step *s)
 {
     return s->after->commit_index != s->before->commit_index ||
            s->after->commit_index > s->after->last.index ||
-           s->r->n_applied > 0 || s->r->snapshot.index > 0 ||
+           s->r->n_applied > 0 || s->r->rare->snapshot.index > 0 ||
            s->r->input == SIM_INPUT_START ||
            rules__receives(s, SIM_MESSAGE_INSTALL_REQUEST);
 }

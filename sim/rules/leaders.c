@@ -114,11 +114,11 @@ static bool never_transfers(const struct rule_step *s)
     const struct sim_recorder *rec = s->rec;
     const struct rec_record *r = s->r;
     if (!leads_on(s, SIM_INPUT_TRANSFER) || !r->accepted ||
-        r->transfer_to == SIM_NONE) {
+        r->rare->transfer_to == SIM_NONE) {
         return false;
     }
     struct sim_set has = rec__acknowledged(rec, s->record, r->view.last.index);
-    if (!sim_set_has(&has, r->transfer_to)) {
+    if (!sim_set_has(&has, r->rare->transfer_to)) {
         return false;
     }
     for (uint32_t at = s->record; at < rec->n_records; at++) {
@@ -135,7 +135,7 @@ static bool never_transfers(const struct rule_step *s)
                 ", and accepts to transfer its leadership to %" PRIu32
                 ", but never tells it to campaign, though that has the whole "
                 "log",
-                r->transfer_to);
+                r->rare->transfer_to);
         }
     }
     return false;

@@ -25,9 +25,9 @@ static bool starts_with_other_log(const struct rule_step *s)
     }
     uint64_t last = sim_log_tree_position(s->rec->tree, s->r->tip).index;
     last = s->after->snapshot.index < last ? s->after->snapshot.index : last;
-    if (s->r->first_index > 0 && s->r->first_index <= last) {
+    if (s->r->rare->first_index > 0 && s->r->rare->first_index <= last) {
         sim_text_put(s->how, "; its snapshot and its log both cover ");
-        rec__add_indexes(s->how, s->r->first_index, last);
+        rec__add_indexes(s->how, s->r->rare->first_index, last);
     }
     return true;
 }

@@ -171,7 +171,7 @@ static bool stays_candidate(const struct rule_step *s)
                      s->input->message.granted &&
                      s->input->message.term == s->after->hard_state.term;
     bool gets_report = may_wait && s->r->input == SIM_INPUT_WRITTEN;
-    if (!(gets_vote || gets_report) || (may_wait && s->r->unreported > 0)) {
+    if (!(gets_vote || gets_report) || (may_wait && s->r->is_unreported)) {
         return false;
     }
     struct sim_set stale;

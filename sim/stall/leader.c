@@ -143,7 +143,7 @@ static uint32_t find_successor(const struct sim_recorder *rec, uint32_t record)
         const struct rec_record *r = rec__get(rec, at);
         if (r->kind == REC_STEP && r->input == SIM_INPUT_TRANSFER &&
             r->accepted) {
-            return r->transfer_to;
+            return r->rare->transfer_to;
         }
     }
     return SIM_NONE;

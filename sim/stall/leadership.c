@@ -232,7 +232,7 @@ static void add_transfer(struct stall *stall, uint32_t node,
          at--) {
         const struct rec_record *r = rec__get(stall->rec, at - 1);
         if (r->kind == REC_STEP && r->input == SIM_INPUT_TRANSFER &&
-            r->accepted && r->transfer_to == node) {
+            r->accepted && r->rare->transfer_to == node) {
             stall__add(stall, SIM_CAUSE_TRANSFER_FAILED,
                        (struct sim_cause){.time = moment(r->time_us),
                                           .node = node,

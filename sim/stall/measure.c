@@ -93,7 +93,7 @@ static void count_step(struct stall_activity *activity,
                        const struct rec_record *r)
 {
     bool refused = r->put_off && r->view.role == SIM_LEADER;
-    activity->commands.asked += r->accepted && r->place.index > 0;
+    activity->commands.asked += r->accepted && r->accepted_index > 0;
     activity->commands.refused += refused && r->input == SIM_INPUT_PROPOSAL;
     activity->reads.asked += r->input == SIM_INPUT_READ;
     activity->reads.refused += refused && r->input == SIM_INPUT_READ;
@@ -134,7 +134,7 @@ static void measure_steps(const struct sim_recorder *rec,
             }
         }
         appended =
-            r->accepted && r->place.index > 0 ? r->place.index : appended;
+            r->accepted && r->accepted_index > 0 ? r->accepted_index : appended;
         committed =
             r->view.commit_index > committed ? r->view.commit_index : committed;
     }
