@@ -94,10 +94,13 @@ static char *sentence_of(const struct outcome *outcome)
     if (type == FAILURE_EXPECTATION) {
         return sim_format("No property was violated, but %s.", failure->unmet);
     }
+    if (failure_is_hang(&failure->id)) {
+        return sim_format(
+            "The node hangs, or needs a longer --max-wall-time: %s.",
+            failure->problem);
+    }
     if (type == FAILURE_DIED) {
-        return sim_format("The node %s: %s.",
-                          failure_is_hang(&failure->id) ? "hangs" : "died",
-                          failure->problem);
+        return sim_format("The node died: %s.", failure->problem);
     }
     if (failure_is_crash(&failure->id)) {
         return sim_format("On %s.", failure->problem);

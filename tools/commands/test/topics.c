@@ -10,6 +10,7 @@ const struct test_topic test_topics[] = {
     {.name = "elections"},
     {.name = "replication"},
     {.name = "partitions"},
+    {.name = "figure-8"},
     {.name = "crashes"},
     {.name = "disks"},
     {.name = "determinism", .twice = true},

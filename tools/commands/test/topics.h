@@ -10,7 +10,7 @@
 #define TEST_MAX_OWNED 4u
 
 /* Each topic runs the seeds from 1 to this, if the budget allows. The first
- * three draw 3, 4 and 5 nodes. */
+ * three draw 3, 4 and 5 nodes, unless the scenario is a script. */
 #define TEST_TOPIC_SEEDS 50u
 
 /* The scenario of a topic is the shipped test/NAME.json. The last topic has
