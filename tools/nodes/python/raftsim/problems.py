@@ -1,5 +1,6 @@
 """Ends a run: for a mistake in the user's file, or for an exception in the Raft."""
 
+import atexit
 import os
 import sys
 import traceback
@@ -85,5 +86,7 @@ def advice_for(error: BaseException) -> str:
 
 
 def install() -> None:
+    atexit.register(mistake, f"{os.path.basename(GLUE)} has ended. Its last line must be "
+                    "'raftsim.run(MyNode)', with the name of your class.")
     sys.excepthook = lambda _, error, __: raised(os.path.basename(GLUE), error,
                                                  advice_for(error))
