@@ -34,7 +34,13 @@ The Python kit: Rafts with threads, sockets and files.
 ## The standard library works, repeats, and leaves real files alone
 
   $ checks python3 $all
+  files holds clocks holds busy_loops holds chance holds threads holds tcp holds udp holds http holds asyncio holds recovery holds AS EXPECTED
   $ cat real; ls
+  kept
+  bad.json
+  real
+  short.json
+  threaded_raft.py
 
 ## So does that of Python 3.13
 
@@ -45,11 +51,14 @@ The Python kit: Rafts with threads, sockets and files.
 
   $ python=$(python_with 'flask, requests') || exit 80
   $ checks "$python" flask
+  files holds flask holds recovery holds AS EXPECTED
 
 ## A correct Raft survives crashes and the loss of what it has not synced
 
   $ run test/crashes --portable --rules | tail -n 1
+  AS EXPECTED
   $ run test/unsynced --portable --rules | tail -n 1
+  AS EXPECTED
 
 ## What a Raft prints is hidden, and changes no run
 
@@ -57,8 +66,12 @@ The Python kit: Rafts with threads, sockets and files.
   >   s/^import json/import json, logging/' ../tests/python/threaded_raft.py >threaded_raft.py
   $ cp $threaded mine.py
   $ node=./mine.py run first-election | grep -c saves
+  0
+  [1]
   $ RAFTSIM_PRINTS=1 node=./mine.py run first-election >shown
   $ pick -m 2 'saves|too' <shown
+  [3 1.588048] saves
+  [3 1.588048] ERROR:root:too
   $ [ "$(pick '^hash' <shown)" = "$(run first-election | pick '^hash')" ]
 
 ## An exception is a finding, unless it is one of the network
@@ -69,61 +82,98 @@ The Python kit: Rafts with threads, sockets and files.
   >     ../tests/python/threaded_raft.py >threaded_raft.py
   >   node=./mine.py run leader-crash --portable
   > }
-  $ raises 'KeyError(peer)' | pick 'crashed'
+  $ raises 'KeyError(peer)' | unwrap | pick -o 'the program crashed: [^ ]* in [a-z_.]*'
+  the program crashed: KeyError in threaded_raft.py
+  [3]
   $ raises ConnectionError | tail -n 1
+  AS EXPECTED
 
 ## A mistake in the class says what to write
 
   $ glue '/election_timeout/d'
+  Threaded.election_timeout is None. Set it to the shortest and the longest election timeout of your Raft, in seconds, as in 'election_timeout = 0.15, 0.3'.
   $ glue 's/1.5, 3.0/1500, 3000/'
+  Threaded.election_timeout is (1500, 3000). Set it to the shortest and the longest election timeout of your Raft, in seconds, as in 'election_timeout = 0.15, 0.3'.
   $ glue 's/def entry/def entries/'
+  Threaded lacks a method. Write 'def entry(self, entry): return the term and the command of an element of the log'.
   $ glue 's/run(Threaded)/run(Threaded())/'
+  run() takes a class that is derived from raftsim.Node, and not an object: write 'raftsim.run(MyNode)'.
   $ glue '/^raftsim.run/d'
+  mine.py has ended. Its last line must be 'raftsim.run(MyNode)', with the name of your class.
   $ glue '1i import threaded_raft'
+  threaded_raft was imported before raftsim. Make 'import raftsim' the first import of your file.
   $ glue 's/from threaded_raft/from nowhere/' | sed 's/This is [^ ]* /This is PYTHON. /'
+  mine.py raised ModuleNotFoundError in mine.py:2 in <module>: No module named 'nowhere'. This is PYTHON. Add the module's folder to sys.path, or name another interpreter: --node '/path/to/python3 FILE'.
   $ glue 's/Raft(self.me, /Raft(/'
+  start() raised TypeError in mine.py:9 in start: Raft.__init__() missing 1 required positional argument: 'addresses'
 
 ## A mistake in state() or entry() says what to write
 
   $ glue 's/, raft.commit//'
+  state() returned ('follower', 0, None, []). Write: return role, term, vote, log, number_of_committed_entries
   $ glue 's/raft.role/0/'
+  the role in state() is 0. Return 'follower', 'candidate' or 'leader', as in ('follower', 'candidate', 'leader')[raft.role].
   $ glue 's/raft.commit/raft.commit - 1/'
+  the last value of state() is -1. It is the number of committed entries, and so begins at 0. If your indexes begin at 0, add 1.
   $ glue 's/raft.commit/raft.commit + 1/'
+  state() says that 1 entries are committed in an empty log. Subtract 1 from its last value.
   $ glue 's/raft.vote/raft.vote and f"n{raft.vote}"/'
+  the vote in state() is 'n3', which names no node. Define node_id(self, node) to return what your Raft calls node 1, 2, ...
   $ glue 's/raft.vote/raft.vote and raft.vote - 1/'
+  node 3 campaigns, and its vote in state() is 2. raftsim numbers nodes from 1. Define node_id(self, node) to return what your Raft calls them, such as node - 1.
   $ glue 's/raft.log/[[0, None]] + raft.log/'
+  the log in state() has an entry of term 0: [0, None]. If that is a placeholder, leave it out: log[1:]. If your first leader has term 0, add 1 to the terms in state() and entry().
   $ glue 's/raft.log/raft.log[20 * (raft.commit > 20):]/'
+  the log in state() has lost its first 20 entries, as by a snapshot. The kit needs the whole log: in start(), turn compaction off, or set its threshold to 10**9.
   $ glue 's/raft.term/raft.current_term/'
+  state() raised AttributeError in mine.py:14 in state: 'Raft' object has no attribute 'current_term'. It is called as soon as start() blocks. If a constructor never returns, get its object with self.find('ClassName').
   $ glue 's/entry\[0\], entry\[1\]/entry[0], entry[1][::-1]/' | sed 's/for \[.*)\./.../'
+  the log grows, but entry() returns no command: ... Its second value must contain the text that propose() was given; decode it if need be.
 
 ## Wrong addresses and lost commands are mistakes, and not stalls
 
   $ glue 's/self.address(node)/("localhost", 7000 + node)/' | sed 's/[0-9]\+/N/g'
-  $ glue 's/self.raft.serve()/import time; time.sleep(10**6)/' | sed 's/[0-9]\+/N/g'
+  node N reaches no other node: it has tried N.N.N.N:N, N.N.N.N:N, but address(N) is ('N.N.N.N', N). Define address(self, node) to return the host and port of each node.
+  $ glue 's/self.raft.serve()/self.raft.watch_leader()/' | sed 's/[0-9]\+/N/g'
+  node N listens on no port, but address(N) is ('N.N.N.N', N). start() must start the server. Define address(self, node) to return the host and port of each node.
   $ glue 's/self.raft.submit(command)/pass/' | sed 's/[0-9]\+/N/g'
+  propose() was called N times on the leader, but the log in state() has none of the commands. It must make the leader append the text that it is given, in the form that your Raft accepts.
   $ glue 's/self.raft.submit/self.raft.put/'
+  each call of propose() raised AttributeError in mine.py:20 in propose: 'Raft' object has no attribute 'put'
 
 ## An import that would be the same on all nodes is refused
 
   $ imports() { glue "1a import random, threading, uuid; $1"; }
   $ imports 'random.random()'
+  your Raft draws random numbers while it is imported, but the imports at the top of your file run once for all nodes. Move that import into start().
   $ imports 'uuid.uuid4()'
+  your Raft draws random numbers while it is imported in mine.py:2 in <module>, but the imports at the top of your file run once for all nodes. Move that import into start().
   $ imports 'threading.Thread().start()'
+  your Raft starts a thread while it is imported in mine.py:2 in <module>, but the imports at the top of your file run once for all nodes. Move that import into start().
   $ imports 'open("state", "w")'
+  your Raft writes state while it is imported in mine.py:2 in <module>, but the imports at the top of your file run once for all nodes. Move that import into start().
 
 ## State on the real disk is refused
 
   $ echo '[7, null, 0, []]' | tee raft-{1,2,3}.jsonl >/dev/null
   $ glue '' | sed 's/raft-[123]/raft-N/'
+  your Raft reads and writes raft-N.jsonl in threaded_raft.py:29 in __init__, which exists on the real disk. Each node must begin without state. Delete the file, or hide it in start(): 'if self.first_start: os.remove(...)'.
 
 ## What cannot be simulated is refused by name
 
   $ starts 'import grpc'
+  gRPC cannot be simulated; it is used in mine.py:9 in start. In your file, replace the functions that send and receive by ones that use socket or xmlrpc, and put a stand-in into sys.modules: see 'What is refused' in the manual's page on Python.
   $ starts 'import zmq' | cut -d. -f1,2
+  ZeroMQ cannot be simulated; it is used in mine.py:9 in start
   $ starts 'import subprocess; subprocess.run("true")'
+  A child process cannot be simulated; it is used in mine.py:9 in start. Start one node in start(), and not a launcher. If the node itself uses multiprocessing, write 'multiprocessing.Process = threading.Thread' and 'multiprocessing.Queue = queue.Queue' before you import it.
   $ starts 'import multiprocessing; multiprocessing.Process().start()' | cut -d. -f1,2
+  A child process cannot be simulated; it is used in mine.py:9 in start
   $ starts 'import sqlite3; sqlite3.connect(":memory:"); sqlite3.connect("db")'
+  sqlite3 on a file cannot be simulated; it is used in mine.py:9 in start. In start(), give your Raft a storage class that uses open() or shelve.
   $ starts 'import _socket; _socket.socket()'
+  A real socket, as for TLS, cannot be simulated; it is used in mine.py:9 in start. Turn TLS off, and use the module socket.
   $ starts 'import io; io.FileIO("db", "w")'
+  Writing a real file with io.FileIO cannot be simulated; it is used in mine.py:9 in start. In start(), give your Raft a storage class that uses open() or shelve.
   $ test -e db
   [1]

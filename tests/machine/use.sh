@@ -27,4 +27,9 @@ END
 expect 1 failures/lost-7.json run lost.json --seed 7 --failures failures
 rm lost.json
 expect 1 '"end":"same"' replay --json failures/lost-7.json
+# The Python kit is found, and runs this file as far as its check of the class.
+if python3 -c 'import sys; sys.exit(sys.version_info < (3, 11))' 2>/dev/null; then
+    printf 'import raftsim\nraftsim.run(type("Mine", (raftsim.Node,), {}))\n' >mine.py
+    expect 2 'Mine lacks a method' run leader-crash --node mine.py
+fi
 echo "$(command -v raftsim) ran a scenario, saved a failure and replayed it"

@@ -217,7 +217,10 @@ def _implementations(bench):
         if os.path.exists(adapter):
             kinds[title] = (adapter, 20)
     program = shlex.join([sys.executable, template])
-    return {**kinds, "the template, a program in Python": (program, 2)}
+    threaded = os.path.join(bench.source, "tests", "python", "threaded.py")
+    kit = shlex.join([sys.executable, threaded])
+    kinds["the template, a program in Python"] = (program, 2)
+    return {**kinds, "a Raft with threads, TCP and a file, in the Python kit": (kit, 2)}
 
 
 def implementations(job):

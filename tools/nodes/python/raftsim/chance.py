@@ -36,7 +36,7 @@ class Entropy:
     def check_imports(self) -> None:
         """A timeout that is drawn by an import would be the same on all nodes."""
         if random.getstate() != self.state_at_import:
-            problems.too_early("draws random numbers")
+            problems.too_early("draws random numbers", is_now=False)
 
     def begin(self, seed: int) -> None:
         self.source.seed(seed)

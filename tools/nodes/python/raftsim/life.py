@@ -58,6 +58,7 @@ class Life:
         disk.begin(start["data"])
         self.observer = Observer(node)
         self.proposals = Proposals(self.observer)
+        network.after_write = self.after_write
 
     def run(self) -> NoReturn:
         """The main thread outlives start(), as one that waits for its threads does."""
@@ -90,6 +91,21 @@ class Life:
         except Exception as error:
             problems.raised("the kit", error)
 
+    def after_write(self) -> None:
+        """A Raft that works off a backlog may vote in one term and go on to the next.
+        raftsim has to see each term, vote and role in which it has sent something."""
+        task = scheduler.current
+        if disk.starting or task is scheduler.observer:
+            return
+        scheduler.current = scheduler.observer
+        try:
+            is_news = self.observer.is_news(self.node.state())
+        except Exception:  # in the middle of a change; the step's end will tell
+            is_news = False
+        scheduler.current = task
+        if is_news:
+            scheduler.end_step()
+
     def take(self, event: Json) -> None:
         kind = event["input"]
         if kind == "message":
@@ -102,7 +118,7 @@ class Life:
             self.proposals.propose(event["command"])
         elif kind == "command":
             self.answer["rejected"] = 0
-        elif not network.has_sent:
+        elif not (network.has_sent and network.has_heard):
             self.check_peers()
         network.expire()
         scheduler.spinning.notify()
@@ -176,7 +192,7 @@ class Life:
         ports = [port for _, port in network.ports]
         given = f"address({self.node.me}) is {self.node.address(self.node.me)!r}"
         advice = "Define address(self, node) to return the host and port of each node."
-        if addresses.unknown and age_us > self.longest_us:
+        if addresses.unknown and not network.has_sent and age_us > self.longest_us:
             problems.mistake(f"node {self.node.me} reaches no other node: it has tried "
                              f"{', '.join(addresses.unknown)}, but {given}. {advice}")
         if not set(own) & set(ports) and age_us > LONELY_TIMEOUTS * self.longest_us:

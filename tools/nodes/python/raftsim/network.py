@@ -4,6 +4,7 @@ import errno
 import re
 from binascii import a2b_base64
 from collections import deque
+from collections.abc import Callable
 from typing import Any
 
 from .addresses import Address, addresses
@@ -53,7 +54,9 @@ class Network:
         self.n_free_ports = 0
         self.probe_us = 0
         self.told: set[int] = set()  # the nodes that the Raft has written to in this step
+        self.after_write: Callable[[], None] = lambda: None
         self.has_sent = False  # to another node
+        self.has_heard = False  # at a port
 
     def begin(self, seed: int) -> None:
         """The numbers of streams differ from those of other lives."""
@@ -119,6 +122,7 @@ class Network:
         sender = addresses.ip_of(node), peer_port
         addresses.routes.setdefault(sender, node)
         if ("udp", port) in self.ports:
+            self.has_heard = True
             self.ports["udp", port].put((a2b_base64(text), sender))
 
     def take_opening(self, node: int, peer_number: int, port: int,
@@ -127,7 +131,7 @@ class Network:
         if ("tcp", port) in self.ports:
             stream = self.add_stream(node, port, peer_port)
             stream.peer_number, stream.owes = peer_number, 0
-            stream.unaccepted = True
+            stream.unaccepted = self.has_heard = True
         else:
             self.reset(node, peer_number, 0)
 

@@ -171,6 +171,10 @@ class Observer:
             return vote or self.vote
         return self.node.me if role == "leader" else 0
 
+    def is_news(self, state: Any) -> bool:
+        return (self.role_of(state[0]), state[1], self.vote_of(state[2])) != (
+            self.raw_role, self.raw_term, self.raw_vote)
+
     def report(self, state: Any, told: set[int], answer: Json) -> None:
         if not isinstance(state, (tuple, list)) or len(state) != 5:
             problems.mistake(f"state() returned {state!r:.80}. Write: {STATE}")
@@ -185,7 +189,7 @@ class Observer:
             problems.mistake(f"the log in state() is {state[3]!r:.80}. Return a list of "
                              "its entries, in order.")
         self.read_log(list(state[3]), answer)
-        if self.term == 0 and self.node.first_start:
+        if self.term <= 1 and self.node.first_start:
             self.check_first(role, term, state[2], vote, commit)
         self.role, vote = self.hide_half_changes(role, term, vote, vote in told)
         self.vote = self.vote_given(self.role, term, vote)
@@ -202,7 +206,7 @@ class Observer:
         if term == 0 and commit > 0 and not self.log:
             problems.mistake(f"state() says that {commit} entries are committed in an "
                              f"empty log. Subtract {commit} from its last value.")
-        if (role == "candidate" and term > 0 and vote != self.node.me
+        if (role == "candidate" and term == 1 and vote != self.node.me
                 and not scheduler.unfinished and (vote or str(name) == "0")):
             problems.mistake(
                 f"node {self.node.me} campaigns, and its vote in state() is "

@@ -40,9 +40,10 @@ def here() -> str:
     return place(traceback.extract_stack())
 
 
-def too_early(what: str) -> NoReturn:
-    mistake(f"your Raft {what} while it is imported{here()}, but the imports at the top "
-            "of your file run once for all nodes. Move that import into start().")
+def too_early(what: str, is_now: bool = True) -> NoReturn:
+    mistake(f"your Raft {what} while it is imported{here() if is_now else ''}, but the "
+            "imports at the top of your file run once for all nodes. Move that import "
+            "into start().")
 
 
 def describe(error: BaseException) -> str:

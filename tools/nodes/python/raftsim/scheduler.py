@@ -19,10 +19,10 @@ from . import problems
 
 # Each life draws one chance of a switch at a lock, and one of a pause there.
 SWITCH_CHANCES = (0.02, 0.1, 0.4)
-PAUSE_CHANCES = (0.0, 0.03, 0.25, 0.25)
+PAUSE_CHANCES = (0.0, 0.02, 0.1, 0.1)
 
 # Pauses must not make a Raft stall. One lasts at most this share of the election
-# timeout, and all together this share of the time.
+# timeout, and those of a task together this share of its time.
 LONGEST_PAUSE = 0.25
 PAUSED_SHARE = 0.15
 
@@ -40,6 +40,8 @@ class Task:
         self.baton: Any = None  # a real lock, from when it first runs
         self.wakes = 0  # a timer or signal of an earlier wait has a lower count
         self.locks_held = 0
+        self.just_released: object = None  # the last lock, since it last blocked
+        self.no_pause_until_us = 0
         self.polls_left = BUSY_POLLS
 
 
@@ -71,7 +73,6 @@ class Scheduler:
         self.idle: Callable[[], None] | None = None  # None before the life
         self.chance = random.Random(0)
         self.switch_chance = self.pause_chance = 0.0
-        self.no_pause_until_us = 0
 
     def begin(self, seed: int, now_us: int, timeout_us: int,
               idle: Callable[[], None]) -> None:
@@ -128,8 +129,20 @@ class Scheduler:
                            (until_us, self.n_timers, task, task.wakes, call_us))
         if self.spinning and task not in self.spinning:
             self.spinning.notify()
-        task.polls_left = BUSY_POLLS
+        task.polls_left, task.just_released = BUSY_POLLS, None
         self.hand_over(task, self.pick())
+
+    def end_step(self) -> None:
+        """Holds all tasks up for a microsecond, so that raftsim sees this state."""
+        task, until_us = self.current, self.now_us + 1
+        for held in [task, *self.runnable]:
+            self.n_timers += 1
+            heapq.heappush(self.timers,
+                           (until_us, self.n_timers, held, held.wakes, until_us))
+        self.runnable.clear()
+        self.unfinished += 1
+        self.hand_over(task, self.pick())
+        self.unfinished -= 1
 
     def offer_switch(self) -> None:
         """Lets another task run first, if the seed says so."""
@@ -143,10 +156,11 @@ class Scheduler:
     def offer_pause(self, weight: float) -> None:
         """Stops this task for a while, as a busy machine does, if the seed says so.
         Only then can a message arrive between two of its critical sections."""
-        if (self.now_us >= self.no_pause_until_us and self.current is not self.observer
+        task = self.current
+        if (self.now_us >= task.no_pause_until_us and task is not self.observer
                 and self.chance.random() < self.pause_chance * weight):
             pause_us = 1 + int(self.timeout_us * LONGEST_PAUSE * self.chance.random()**2)
-            self.no_pause_until_us = self.now_us + int(pause_us / PAUSED_SHARE)
+            task.no_pause_until_us = self.now_us + int(pause_us / PAUSED_SHARE)
             self.unfinished += 1
             self.block((), self.now_us + pause_us)
             self.unfinished -= 1

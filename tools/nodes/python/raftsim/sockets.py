@@ -275,6 +275,8 @@ class Socket(Descriptor):
         else:
             stream.outgoing += view
         network.touch(stream)
+        if self.twin is None:
+            network.after_write()
         return view.nbytes
 
     def sendall(self, data: Any, flags: int = 0) -> None:
@@ -288,6 +290,7 @@ class Socket(Descriptor):
             raise error(errno.EMSGSIZE)
         self.bind_if_unbound()
         network.send_datagram(self.local[1], address, payload)
+        network.after_write()
         return len(payload)
 
     def recv(self, size: int, flags: int = 0) -> bytes:

@@ -15,7 +15,10 @@ from .patching import replace
 from .scheduler import Signal, Task, scheduler
 
 # A pause inside a Queue or an Event finds less than one at a lock of the Raft.
-INNER_LOCK_WEIGHT = 0.1
+INNER_LOCK_WEIGHT = 0.02
+
+# One between two critical sections of one lock finds most: "check, then act".
+AGAIN_WEIGHT = 8
 
 
 class QuietLock:
@@ -77,7 +80,8 @@ class Lock(QuietLock):
         task = scheduler.current
         if blocking and self.weight:
             if not task.locks_held:
-                scheduler.offer_pause(self.weight)
+                again = task.just_released is self
+                scheduler.offer_pause(self.weight * (AGAIN_WEIGHT if again else 1))
             scheduler.offer_switch()
         if not QuietLock.acquire(self, blocking, timeout):
             return False
@@ -89,6 +93,8 @@ class Lock(QuietLock):
     def release(self) -> None:
         if self.owner is not None and not self.borrowed:
             self.owner.locks_held -= 1
+            if self.weight == 1:
+                self.owner.just_released = self
             scheduler.unfinished -= 1
         QuietLock.release(self)
 
