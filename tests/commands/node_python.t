@@ -46,6 +46,7 @@ The Python kit: Rafts with threads, sockets and files.
 
   $ python3.13 -c '' 2>/dev/null || exit 80
   $ checks python3.13 $all
+  files holds clocks holds busy_loops holds chance holds threads holds tcp holds udp holds http holds asyncio holds recovery holds AS EXPECTED
 
 ## Flask and requests work
 
@@ -59,6 +60,28 @@ The Python kit: Rafts with threads, sockets and files.
   AS EXPECTED
   $ run test/unsynced --portable --rules | tail -n 1
   AS EXPECTED
+
+## Planted defects are found
+
+  $ finds() { DEFECT=$1 run "test/$2" --portable "${@:3}" | pick '^FAILED'; }
+  $ finds figure_8 figure-8
+  FAILED: leader_completeness was violated
+  [1]
+  $ finds no_fsync unsynced
+  FAILED: durable_before_acknowledged was violated
+  [1]
+  $ finds forgotten_vote crashes
+  FAILED: durable_before_acknowledged was violated
+  [1]
+  $ finds even_majority elections --seed 2
+  FAILED: election_safety was violated
+  [1]
+
+## PySyncObj forgets its term
+
+  $ python_with pysyncobj >/dev/null || exit 80
+  $ node=pysyncobj run ../scenarios/pysyncobj/term-forgotten.json | tail -n 1
+  AS EXPECTED: durable_before_acknowledged was violated
 
 ## What a Raft prints is hidden, and changes no run
 

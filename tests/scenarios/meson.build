@@ -5,7 +5,7 @@ endif
 
 test('valid', raftsim,
   args: ['check', 'scenarios', 'scenarios/libraft', 'scenarios/libraft/dies',
-    'scenarios/etcd', 'scenarios/etcd/dies', 'scenarios/test'],
+    'scenarios/etcd', 'scenarios/etcd/dies', 'scenarios/pysyncobj', 'scenarios/test'],
   suite: 'scenarios',
   workdir: source,
 )

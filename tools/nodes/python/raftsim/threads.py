@@ -194,7 +194,7 @@ def join(thread: Any, timeout: float | None = None) -> None:
         raise RuntimeError("cannot join thread before it is started")
     if thread._ident == scheduler.current.number:
         raise RuntimeError("cannot join current thread")
-    ended: Signal = getattr(thread, "_raftsim_ended", Signal())
+    ended = thread._raftsim_ended if thread._ident != scheduler.main.number else Signal()
     scheduler.wait(lambda: not is_alive(thread), (ended,), timeout)
 
 
