@@ -99,6 +99,14 @@ func (l *log) entry(index uint64) raftsim.Entry {
 	return raftsim.Entry{Term: l.EntryTerm.number(v), Command: commandOf(l.Command.in(v))}
 }
 
+// dummyTerm is that of the element before the first entry, or 0.
+func (l *log) dummyTerm() uint64 {
+	if l.dummies == 0 || l.slice.Len() < l.dummies {
+		return 0
+	}
+	return l.EntryTerm.number(l.slice.Index(l.dummies - 1))
+}
+
 // continues reports whether entries can follow the one at this place.
 func (l *log) continues(index, term uint64) bool {
 	return index <= l.snapshot || l.has(index) && l.entry(index).Term == term

@@ -93,7 +93,7 @@ type notes struct {
 func (n *node) begin(sim *raftsim.Node) raftsim.Raft {
 	n.sim, n.chance = sim, rand.New(rand.NewSource(int64(sim.Seed)+3))
 	n.load()
-	n.terms = map[uint64]uint64{n.notes.Snapshot.Index: n.notes.Snapshot.Term}
+	n.terms = map[uint64]uint64{0: 0}
 	n.service = service{node: n, wanted: make(chan bool, 1), hurry: make(chan bool)}
 	if saved, found := n.savedMark(); found {
 		n.terms[saved.index] = saved.term
@@ -287,7 +287,13 @@ func (n *node) state() raftsim.State {
 		n.vote(n.current, n.sim.ID)
 	}
 	n.service.report(&log)
-	n.notes.Snapshot = raftsim.Position{Index: log.snapshot, Term: n.terms[log.snapshot]}
+	term, known := n.terms[log.snapshot]
+	if !known && log.snapshot == n.notes.Snapshot.Index {
+		term = n.notes.Snapshot.Term
+	} else if !known { // it has dropped other entries than it was told to
+		term = log.dummyTerm()
+	}
+	n.notes.Snapshot = raftsim.Position{Index: log.snapshot, Term: term}
 	n.store()
 
 	// By Figure 2 a late request may lower the commit index, which does no harm.

@@ -106,6 +106,17 @@ func (s *service) snapshot() {
 	s.stuck = ""
 }
 
+// isHidden reports whether an entry before the last is one of the Raft's own. It
+// may drop those that follow the service's snapshot together with that.
+func (s *service) isHidden(log *log, index uint64) bool {
+	if log.has(index) {
+		return log.entry(index).Command == "" && index < log.last
+	}
+	_, given := s.terms[log.snapshot]
+	saved, _ := s.savedMark()
+	return !given && index > saved.index && index <= log.snapshot
+}
+
 // report tells raftsim what was delivered in this step.
 func (s *service) report(log *log) {
 	for _, e := range s.pending {
@@ -115,7 +126,7 @@ func (s *service) report(log *log) {
 			continue
 		}
 		index := s.applied.index + uint64(e.index-s.applied.number)
-		for e.command != "" && log.has(index+1) && log.entry(index).Command == "" && log.has(index) {
+		for e.command != "" && s.isHidden(log, index) {
 			index++
 		}
 		s.applied = mark{index, log.entry(index).Term, e.index}
