@@ -1,0 +1,170 @@
+A Raft with the interface of the MIT 6.5840 labs: tools/nodes/go/LAB.md.
+
+  $ command -v go >/dev/null || exit 80
+  $ slow
+  $ lab=../tests/nodes/lab
+  $ built() { raftsim build-go "$lab" -o lab 2>/dev/null; }
+  $ copy() { cp -r "$lab/" "$1"; }
+  $ first_cause() {
+  >     raftsim test --node "./lab $1" --runs 200 --stop-after 1 --no-shrink -j 1 -q --failures found 2>/dev/null |
+  >         pick -o '^\[1\] UNSAFE: [a-z_]*'
+  > }
+  $ passes() {
+  >     raftsim run "../scenarios/test/$1.json" --portable --rules --node "$2" 2>errors | pick 'EXPECTED|FAILED'
+  > }
+
+## A correct Raft passes from its folder, which stays as it is
+
+  $ copy 'my lab'
+  $ raftsim test --node 'my lab' --runs 10 --rules -j 1 -q 2>found | pick '^(snapshots|PASSED|FAILED)'
+  snapshots passed 1 run
+  PASSED: 10 runs; 1 topic not reached
+  $ sed -n '/^  /p' found | sed 's/[0-9]*ms/Nms/g'
+    log            durable.Tail
+    entry-term     Epoch
+    vote           durable.Choice
+    commit         settled
+    snapshot-index durable.Cut
+    granted        Elect: Refused
+    last-index     Elect: Size
+    last-term      Elect: TopEpoch
+    leader-commit  Extend: Settled
+    prev-index     Extend: After
+    prev-term      Extend: AfterEpoch
+    success        Extend: Outcome
+    term           Elect: Epoch
+    term           Extend: Epoch
+    term           Replace: Epoch
+    election timeouts of Nms to Nms
+  $ diff -r "$lab/" 'my lab'
+
+## Planted defects are found
+
+  $ built
+  $ first_cause forgotten-vote
+  [1] UNSAFE: durable_before_acknowledged
+  [1]
+  $ first_cause even-majority
+  [1] UNSAFE: committed_on_quorum
+  [1]
+  $ first_cause race
+  [1] UNSAFE: committed_on_quorum
+  [1]
+  $ first_cause old-snapshot
+  [1] UNSAFE: state_machine_safety
+  [1]
+
+## Figure 8 is found, replayed, shrunk, explained and shown
+
+  $ built
+  $ first_cause figure-8
+  [1] UNSAFE: leader_completeness
+  [1]
+  $ raftsim replay found/figure-8-*[0-9].json --node './lab figure-8' | pick 'STILL FAILING'
+  STILL FAILING in the same way
+  [1]
+  $ raftsim shrink found/figure-8-*[0-9].json --node './lab figure-8' --time 3s -j 1 -o small.json >/dev/null 2>&1
+  $ raftsim explain small.json --node './lab figure-8' | unwrap | pick -o 'commits by counting replicas only an entry of its own term' | uniq
+  commits by counting replicas only an entry of its own term
+  $ raftsim view small.json --node './lab figure-8' -o run.html >/dev/null 2>&1; test -s run.html
+
+## Harmless habits are not blamed
+
+  $ built
+  $ passes crashes './lab leader-as-vote'
+  AS EXPECTED
+  $ passes elections './lab old-term'
+  AS EXPECTED
+  $ passes snapshots './lab no-op'
+  AS EXPECTED
+
+## Before modules: labrpc is in a GOPATH, or beside the Raft
+
+Also a Raft with pre-votes, and a tester in its package from which it borrows.
+
+  $ copy src; rm src/go.mod
+  $ sed -i 's|6.5840/labrpc|labrpc|; s/^\tnobody .*/\tnobody = -one/' src/raft/raft.go
+  $ sed -i 's/^var variant = .*/var variant, _ = "pre-vote", os.Args/' src/raft/variants.go
+  $ cat >src/raft/config.go <<'END'
+  > package raft
+  > import ("labrpc"; "testing")
+  > const one = 1
+  > type config struct { t *testing.T; net *labrpc.Network }
+  > END
+  $ passes elections src/raft
+  AS EXPECTED
+  $ sed -i 's|"labrpc"|"../labrpc"|' src/raft/*.go
+  $ passes elections .
+  AS EXPECTED
+
+## In 2021 the service installs a snapshot, with CondInstallSnapshot
+
+  $ copy src
+  $ sed -i '/^func (r \*Raft) Replace/,$d' src/raft/replication.go
+  $ sed -i 's/^\tgo r.deliver(applyCh)/&; r.service = applyCh/; s/^\tdurable$/&; service chan ApplyMsg/' src/raft/raft.go
+  $ cat >>src/raft/replication.go <<'END'
+  > func (r *Raft) Replace(image *Image, receipt *Receipt) {
+  >     r.mu.Lock()
+  >     follows := r.follow(image.Epoch, image.From, receipt)
+  >     r.mu.Unlock()
+  >     if follows {
+  >         receipt.Outcome = stored
+  >         r.service <- ApplyMsg{SnapshotValid: true, Snapshot: image.Bytes, SnapshotTerm: image.CutEpoch, SnapshotIndex: image.Cut}
+  >     }
+  > }
+  > func (r *Raft) CondInstallSnapshot(epoch, index int, image []byte) bool {
+  >     r.mu.Lock()
+  >     defer r.mu.Unlock()
+  >     if index <= r.settled { return false }
+  >     r.compact(index, epoch, image)
+  >     r.settled, r.delivered = index, index
+  >     return true
+  > }
+  > END
+  $ sed -i 's/^\tif receipt.Outcome == stored && end/\tif method == "Raft.Replace" { r.next[peer] = end + 1; return false }\n&/' src/raft/replication.go
+  $ passes snapshots src
+  AS EXPECTED
+
+## Since 2025 the persister is in the tester's package, whose modules are not needed
+
+  $ copy src; mkdir src/tester1 src/raftapi; mv src/raft src/raft1
+  $ printf 'module 6.5840\ngo 1.22\nrequire example.invalid/checker v1.0.0\n' >src/go.mod
+  $ sed 's/package raft/package tester/' src/raft1/persister.go >src/tester1/persister.go; rm src/raft1/persister.go
+  $ cat >src/tester1/tester.go <<'END'
+  > package tester
+  > import "example.invalid/checker"
+  > type Config struct{ history checker.History }
+  > func Annotate(text string) { checker.Note(text) }
+  > END
+  $ cat >src/raftapi/raftapi.go <<'END'
+  > package raftapi
+  > type Raft interface{ GetState() (int, bool) }
+  > END
+  $ cat >src/raft1/test.go <<'END'
+  > package raft
+  > import "6.5840/tester1"
+  > type Test struct{ *tester.Config }
+  > END
+  $ sed -i 's|"6.5840/labrpc"|&; "6.5840/raftapi"; "6.5840/tester1"|; s/\*Persister/*tester.Persister/
+  >     s/) \*Raft {/) raftapi.Raft { tester.Annotate("starts")/' src/raft1/raft.go
+  $ passes snapshots src/raft1
+  AS EXPECTED
+
+## A field that is not found is asked for, and can be named
+
+This log keeps each command in a list.
+
+  $ refused raftsim build-go "$lab" --field vote | tail -1
+  raftsim: --field vote: write MEANING=NAME, where MEANING is one of log, entry-term, vote, commit, snapshot-index, term, last-index, last-term, prev-index, prev-term, leader-commit, granted, success, match
+  $ refused raftsim build-go "$lab" --field vote=ballot | tail -1
+  raftsim: --field vote=ballot: there is no such field among delivered, durable.Choice, durable.Cut, durable.CutEpoch, durable.Epoch, durable.Tail[0].Epoch, durable.Tail[0].What, me, role, settled
+  $ copy src
+  $ sed -i 's/^\tWhat  interface{}/\tWhat  []interface{}/; s/record{r.Epoch, command}/record{r.Epoch, []interface{}{command}}/
+  >     s/\.What$/.What[0]/' src/raft/raft.go
+  $ refused raftsim build-go src | tail -1
+  raftsim: cannot find the log: no slice has structs with the commands; name it with --field log=NAME, or give --field log=none to check only what is applied
+  $ raftsim build-go src --field log=none -o lab 2>/dev/null
+  $ passes partitions ./lab
+  AS EXPECTED
+  $ raftsim build-go "$lab" --field commit=delivered 2>&1 | pick '^commit'
+  commit delivered
