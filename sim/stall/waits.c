@@ -144,6 +144,8 @@ void stall__judge_wait(struct sim_wait_judge *judge, struct sim_wait *wait)
                        .us >=
                all_us) {
         wait->reason = SIM_WAIT_OUT_OF_REACH;
+    } else if (wait->node == SIM_NONE) { /* it had no leader to ask */
+        wait->reason = SIM_WAIT_NO_LEADER;
     } else {
         take_settings(stall.scenario, wait);
         sim_set_add(&wait->nodes, wait->node);

@@ -56,6 +56,8 @@ The Python kit: Rafts with threads, sockets and files.
 
 ## A correct Raft survives crashes and the loss of what it has not synced
 
+  $ run test/figure-8 --portable --rules | tail -n 1
+  AS EXPECTED
   $ run test/crashes --portable --rules | tail -n 1
   AS EXPECTED
   $ run test/unsynced --portable --rules | tail -n 1
