@@ -157,6 +157,13 @@ A follower whose disk hangs acknowledges what it has not stored.
   "check":"one_change_at_a_time.earlier_change_uncommitted"
   [1]
 
+## A commit that waits for raftsim's disk is not judged by later members
+
+  $ story '"nodes": 2, "members": [1], "disk": {"fsync": "40ms"}, "raft": {"catch_up": true},
+  > "faults": [{"at": "600ms", "add": 2}]'
+  $ check raftsim
+  "verdict":"as_expected"
+
 ## Given logs need a program that can take them
 
   $ story '"initial": [{"node": 1, "term": 3, "log": [1, 2, 3]}, {"node": 2, "term": 3, "log": [1, 2, 3]}]'

@@ -17,7 +17,7 @@
 
 int LLVMFuzzerTestOneInput(const uint8_t *bytes, size_t size);
 
-/* tests/fuzz/run.sh records seeds with the same one. */
+/* The seeds complete-*.jsonl are what tests/nodes/complete.py answers in it. */
 static const char scenario_text[] =
     "{\"description\": \"x\", \"duration\": \"600ms\", \"workload\": "
     "{\"clients\": 1, \"rate\": \"20/s\", \"start\": \"300ms\"},"

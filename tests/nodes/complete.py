@@ -25,7 +25,8 @@ STORAGE = min(ARGS & {"files", "immediate", "raftsim"} or {"synced"})
 ELECTION_US, HEARTBEAT_US, MOST_ENTRIES = (1_000_000, 2_000_000), 300_000, 40
 DECLARATION = {
     "name": "complete",
-    "features": ["snapshots", "transfer", "reads"] + ["members"] * ("no-log" not in ARGS),
+    "features": ["snapshots", "transfer", "reads"]
+    + ["members"] * ARGS.isdisjoint({"no-log", "no-role"}),
     "assumes": ["late_messages"],
     "shows": [what for what in ("role", "vote", "log") if "no-" + what not in ARGS]
     + ["commit"] * ("no-log" not in ARGS),
@@ -206,6 +207,7 @@ class Node:
 
     def campaign(self, transfer=False):
         self.wait()
+        self.leader = 0
         if self.id not in self.voters and self.changed <= self.commit:
             return
         self.role, self.leader, self.votes = "candidate", 0, {self.id}

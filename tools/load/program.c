@@ -124,6 +124,15 @@ static bool waits_for_vote(const struct program_node *node)
            !sim_answers_has_voted(&node->answers);
 }
 
+/* What it has committed is shown only when its disk has caught up. By then it
+ * must not have other members, or the commit would be judged by those. */
+static bool owes_commit(const struct program_node *node)
+{
+    return node->answers.waits && node->role == SIM_LEADER &&
+           (node->answers.told < node->log.applied ||
+            node->shown_commit < node->commit);
+}
+
 static void take_input(struct program_node *node, const struct sim_input *input)
 {
     uint64_t tag;
@@ -132,7 +141,9 @@ static void take_input(struct program_node *node, const struct sim_input *input)
     node->sync = 0;
     if (input->kind == SIM_INPUT_WRITTEN && node->answers.waits) {
         sim_answers_written(&node->answers, input->written.write_id);
-    } else if (waits_for_vote(node) && sim_input_asks(input, &tag)) {
+    } else if ((waits_for_vote(node) ||
+                (input->kind == SIM_INPUT_CHANGE && owes_commit(node))) &&
+               sim_input_asks(input, &tag)) {
         sim_answers_reject(&node->answers, tag, SIM_LATER, SIM_NONE);
     } else if (input->kind == SIM_INPUT_CHANGE && input->change.joint &&
                (node->base.type->features & SIM_FEATURE_JOINT) == 0) {

@@ -138,6 +138,14 @@ static void take_shown(struct program *program, struct sim_json *json,
         ((shows & SHOWS_COMMIT) != 0 ? SIM_SHOWS_COMMIT_INDEX : 0u);
     program->traits.hides_vote = (shows & SHOWS_VOTE) == 0;
     program->traits.hides_log = (shows & SHOWS_LOG) == 0;
+    /* A leader is then known by its messages, and the only voter sends none. */
+    if ((shows & SHOWS_ROLE) == 0 && program->limits.min_nodes < 2) {
+        program->limits.min_nodes = 2;
+    }
+    if ((shows & SHOWS_ROLE) == 0 &&
+        (program->type.features & SIM_FEATURE_MEMBERS) != 0) {
+        sim_json_refuse(json, list, "the feature \"members\" needs \"role\"");
+    }
     if (!program->traits.hides_log) {
         return;
     }
