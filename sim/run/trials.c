@@ -14,8 +14,7 @@
 /* Beyond this loss, how long an answer takes says nothing of the nodes. */
 #define MAX_DROP_PPM 100000u
 
-/* Beyond this drift, a lease may end before it can be used. */
-#define MAX_DRIFT_PPM 100000u
+#define MILLION UINT64_C(1000000)
 
 static bool promises(const struct sim_audit *audit, uint32_t what)
 {
@@ -277,18 +276,25 @@ static enum trial_state is_transferred(struct sim_audit *audit)
 static bool can_hold_lease(struct sim_audit *audit)
 {
     const struct sim_node_options *options = options_of(audit);
+    uint64_t drift_ppm = options->clock_drift_ppm;
+    uint64_t lease_us = options->election_timeout_min_us *
+                        (MILLION - drift_ppm) / (MILLION + drift_ppm);
     return sim_cluster_can(audit->cluster, SIM_FEATURE_LEASES) &&
-           options->lease_reads && options->clock_drift_ppm <= MAX_DRIFT_PPM &&
+           options->lease_reads &&
+           options->heartbeat_interval_us + quick_us(audit) < lease_us &&
            can_read_quickly(audit) &&
            audit->cluster->elections > audit->elections &&
            !is_outranked(audit, audit->node);
 }
 
+/* Not by the first one, which may never be renewed. */
 static enum trial_state is_served_by_lease(struct sim_audit *audit)
 {
     enum trial_state state = is_served(audit);
     bool by_lease =
-        audit->cluster->read_counts.by_way[SIM_WAY_LEASE] > audit->mark;
+        audit->cluster->read_counts.by_way[SIM_WAY_LEASE] > audit->mark &&
+        audit->attempt_us - audit->began_us >
+            options_of(audit)->election_timeout_min_us;
     return state == TRIAL_PASSED && !by_lease ? TRIAL_AGAIN : state;
 }
 
@@ -489,7 +495,7 @@ const struct trial audit__trials[] = {
      .timeouts = 40},
     {"serve a read by lease", .applies = can_hold_lease,
      .attempt = read_by_lease, .state = is_served_by_lease,
-     .check = SIM_CHECK_LEASES_DO_NOT_WORK},
+     .check = SIM_CHECK_LEASES_DO_NOT_WORK, .timeouts = 40},
     {"make a voter a learner", .applies = can_change, .attempt = demote,
      .state = is_changed_or_refused, .check = SIM_CHECK_CHANGE_DOES_NOT_WORK,
      .topic = SIM_TOPIC_MEMBERS, .outlasts_leader = true},
