@@ -27,7 +27,7 @@ static const struct sim_world_event *last_event(const struct rig *rig)
     const struct sim_recorder *rec = rig->cluster->recorder;
     cr_assert_gt(rec->n_records, 0);
     cr_assert_eq(rec->records[rec->n_records - 1].kind, REC_EVENT);
-    return rec->records[rec->n_records - 1].event;
+    return rec->records[rec->n_records - 1].rare->event;
 }
 
 /* The links that the network blocks, as a summary has to say it. */
