@@ -1,6 +1,7 @@
 /* Rules about what a message promises, and what a leader sends. */
 #include <inttypes.h>
 
+#include "sim/node/program.h"
 #include "sim/rules/internal.h"
 
 /* So many answers show that a follower is there. */
@@ -28,6 +29,11 @@ bool rules__lacks_vote(const struct rule_message *m)
     }
     struct sim_hard_state disk = m->disk->disk;
     uint64_t term = sent->message.term;
+    const struct sim_node_type *type = m->rec->machines[sent->from].type;
+    if (asks && disk.term == term && disk.vote == SIM_NONE && type != NULL &&
+        sim_has_own_data(type)) {
+        return false; /* it is still writing its own vote, as checkers allow */
+    }
     bool is_late =
         disk.term > term &&
         (m->made->view.hard_state.term == term ||
