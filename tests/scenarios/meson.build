@@ -5,7 +5,8 @@ endif
 
 test('valid', raftsim,
   args: ['check', 'scenarios', 'scenarios/libraft', 'scenarios/libraft/dies',
-    'scenarios/etcd', 'scenarios/etcd/dies', 'scenarios/pysyncobj', 'scenarios/test'],
+    'scenarios/etcd', 'scenarios/etcd/dies', 'scenarios/hashicorp',
+    'scenarios/pysyncobj', 'scenarios/test'],
   suite: 'scenarios',
   workdir: source,
 )

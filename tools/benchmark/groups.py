@@ -216,6 +216,10 @@ def _implementations(bench):
         adapter = os.path.join(bench.build, "tools", "nodes", name + ".so")
         if os.path.exists(adapter):
             kinds[title] = (adapter, 20)
+    kit = os.path.join(bench.source, "tools", "nodes", "hashicorp.kit")
+    built = subprocess.run([kit], capture_output=True, text=True, check=False)
+    if built.returncode == 0:
+        kinds["hashicorp/raft, a program in Go"] = (built.stdout.strip(), 5)
     program = shlex.join([sys.executable, template])
     threaded = os.path.join(bench.source, "tests", "python", "threaded.py")
     kit = shlex.join([sys.executable, threaded])
