@@ -74,7 +74,7 @@ func compareProbes(program string) error {
 
 // confirm makes sure, once for each Go, that a run depends on its seed only.
 func (t *toolchain) confirm() error {
-	mark := filepath.Join(t.cache, "confirmed")
+	mark := filepath.Join(t.cache, "confirmed-"+describe([]string{filepath.Join(t.sources, "probe")}, time.Now()))
 	if _, err := os.Stat(mark); err == nil {
 		return nil
 	}

@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"time"
 )
 
 // debianLibraries is where Debian's golang-*-dev packages are.
@@ -183,13 +184,15 @@ func (j *job) compile() error {
 	return nil
 }
 
-// describe tells the state of all files directly in some folders.
-func describe(folders []string) string {
+// describe tells the state of all files directly in some folders. One that has
+// changed after `until` is left out, so that it counts as changed later.
+func describe(folders []string, until time.Time) string {
 	var text strings.Builder
 	for _, folder := range folders {
 		entries, _ := os.ReadDir(folder)
 		for _, entry := range entries {
-			if info, err := os.Stat(filepath.Join(folder, entry.Name())); err == nil && !info.IsDir() {
+			info, err := os.Stat(filepath.Join(folder, entry.Name()))
+			if err == nil && !info.IsDir() && (info.ModTime().Before(until) || info.ModTime().After(time.Now())) {
 				fmt.Fprintln(&text, entry.Name(), info.Size(), info.ModTime().UnixNano())
 			}
 		}
@@ -204,7 +207,7 @@ type stamp struct {
 	State   string
 }
 
-func (j *job) stamp() error {
+func (j *job) stamp(began time.Time) error {
 	all, err := j.list()
 	if err != nil {
 		return err
@@ -218,7 +221,7 @@ func (j *job) stamp() error {
 			s.Folders = append(s.Folders, filepath.Dir(p.Module.GoMod))
 		}
 	}
-	s.State = describe(s.Folders)
+	s.State = describe(s.Folders, began)
 	text, _ := json.Marshal(s)
 	return replace(filepath.Join(j.home, "stamp.json"), text, 0o666)
 }
@@ -227,5 +230,5 @@ func (j *job) isFresh() bool {
 	var s stamp
 	text, _ := os.ReadFile(filepath.Join(j.home, "stamp.json"))
 	_, err := os.Stat(j.output)
-	return err == nil && json.Unmarshal(text, &s) == nil && describe(s.Folders) == s.State
+	return err == nil && json.Unmarshal(text, &s) == nil && describe(s.Folders, time.Now()) == s.State
 }

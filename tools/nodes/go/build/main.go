@@ -13,6 +13,7 @@ import (
 	"path/filepath"
 	"strings"
 	"syscall"
+	"time"
 )
 
 type words []string
@@ -57,16 +58,13 @@ func (j *job) update() error {
 	if err := lock(j.tool.cache); err != nil {
 		return err
 	}
-	if j.isFresh() {
-		return nil
-	}
 	if err := j.tool.link(); err != nil {
 		return err
 	}
-	if err := j.tool.confirm(); err != nil {
+	if err := j.tool.confirm(); err != nil || j.isFresh() {
 		return err
 	}
-	final := j.output
+	final, began := j.output, time.Now()
 	j.output += ".new"
 	if err := j.build(); err != nil {
 		return err
@@ -75,7 +73,7 @@ func (j *job) update() error {
 		return err
 	}
 	j.output = final
-	return j.stamp()
+	return j.stamp(began)
 }
 
 func run(sources, cache, folder, output string, fields []string) error {

@@ -95,7 +95,7 @@ func (t *toolchain) link() error {
 
 func (t *toolchain) refuse(reason interface{}) error {
 	return fmt.Errorf("%s in %s is refused, because raftsim cannot confirm that its runs are reproducible: %v\n"+
-		"Put another Go first on the PATH. Go 1.19 to 1.26 are known to work.", t.version, t.root, reason)
+		"Put another Go first on the PATH. Go 1.19, 1.22, 1.24 and 1.26 are known to work.", t.version, t.root, reason)
 }
 
 func (t *toolchain) needs(since, until int) bool {

@@ -9,6 +9,10 @@ import (
 	"time"
 )
 
+// A round trip counts as at most so many election timeouts. One that a pause has
+// made longer would keep a lost call waiting long after all is well again.
+const longestTrip = 4
+
 // calls are requests that wait for a reply.
 type calls struct {
 	count    uint64
@@ -77,6 +81,9 @@ func (n *Node) receive(from int, p *packet) {
 		n.kernel.network.receive(from, p)
 	case p.IsReply && p.Call/1e9 == uint64(n.Life):
 		trip := time.Duration(n.clock.now - p.CalledAt*1000)
+		if longest := longestTrip * n.ElectionMin; trip > longest {
+			trip = longest
+		}
 		if c.slowest -= c.slowest / 16; trip > c.slowest {
 			c.slowest = trip
 		}

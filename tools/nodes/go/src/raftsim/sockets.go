@@ -144,7 +144,9 @@ func (s *socket) connect(port int) errno {
 		s.conn = s.dial(to, port)
 		s.conn.fd, s.port = s.fd, s.conn.ownPort()
 	} else if s.port == 0 {
-		return s.bind(0)
+		// A late reply must not reach the next socket, nor one of the next life.
+		s.count++
+		return s.bind(firstPort + s.node.ID + 100*int((s.node.Seed+s.count)%500+80))
 	}
 	return 0
 }

@@ -18,7 +18,7 @@ const (
 
 	// Goroutines that never block are noticed after one to two such periods of
 	// processor time.
-	tickSeconds = 3
+	tickSeconds = 2
 )
 
 // the is the node of this process. The runtime's hooks have no other way to it.
@@ -149,19 +149,20 @@ func (n *Node) handle(in *input) {
 	setSeed(n.Seed + s.number*0x9e3779b97f4a7c15)
 	t.open = true
 	t.again()
-	n.clock.set(in.Now*1000 + s.offset)
+	now := in.Now*1000 + s.offset
+	if in.Input != "timer" {
+		t.arrive(now)
+	}
+	n.clock.set(now)
 	n.clock.settle()
 
 	var taken *bool
 	if in.Input != "timer" {
-		wasDelayed := t.delayed
-		t.first = true
+		t.first = in.Input == "message"
 		taken = n.deliver(in)
 		n.clock.settle()
-		t.resume(&n.clock, wasDelayed)
-	} else {
-		t.resume(&n.clock, nil)
 	}
+	t.resume(&n.clock)
 	t.open = false
 	n.observe()
 
@@ -247,11 +248,11 @@ func (n *Node) observe() {
 	s.observing = false
 
 	n.kernel.network.flush()
+	// A real sleep takes about a millisecond, however short it is meant to be.
+	if soonest := n.clock.now + int64(n.ElectionMin/256); n.clock.timer < soonest {
+		n.clock.timer = soonest
+	}
 	if next := n.clock.next(); next != never {
-		// A real sleep takes about a millisecond, however short it is meant to be.
-		if soonest := n.clock.now + int64(n.ElectionMin/256); next < soonest {
-			next = soonest
-		}
 		s.answer.Deadline = (next - s.offset + 999) / 1000
 	}
 }

@@ -129,13 +129,19 @@ func (t *turns) again() {
 	t.step++
 }
 
-// resume lets goroutines go on that have waited for an input to be handled.
-func (t *turns) resume(c *clock, wasDelayed *alarm) {
+// arrive is called before the clock is set for a message or a request. A delay may
+// end because of it, but in a step of its own: raftsim takes what a step does for
+// the reaction to its input.
+func (t *turns) arrive(now int64) {
+	if a := t.delayed; a != nil && (a.at <= now || t.chance.Intn(2) == 0) {
+		a.at = now + 1
+	}
+}
+
+// resume lets the goroutines that poll see what the input has changed.
+func (t *turns) resume(c *clock) {
 	t.first = false
 	waits := t.polling
-	if wasDelayed != nil && t.chance.Intn(2) == 0 {
-		waits = append(waits, wasDelayed)
-	}
 	if t.polling = nil; len(waits) > 0 {
 		t.again()
 		for _, wait := range waits {

@@ -1,0 +1,140 @@
+Rafts in Go, which 'raftsim build-go' and --node FOLDER build. See tools/nodes/go/README.md.
+
+  $ command -v go >/dev/null || exit 80
+  $ rafts=../tests/nodes/go
+  $ build() { raftsim build-go "$@" 2>&1 | sed '/this is done once/d'; }
+  $ run() { raftsim run "$@" 2>&1 | sed '/this is done once/d'; }
+  $ scenario '"nodes": 2, "workload": {"clients": 0}, "expect": {"progress_within": "never"},
+  >     "faults": [{"at": "200ms", "crash": 1}, {"at": "210ms", "restart": 1}]' >idle.json
+  $ scenario '"nodes": 3, "network": {"drop": "5%", "duplicate": "5%", "delay": {"exponential": "2ms"}},
+  >     "workload": {"rate": "50/s"}, "disk": {"loses_unsynced": true}, "expect": {"commits_at_least": 2},
+  >     "faults": [{"at": "600ms", "crash": "leader"}, {"at": "700ms", "restart": "all"}]' >faults.json
+
+## A folder is a node, and its runs repeat
+
+  $ run faults.json --node $rafts/raft --seeds 1..3 --double-check 1 | tail -n 2
+  3 of 3 runs as expected
+  3 of them run twice and compared step by step
+
+## TCP, net/rpc, net/http and UDP run on the simulated network
+
+  $ build $rafts/sockets
+  $ for transport in rpc http udp; do
+  >     run faults.json --node "./raftsim-node $transport" --seeds 1..2 --double-check 1 | tail -n 2
+  > done
+  2 of 2 runs as expected
+  2 of them run twice and compared step by step
+  2 of 2 runs as expected
+  2 of them run twice and compared step by step
+  2 of 2 runs as expected
+  2 of them run twice and compared step by step
+
+## Files are on the simulated disk, and outlast a crash
+
+  $ build $rafts/odd -o odd
+  $ run idle.json --node './odd files' | pick '^life 2'
+  life 2: /var ""
+  life 2: /var/a ""
+  life 2: /var/a/b ""
+  life 2: /var/a/state "0xy34end"
+  $ test -e /var/a/state
+  [1]
+
+## A loop that polls lets time pass
+
+  $ build $rafts/odd -o odd
+  $ run idle.json --node './odd polls' | pick '^tick|AS EXP' | uniq
+  tick
+  AS EXPECTED
+
+## A panic is a finding with its place
+
+  $ build $rafts/odd -o odd
+  $ run idle.json --node './odd panics' | unwrap | pick -o 'crashed: panic: .{1,60} in main.go:[0-9]+' | sed 's/[0-9]*$/N/' | uniq
+  crashed: panic: runtime error: index out of range [7] with length 2 in main.go:N
+  [3]
+  $ run idle.json --node './odd unlocks' | unwrap | pick -o 'crashed: panic: .{1,60} in main.go' | uniq
+  crashed: panic: sync: unlock of unlocked mutex in main.go
+  [3]
+
+## What cannot be simulated is refused by name, and is no finding
+
+  $ build $rafts/odd -o odd
+  $ for deed in locks waits executes maps unix dials; do refused raftsim run idle.json --node "./odd $deed"; done
+  raftsim: --node './odd locks': State is blocked. It must read the Raft's fields without taking a lock
+  raftsim: --node './odd waits': the function that was given to raftsim.Run does not return. It must not wait for other nodes: start what does with 'go'
+  raftsim: --node './odd executes': the program uses child processes, which raftsim cannot simulate. Call that code in the same process, or leave it out
+  raftsim: --node './odd maps': the program uses mmap, which raftsim cannot simulate. Give the Raft a store that writes plain files, or uses Node.Store
+  raftsim: --node './odd unix': the program uses Unix sockets, which raftsim cannot simulate. Use TCP or net.Pipe
+  raftsim: --node './odd dials': the program connects to port 7099, which belongs to no node. Give it the addresses of Node.Address, or set Options.NodeOfPort
+
+## An endless step is stopped
+
+Without raftsim, whose patience a loaded machine could exhaust first.
+
+  $ slow
+  $ build $rafts/odd -o odd
+  $ echo '{"input": "start", "node": 1, "nodes": 1, "life": 1}' | refused ./odd spins |
+  >     sed 's/ in .*main.go:[0-9]*$/ in main.go/'
+  raftsim: a goroutine keeps running in main.go
+  {"error":"a goroutine has run for seconds without blocking. If it polls a variable, the loop needs a lock, a select or a sleep"}
+
+## A package without a module is built, and again when it has changed
+
+  $ mkdir 'my raft' && cp $rafts/raft/*.go 'my raft'
+  $ run idle.json --node './my raft' | tail -n 1
+  AS EXPECTED
+  $ echo 'func init() { var _ int = "" }' >>'my raft/raft.go'
+  $ refused raftsim run idle.json --node './my raft' | pick -o 'raft.go:[0-9]+:[0-9]+: cannot use' | sed 's/[0-9]\+/N/g'
+  raft.go:N:N: cannot use
+  $ ls 'my raft'
+  export.go
+  raft.go
+  raftsim.go
+
+## What cannot be built is explained
+
+  $ mkdir empty plain newer missing
+  $ echo 'package raft' | tee plain/raft.go >newer/raft.go
+  $ printf 'module m\ngo 1.99\n' >newer/go.mod
+  $ printf 'module m\ngo 1.19\n' >missing/go.mod
+  $ printf 'package raft\nimport (_ "raftsim"; _ "example.com/other")\n' >missing/raft.go
+  $ for folder in nowhere empty plain newer; do
+  >     refused build $folder | sed "s|$(pwd -P)/||; s/go1\.[0-9.]*/GO/"
+  > done
+  raftsim: nowhere is not a folder; give the folder of a package in Go
+  raftsim: no Go files in empty
+  raftsim: the package in plain does not import "raftsim". Add a file that calls raftsim.Run: see 'raftsim help build-go'
+  raftsim: newer/go.mod needs Go 1.99, but the Go on the PATH is GO; install a newer one
+  $ refused build missing | tail -n 1
+  raftsim builds without cgo, and downloads nothing. If a module is missing, run 'go mod download' first.
+  $ mkdir bin && ln -s "$(command -v dirname)" bin
+  $ PATH=$PWD/bin "$(command -v raftsim)" build-go plain
+  raftsim: Go is not on the PATH; install Go 1.19 or newer (golang-go in Debian)
+  [2]
+
+## A Go whose runtime is different is refused
+
+  $ root=$(go env GOROOT)
+  $ mkdir -p other/src/runtime && ln -s "$root"/pkg "$root"/VERSION other
+  $ sed 's/newm(sysmon, /newm(monitor, /' "$root/src/runtime/proc.go" >other/src/runtime/proc.go
+  $ build $rafts/raft
+  $ GOROOT=$PWD/other refused build $rafts/raft | pick -o 'is refused.*'
+  is refused, because raftsim cannot confirm that its runs are reproducible: its runtime/proc.go does not have exactly one "newm(sysmon, nil, -1)"
+
+## A Go whose runs differ is refused
+
+Here the probe draws from the real clock, by a system call that the kit does not see.
+
+  $ mkdir nodes && cp -RL ../build/tools/nodes/go ../build/tools/nodes/go.kit nodes
+  $ cat >nodes/go/probe/leak.go <<'END'
+  > package main
+  > import ("syscall"; "unsafe")
+  > func init() {
+  >     var t syscall.Timespec
+  >     syscall.RawSyscall6(syscall.SYS_CLOCK_GETTIME, 0, uintptr(unsafe.Pointer(&t)), 0, 0, 0, 0)
+  >     mix(int(t.Nsec))
+  > }
+  > END
+  $ RAFTSIM_NODES=$PWD/nodes refused build $rafts/raft | pick -o 'is refused.*'
+  is refused, because raftsim cannot confirm that its runs are reproducible: two runs of the probe with one seed differ

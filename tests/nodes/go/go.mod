@@ -1,0 +1,3 @@
+module example.com/rafts
+
+go 1.19

@@ -1,0 +1,252 @@
+// Package raft is a small Raft as people write it in Go: with goroutines, a mutex,
+// sleeps, blocking calls and a file. It knows nothing of raftsim.
+package raft
+
+import (
+	"encoding/json"
+	"math/rand"
+	"os"
+	"sync"
+	"time"
+)
+
+// Transport calls the methods Vote and Append of another server.
+type Transport interface {
+	Call(peer int, method string, args, reply interface{}) error
+}
+
+type Entry struct {
+	Term    int
+	Command string
+}
+
+type Request struct {
+	Term, From, LogIndex, LogTerm, Commit int
+	Entries                               []Entry
+}
+
+type Reply struct {
+	Term, Length int
+	OK           bool
+}
+
+// A record of the file: the log is cut to Keep entries, and Entries are added.
+type record struct {
+	Term, Vote, Keep int
+	Entries          []Entry
+}
+
+type Server struct {
+	mu          sync.Mutex
+	id, servers int
+	transport   Transport
+	apply       func(index int, command string)
+	file        *os.File
+
+	term, vote, commit int
+	log                []Entry // log[0] is a placeholder
+	leads              bool
+	heard              time.Time
+	match              map[int]int
+	news               map[int]chan bool
+
+	// VoteRace plants a defect: Vote lets go of the mutex before it votes.
+	VoteRace bool
+}
+
+func must(err error) {
+	if err != nil {
+		panic(err)
+	}
+}
+
+// New starts server id, from 1, with what is in its file.
+func New(id, servers int, path string, t Transport, apply func(index int, command string)) *Server {
+	s := &Server{id: id, servers: servers, transport: t, apply: apply, log: []Entry{{}}, heard: time.Now()}
+	var err error
+	s.file, err = os.OpenFile(path, os.O_RDWR|os.O_CREATE|os.O_APPEND, 0o600)
+	must(err)
+	for records := json.NewDecoder(s.file); records.More(); {
+		var r record
+		must(records.Decode(&r))
+		s.term, s.vote, s.log = r.Term, r.Vote, append(s.log[:r.Keep], r.Entries...)
+	}
+	go s.watch()
+	return s
+}
+
+func (s *Server) save(keep int) {
+	must(json.NewEncoder(s.file).Encode(record{s.term, s.vote, keep, s.log[keep:]}))
+	must(s.file.Sync())
+}
+
+func (s *Server) follow(term int) {
+	if term > s.term {
+		s.term, s.vote, s.leads = term, 0, false
+		s.save(len(s.log))
+	}
+}
+
+func (s *Server) commitTo(index int) {
+	for s.commit < index {
+		s.commit++
+		s.apply(s.commit, s.log[s.commit].Command)
+	}
+}
+
+func (s *Server) watch() {
+	for {
+		timeout := time.Duration(300+rand.Intn(300)) * time.Millisecond
+		time.Sleep(timeout)
+		s.mu.Lock()
+		if !s.leads && time.Since(s.heard) >= timeout {
+			s.campaign()
+		}
+		s.mu.Unlock()
+	}
+}
+
+func (s *Server) campaign() {
+	s.term, s.vote = s.term+1, s.id
+	s.save(len(s.log))
+	request := Request{Term: s.term, From: s.id, LogIndex: len(s.log) - 1, LogTerm: s.log[len(s.log)-1].Term}
+	votes := 0
+	count := func() {
+		if votes++; votes == s.servers/2+1 {
+			s.lead()
+		}
+	}
+	count()
+	for peer := 1; peer <= s.servers; peer++ {
+		go func(peer int) {
+			var reply Reply
+			if peer == s.id || s.transport.Call(peer, "Server.Vote", request, &reply) != nil {
+				return
+			}
+			s.mu.Lock()
+			defer s.mu.Unlock()
+			if s.follow(reply.Term); reply.OK && s.term == request.Term {
+				count()
+			}
+		}(peer)
+	}
+}
+
+func (s *Server) Vote(r Request, reply *Reply) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.follow(r.Term)
+	last := len(s.log) - 1
+	reply.Term = s.term
+	reply.OK = r.Term == s.term && (s.vote == 0 || s.vote == r.From) &&
+		(r.LogTerm > s.log[last].Term || r.LogTerm == s.log[last].Term && r.LogIndex >= last)
+	if reply.OK {
+		if s.VoteRace {
+			s.mu.Unlock()
+			s.mu.Lock()
+		}
+		s.vote, s.heard = r.From, time.Now()
+		s.save(len(s.log))
+	}
+	return nil
+}
+
+func (s *Server) lead() {
+	s.leads, s.match, s.news = true, map[int]int{}, map[int]chan bool{}
+	for peer := 1; peer <= s.servers; peer++ {
+		if peer != s.id {
+			s.news[peer] = make(chan bool, 1)
+			go s.replicate(peer, s.term, len(s.log), s.news[peer])
+		}
+	}
+	s.add("")
+}
+
+func (s *Server) add(command string) {
+	s.log = append(s.log, Entry{s.term, command})
+	s.save(len(s.log) - 1)
+	s.matches(s.id, len(s.log)-1)
+	for _, news := range s.news {
+		select {
+		case news <- true:
+		default:
+		}
+	}
+}
+
+// Submit appends a command, if the server leads.
+func (s *Server) Submit(command string) bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.leads {
+		s.add(command)
+	}
+	return s.leads
+}
+
+func (s *Server) matches(peer, index int) {
+	s.match[peer] = index
+	for ; index > s.commit && s.log[index].Term == s.term; index-- {
+		copies := 0
+		for _, match := range s.match {
+			if match >= index {
+				copies++
+			}
+		}
+		if copies > s.servers/2 {
+			s.commitTo(index)
+		}
+	}
+}
+
+func (s *Server) replicate(peer, term, next int, news chan bool) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for s.term == term {
+		request := Request{term, s.id, next - 1, s.log[next-1].Term, s.commit, append([]Entry(nil), s.log[next:]...)}
+		s.mu.Unlock()
+		var reply Reply
+		err := s.transport.Call(peer, "Server.Append", request, &reply)
+		s.mu.Lock()
+		if s.follow(reply.Term); s.term != term {
+			return
+		} else if err == nil && !reply.OK {
+			next = reply.Length
+			continue
+		} else if err == nil {
+			next += len(request.Entries)
+			s.matches(peer, next-1)
+		}
+		s.mu.Unlock()
+		select {
+		case <-news:
+		case <-time.After(75 * time.Millisecond):
+		}
+		s.mu.Lock()
+	}
+}
+
+func (s *Server) Append(r Request, reply *Reply) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.follow(r.Term)
+	if reply.Term, reply.Length = s.term, s.commit+1; r.Term < s.term {
+		return nil
+	}
+	s.heard = time.Now()
+	if reply.OK = r.LogIndex < len(s.log) && s.log[r.LogIndex].Term == r.LogTerm; !reply.OK {
+		return nil
+	}
+	for i, entry := range r.Entries {
+		if at := r.LogIndex + 1 + i; at == len(s.log) || s.log[at].Term != entry.Term {
+			s.log = append(s.log[:at], r.Entries[i:]...)
+			s.save(at)
+			break
+		}
+	}
+	if last := r.LogIndex + len(r.Entries); last < r.Commit {
+		r.Commit = last
+	}
+	s.commitTo(r.Commit)
+	return nil
+}

@@ -1,0 +1,160 @@
+//go:build raftsim
+
+// The Raft of ../raft over net/rpc, HTTP or UDP, which the first argument names.
+// With a second one, it has the race in Vote.
+package main
+
+import (
+	"bytes"
+	"encoding/json"
+	"errors"
+	"io"
+	"net"
+	"net/http"
+	"net/rpc"
+	"os"
+	"raftsim"
+	"sync"
+	"time"
+
+	"example.com/rafts/raft"
+)
+
+const patience = 250 * time.Millisecond
+
+func must(err error) {
+	if err != nil {
+		raftsim.Fail("%v", err)
+	}
+}
+
+type transport interface {
+	raft.Transport
+	serve(s *raft.Server)
+}
+
+type overRPC struct {
+	*raftsim.Node
+	mu      sync.Mutex
+	clients map[int]*rpc.Client
+}
+
+func (t *overRPC) serve(s *raft.Server) {
+	must(rpc.Register(s))
+	listener, err := net.Listen("tcp", t.Address(t.ID))
+	must(err)
+	go rpc.Accept(listener)
+}
+
+// Call keeps a connection until it breaks, and has no timeout.
+func (t *overRPC) Call(peer int, method string, args, reply interface{}) (err error) {
+	t.mu.Lock()
+	if t.clients[peer] == nil {
+		t.clients[peer], err = rpc.Dial("tcp", t.Address(peer))
+		must(err)
+	}
+	client := t.clients[peer]
+	t.mu.Unlock()
+	if err = client.Call(method, args, reply); err != nil {
+		client.Close()
+		t.mu.Lock()
+		delete(t.clients, peer)
+		t.mu.Unlock()
+	}
+	return err
+}
+
+type envelope struct {
+	Method string
+	Args   raft.Request
+}
+
+func pack(method string, args interface{}) []byte {
+	b, _ := json.Marshal(envelope{method, args.(raft.Request)})
+	return b
+}
+
+func answer(s *raft.Server, request []byte) []byte {
+	var e envelope
+	var reply raft.Reply
+	if must(json.Unmarshal(request, &e)); e.Method == "Server.Vote" {
+		s.Vote(e.Args, &reply)
+	} else {
+		s.Append(e.Args, &reply)
+	}
+	b, _ := json.Marshal(reply)
+	return b
+}
+
+type overHTTP struct{ *raftsim.Node }
+
+func (t overHTTP) serve(s *raft.Server) {
+	go http.ListenAndServe(t.Address(t.ID), http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if request, err := io.ReadAll(r.Body); err == nil {
+			w.Write(answer(s, request))
+		}
+	}))
+}
+
+func (t overHTTP) Call(peer int, method string, args, reply interface{}) error {
+	client := http.Client{Timeout: patience}
+	response, err := client.Post("http://"+t.Address(peer), "", bytes.NewReader(pack(method, args)))
+	if err != nil {
+		return err
+	}
+	defer response.Body.Close()
+	b, err := io.ReadAll(response.Body)
+	if err != nil {
+		return err
+	}
+	return json.Unmarshal(b, reply)
+}
+
+type overUDP struct{ *raftsim.Node }
+
+func (t *overUDP) serve(s *raft.Server) {
+	socket, err := net.ListenPacket("udp", t.Address(t.ID))
+	must(err)
+	go func() {
+		for b := make([]byte, 1<<22); ; {
+			size, from, err := socket.ReadFrom(b)
+			must(err)
+			socket.WriteTo(answer(s, b[:size]), from)
+		}
+	}()
+}
+
+// Call takes a reply for that of its request because it comes to its port.
+func (t *overUDP) Call(peer int, method string, args, reply interface{}) error {
+	socket, err := net.Dial("udp", t.Address(peer))
+	must(err)
+	defer socket.Close()
+	socket.SetDeadline(time.Now().Add(patience))
+	socket.Write(pack(method, args))
+	b := make([]byte, 256)
+	size, err := socket.Read(b)
+	if errors.Is(err, os.ErrDeadlineExceeded) {
+		return err
+	}
+	return json.Unmarshal(b[:size], reply)
+}
+
+func main() {}
+
+// This comes after the init of ../raft, and so it is the Run that counts.
+func init() {
+	timeout := [2]time.Duration{300 * time.Millisecond, 600 * time.Millisecond}
+	raftsim.Run(raftsim.Options{ElectionTimeout: timeout}, func(n *raftsim.Node) raftsim.Raft {
+		t := map[string]transport{
+			"rpc":  &overRPC{Node: n, clients: map[int]*rpc.Client{}},
+			"http": overHTTP{n},
+			"udp":  &overUDP{Node: n},
+		}[os.Args[1]]
+		s := raft.New(n.ID, n.Nodes, "data/raft.log", t, func(index int, command string) {
+			n.Applied(uint64(index), command)
+		})
+		s.VoteRace = len(os.Args) > 2
+		t.serve(s)
+		return raftsim.Raft{State: func() raftsim.State { return raft.State(s) }, Propose: s.Submit}
+	})
+}
