@@ -270,12 +270,11 @@ static void check_stepping_down(struct sim_settings *settings,
     }
     if (seen->after->role == SIM_LEADER) {
         if (fails(settings, hangs && !sim_set_is_empty(&others))) {
-            checker__violate(settings->checker, SIM_CHECK_LEADS_WITHOUT_DISK,
-                             id, SIM_NONE,
-                             "node %" PRIu32
-                             " still leads after its disk has finished no "
-                             "write for %s, although \"check_quorum\" is on.",
-                             id, sim_duration(waited_us).text);
+            checker__violate(
+                settings->checker, SIM_CHECK_LEADS_WITHOUT_DISK, id, SIM_NONE,
+                "node %" PRIu32 " still leads after its disk has finished no "
+                "write for %s, although \"check_quorum\" is on.",
+                id, sim_duration(waited_us).text);
         }
     } else if (fails(settings, !hangs &&
                                    sim_set_has(&node->members.voters, id) &&

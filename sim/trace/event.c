@@ -202,6 +202,20 @@ static const struct {
     [SIM_WORLD_TEXT] = {"", ""},
 };
 
+static void add_refusal(struct sim_text *text,
+                        const struct sim_world_event *event)
+{
+    sim_text_add(text, "node %" PRIu32 " refuses to start: wrong checksum in ",
+                 event->node);
+    if (event->record == SIM_RECORD_ENTRY) {
+        sim_text_add(text, "entry %" PRIu64, event->number);
+    } else {
+        sim_text_put(text, event->record == SIM_RECORD_HARD_STATE
+                               ? "the hard state"
+                               : "the snapshot");
+    }
+}
+
 static void add_words(struct sim_text *text,
                       const struct sim_world_event *event, bool briefly)
 {
@@ -229,15 +243,7 @@ static void add_words(struct sim_text *text,
         sim_text_add(text, "node %u drops the torn record of entry %llu", node,
                      number);
     } else if (kind == SIM_WORLD_START_REFUSED) {
-        sim_text_add(text, "node %u refuses to start: wrong checksum in ",
-                     node);
-        if (event->record == SIM_RECORD_ENTRY) {
-            sim_text_add(text, "entry %llu", number);
-        } else {
-            sim_text_put(text, event->record == SIM_RECORD_HARD_STATE
-                                   ? "the hard state"
-                                   : "the snapshot");
-        }
+        add_refusal(text, event);
     } else if (kind == SIM_WORLD_OVERLOAD) {
         sim_text_add(text,
                      "the wait for progress has no result: %llu entries are "

@@ -120,7 +120,7 @@ const struct sim_json_value *program__first(struct sim_json *json,
 
 /* The head of a loop over those items. */
 #define PROGRAM_FOR_EACH(item, json, object, name)                             \
-    for (const struct sim_json_value *item =                                   \
+    for (const struct sim_json_value *(item) =                                 \
              program__first(json, object, name);                               \
          (item) != NULL; (item) = sim_json_next(json, item))
 

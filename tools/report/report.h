@@ -26,8 +26,8 @@ struct report {
     const char *kept;    /* the file that keeps it, or NULL */
     const struct replay *replay; /* of a failure, or NULL */
     const struct sim_remarks
-        *remarks; /* what it did not test; NULL: not known */
-    bool strict;  /* for which it fails */
+        *remarks;    /* what it did not test; NULL: not known */
+    bool strict;     /* for which it fails */
     bool is_allowed; /* it failed, and --allow waives that */
 };
 

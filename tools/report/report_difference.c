@@ -54,7 +54,8 @@ char *report_difference_text(const struct sim_difference *difference)
 void report_print_difference(const struct sim_difference *difference,
                              bool of_programs, FILE *out)
 {
-    struct sim_text heading = {0}, sides = {0};
+    struct sim_text heading = {0};
+    struct sim_text sides = {0};
     add_heading(&heading, difference);
     add_sides(&sides, difference);
     fputc('\n', out);
