@@ -42,8 +42,10 @@ MOST_UNDECIDED = 0.02  # of the runs
 WHOLE = ["figure-8", "first-election", "lease-beyond-drift", "nodes-1",
          "quorum-loss", "single-server-2015", "vote-kept", "vote-lost",
          "no-majority", "lease-after-restart"]  # to their ends
-# Clients are served, or not, depending on what is broken: no trace tells.
-BEYOND_TRACES = ["progress.clients_not_served", "progress.leaders_do_not_stay"]
+# Clients are served, or not, depending on what is broken: no trace tells. Nor
+# does it tell what a node promises.
+BEYOND_TRACES = ("progress.clients_not_served", "progress.leaders_do_not_stay",
+                 "settings_obeyed.")
 # Whole runs of mutants in which rarer properties were broken.
 RARE = [("half-is-majority", 44), ("vote-ignores-log", 25),
         ("window-never-empty", 20)]
@@ -64,7 +66,7 @@ def run(command, scenario, seed, steps, *options):
 def is_comparable(result):
     """A broken contract ends the simulator's judgement."""
     return result["verdict"] != "contract" and \
-        (result.get("violation") or {}).get("check") not in BEYOND_TRACES
+        not (result.get("violation") or {}).get("check", "").startswith(BEYOND_TRACES)
 
 
 class Comparison:
@@ -86,6 +88,8 @@ class Comparison:
         stop = violation["step"] + STEPS_AFTER if ended else steps
         second = run(command, scenario, seed, stop, "--no-checks", "--trace",
                      self.trace, "--trace-format", "jsonl", *self.options)
+        if ended and second["steps"] < violation["step"]:
+            return  # in the audit, which a run without checks does not have
         with open(self.trace, encoding="utf-8") as lines:
             opinion = second_opinion.verdict_of(lines)
         mine = (opinion["property"], opinion["step"])
