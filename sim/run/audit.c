@@ -70,10 +70,11 @@ static void go_on(struct sim_audit *audit)
 {
     const struct sim_cluster *cluster = audit->cluster;
     const struct trial *trial = &audit__trials[audit->trial];
-    while (
-        trial->state != NULL &&
-        !((trial->in_every_run || cluster->scenario->expect.keeps_promises) &&
-          find_node(audit, trial))) {
+    /* They are made at the leader, or while there is one. */
+    bool has_trials =
+        cluster->scenario->expect.keeps_promises && cluster->knows_leaders;
+    while (trial->state != NULL &&
+           !((trial->in_every_run || has_trials) && find_node(audit, trial))) {
         audit->node = SIM_NONE;
         trial = &audit__trials[++audit->trial];
     }
