@@ -48,7 +48,7 @@ A Raft with the interface of the MIT 6.5840 labs: tools/nodes/go/LAB.md.
   [1] UNSAFE: committed_on_quorum
   [1]
   $ first_cause race
-  [1] UNSAFE: committed_on_quorum
+  [1] UNSAFE: durable_before_acknowledged
   [1]
   $ first_cause old-snapshot
   [1] UNSAFE: state_machine_safety

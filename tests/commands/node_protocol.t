@@ -11,7 +11,7 @@ it; its arguments choose variants and plant defects.
 
 ## It passes every topic that it has
 
-  $ raftsim test --node "$complete files" --runs 11 -j 1 -q --rules | pick -o '^[a-z]+ passed|^PASSED.*'
+  $ raftsim test --node "$complete files" --runs 12 -j 1 -q --rules | pick -o '^[a-z]+ passed|^PASSED.*'
   elections passed
   replication passed
   partitions passed
@@ -23,7 +23,7 @@ it; its arguments choose variants and plant defects.
   transfers passed
   members passed
   unsynced passed
-  PASSED: 11 runs; 1 topic not reached
+  PASSED: 12 runs; 1 topic not reached
 
 ## Each variant runs through crashes, snapshots and a transfer
 
@@ -107,7 +107,7 @@ A follower whose disk hangs acknowledges what it has not stored.
   [1]
   $ check files
   "verdict":"as_expected"
-  $ raftsim test --node "$complete files never-syncs" --runs 11 -j 1 -q --no-shrink --failures f >out
+  $ raftsim test --node "$complete files never-syncs" --runs 12 -j 1 -q --no-shrink --failures f >out
   [1]
   $ pick -o '^(crashes|disks|unsynced) [A-Za-z]+' <out; unwrap <out | pick -o 'In this run[^.]*' | uniq
   crashes passed

@@ -42,7 +42,7 @@ flags() {
 
 mkdir -p "$scratch/theirs/subprojects"
 ln -s "$source" "$scratch/theirs/subprojects/raftsim"
-cp "$source"/tests/nodes/* "$scratch/theirs"
+cp "$source"/tests/nodes/*.[ch] "$scratch/theirs"
 cat >"$scratch/theirs/meson.build" <<'END'
 project('theirs', 'c', default_options: 'c_std=c11')
 simulator = dependency('raftsim', fallback: 'raftsim')

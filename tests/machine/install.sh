@@ -50,7 +50,8 @@ hash=$(sed -n 's/^  hash *//p' out)
 for program in shared static; do
     [ "$(./$program some.json 5)" = "$hash holds" ] ||
         fail "$program ran otherwise than the command"
-    if nm -g "$program" | grep -q ' raft_'; then
+    # With a suffix, it is a static name that the optimizer shares between its parts.
+    if nm -g "$program" | grep -q ' raft_[a-z0-9_]*$'; then
         fail "$program has something of raft/"
     fi
 done
