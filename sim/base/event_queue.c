@@ -113,7 +113,7 @@ static void fill_hole(struct sim_event_queue *queue)
     }
 }
 
-static void grow(struct sim_event_queue *queue)
+SIM_RARE static void grow(struct sim_event_queue *queue)
 {
     queue->heap = sim_grow(queue->heap, &queue->capacity,
                            queue->count + ARITY + 1, sizeof *queue->heap);

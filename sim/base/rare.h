@@ -11,4 +11,12 @@
 #define SIM_RARE
 #endif
 
+/* SIM_FLAT before a small function of nearly every step: what it calls is
+ * compiled into it, unless that is SIM_RARE. */
+#ifdef __GNUC__
+#define SIM_FLAT __attribute__((flatten))
+#else
+#define SIM_FLAT
+#endif
+
 #endif

@@ -4,6 +4,7 @@
 #include <assert.h>
 #include <stddef.h>
 
+#include "sim/base/rare.h"
 #include "sim/random/recording.h"
 
 #define PPM UINT32_C(1000000)
@@ -122,18 +123,21 @@ static uint64_t draw(const struct sim_distribution *distribution,
     return drawn_us < SIM_MAX_DURATION_US ? drawn_us : SIM_MAX_DURATION_US;
 }
 
-uint64_t sim_distribution_draw(const struct sim_distribution *distribution,
-                               struct sim_prng *prng)
+/* The duration is what is decided, not the numbers that it comes from. */
+static uint64_t decide(const struct sim_distribution *distribution,
+                       struct sim_prng *prng)
 {
-    assert(distribution != NULL);
-    if (distribution->kind == SIM_FIXED) {
-        return draw(distribution, prng);
-    }
-    /* The duration is what is decided, not the numbers that it comes from. */
     struct sim_prng numbers = {.state = prng->state};
     uint64_t drawn_us = draw(distribution, &numbers);
     prng->state = numbers.state;
     return sim_track_decide(prng->track, drawn_us, 0, SIM_MAX_DURATION_US);
+}
+
+SIM_FLAT uint64_t sim_distribution_draw(
+    const struct sim_distribution *distribution, struct sim_prng *prng)
+{
+    return distribution->kind == SIM_FIXED ? draw(distribution, prng)
+                                           : decide(distribution, prng);
 }
 
 /* An exponential distribution gives more than so many means once in 10^8. */

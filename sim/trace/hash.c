@@ -3,6 +3,7 @@
  * Everything of it is folded in, fields of fixed width one after the other and
  * bytes behind their number, so that no two steps give the same words.
  */
+#include "sim/base/rare.h"
 #include "sim/trace/internal.h"
 
 static void fold_position(struct sim_hash *hash, struct sim_position position)
@@ -211,8 +212,8 @@ uint64_t sim_trace_part_hash(const struct sim_observation *step,
     return sim_hash_value(&hash);
 }
 
-struct sim_hash trace__with_input(struct sim_hash hash,
-                                  const struct sim_observation *step)
+SIM_FLAT struct sim_hash trace__with_input(struct sim_hash hash,
+                                           const struct sim_observation *step)
 {
     sim_hash_word(&hash, step->step);
     sim_hash_word(&hash, step->time_us);
@@ -221,8 +222,8 @@ struct sim_hash trace__with_input(struct sim_hash hash,
     return hash;
 }
 
-struct sim_hash trace__with_answer(struct sim_hash hash,
-                                   const struct sim_observation *step)
+SIM_FLAT struct sim_hash trace__with_answer(struct sim_hash hash,
+                                            const struct sim_observation *step)
 {
     fold_outputs(&hash, step->outputs);
     fold_view(&hash, step->after);
