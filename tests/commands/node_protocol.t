@@ -157,6 +157,61 @@ A follower whose disk hangs acknowledges what it has not stored.
   "check":"one_change_at_a_time.earlier_change_uncommitted"
   [1]
 
+## Joint consensus needs both majorities
+
+  $ story '"nodes": 5, "members": [1, 2, 3], "raft": {"catch_up": false}, "faults": [
+  > {"at": "600ms", "isolate": "followers", "for": "100ms"},
+  > {"at": "600ms", "add": [4, 5], "joint": true}]'
+  $ run joint | pick '^members|AS EXP'
+  members 2 configurations
+  AS EXPECTED
+  $ check 'joint single-quorum'
+  "check":"committed_on_quorum.committed_by_minority"
+  [1]
+
+## Members can be in the first entry, and change when they are committed
+
+  $ story '"nodes": 4, "members": [1, 2, 3], "raft": {"catch_up": false}, "faults": [
+  > {"at": "600ms", "add": 4}, {"at": "900ms", "remove": "leader"}]'
+  $ for variant in first_entry members_at_commit 'first_entry raftsim'; do check "$variant"; done
+  "verdict":"as_expected"
+  "verdict":"as_expected"
+  "verdict":"as_expected"
+
+## A removed node does not keep clients from the leader
+
+Node 2 names node 1 for ever. That one knows no leader, and a client then tries the next node.
+
+  $ story '"nodes": 5, "raft": {"catch_up": false}, "expect": {"progress_within": "2s"}, "faults": [
+  > {"at": "0s", "expire_timer": 1}, {"at": "200ms", "remove": 2}, {"at": "400ms", "remove": 1}]'
+  $ check keeps-leader
+  "verdict":"as_expected"
+
+## A lease serves reads, and has to end in time
+
+  $ load='"workload": {"clients": 4, "rate": "80/s", "keys": 1, "timeout": "50ms", "sessions": false,
+  > "operations": {"set": 1, "read_lease": 9}}'
+  $ story '"raft": {"lease_reads": true}, "expect": {"keeps_rules": true},
+  > "faults": [{"at": "500ms", "isolate": "leader", "for": "900ms"}]'
+  $ run leases | pick -o '[0-9]+ by lease|AS EXP.*'
+  86 by lease
+  AS EXPECTED
+  $ check 'leases long-lease'
+  "check":"linearizability.no_valid_order"
+  [1]
+
+## It is held to what it promises
+
+  $ story '"raft": {"max_entries_per_message": 1}, "expect": {"keeps_promises": true},
+  > "faults": [{"at": "500ms", "crash": "a follower", "for": "300ms"}]'
+  $ check promises
+  "verdict":"as_expected"
+  $ check 'promises large-messages'
+  "check":"settings_obeyed.message_too_large"
+  [1]
+  $ check large-messages
+  "verdict":"as_expected"
+
 ## A commit that waits for raftsim's disk is not judged by later members
 
   $ story '"nodes": 2, "members": [1], "disk": {"fsync": "40ms"}, "raft": {"catch_up": true},
@@ -188,6 +243,13 @@ They are 1 to 2 s, and a leader is elected as soon as for any other node.
   $ run '' --portable | pick 'cluster|clients'
   cluster 2 nodes, pre-vote on, check-quorum on
   clients 48 commands, 48 answered, 10 reads, 0 sessions
+
+  $ echo '{"description": "x", "nodes": {"one_of": [5, 3]}, "duration": "10ms"}' >x.json
+  $ for variant in '' small; do
+  >   for seed in 1 2 3 4; do run "$variant" --portable -s $seed | pick -o '[0-9] nodes' | sed -n 1p; done | sort -u | xargs
+  > done
+  5 nodes
+  3 nodes
 
 ## Labels and texts of messages are in the trace
 

@@ -13,11 +13,15 @@ VARIANTS = {
     "opaque",  # all messages are of the kind "other"
     "no-role", "no-vote", "no-log",  # what it does not show
     "initial",  # it takes initial logs
+    "joint", "leases", "first_entry", "members_at_commit",  # more that it declares
+    "promises",  # it obeys the timeouts and limits of start
+    "small",  # it has at most three nodes
+    "keeps-leader",  # once it is removed, it names its last leader for ever
 }
 DEFECTS = {
     "forgets-vote", "forgets-term", "acks-early", "never-syncs", "splits-snapshot",
     "skips-entry", "restores-old", "commit-goes-back", "reads-at-once", "refuses-logged",
-    "changes-at-once",
+    "changes-at-once", "single-quorum", "long-lease", "large-messages",
 }
 ARGS = set(sys.argv[1:])
 assert ARGS <= VARIANTS | DEFECTS, ARGS - VARIANTS - DEFECTS
@@ -26,14 +30,17 @@ ELECTION_US, HEARTBEAT_US, MOST_ENTRIES = (1_000_000, 2_000_000), 300_000, 40
 DECLARATION = {
     "name": "complete",
     "features": ["snapshots", "transfer", "reads"]
-    + ["members"] * ARGS.isdisjoint({"no-log", "no-role"}),
-    "assumes": ["late_messages"],
+    + ["members"] * ARGS.isdisjoint({"no-log", "no-role"})
+    + sorted(ARGS & {"joint", "leases"}),
+    "assumes": ["late_messages"] + sorted(ARGS & {"first_entry", "members_at_commit"}),
+    "promises": ["timeouts", "message_limits"] * ("promises" in ARGS),
     "shows": [what for what in ("role", "vote", "log") if "no-" + what not in ARGS]
     + ["commit"] * ("no-log" not in ARGS),
     "storage": STORAGE,
     "takes_initial": "initial" in ARGS,
-    "election_timeout_us": ELECTION_US,
+    "election_timeout_us": None if "promises" in ARGS else ELECTION_US,
     "min_nodes": 2,
+    "max_nodes": 3 if "small" in ARGS else None,
     "max_commands": 200,
     "max_value_bytes": 64,
     "stays_alive": True,
@@ -43,12 +50,17 @@ DECLARATION = {
 class Node:
     def __init__(self, start):
         self.id, self.random = start["node"], random.Random(start["seed"])
-        self.most = start["max_entries_per_message"]
+        self.most = start["max_entries_per_message"] + ("large-messages" in ARGS)
+        self.election_us, self.heartbeat_us = ELECTION_US, HEARTBEAT_US
+        if "promises" in ARGS:
+            self.election_us = [start[f"election_timeout_{e}_us"] for e in ("min", "max")]
+            self.heartbeat_us = start["heartbeat_interval_us"]
         self.role, self.leader, self.heard = "follower", 0, None
         self.commit = self.applied = self.sync = self.synced = self.durable = 0
         self.waiting, self.ends, self.queue, self.reads = [], {}, [], []
         self.votes, self.next, self.match, self.acked = set(), {}, {}, {}
         self.round, self.heir = 0, None
+        self.began_us = {}  # of the rounds that a lease may rest on
         first = {"index": 0, "term": 0, "members": start["members"]}
         data = start.get("data", {})
         self.term, self.vote = data.get("state", [[start["term"], start["vote"]]])[0]
@@ -56,6 +68,9 @@ class Node:
         self.log = start["log"]  # entry i is log[i - 1 - self.base]
         for index, entries in data.get("log", []):
             self.log[index - 1 - self.base:] = entries
+        is_founder = start["life"] == 1 and self.id in start["members"]["voters"]
+        if "first_entry" in ARGS and is_founder and not self.log:
+            self.term, self.log = 1, [{"term": 1, "members": start["members"]}]
         if "forgets-vote" in ARGS:
             self.vote = 0
         if "forgets-term" in ARGS:
@@ -85,8 +100,14 @@ class Node:
 
     def find_members(self):
         self.changed, self.members = self.members_at(self.last)
-        self.voters = self.members["voters"]
-        self.others = [n for n in self.voters + self.members["learners"] if n != self.id]
+        if "members_at_commit" in ARGS:
+            _, self.members = self.members_at(max(self.commit, self.base))
+        self.quorums = [self.members["voters"]]
+        if self.members.get("old_voters") and "single-quorum" not in ARGS:
+            self.quorums.append(self.members["old_voters"])
+        self.voters = sorted(set().union(*self.quorums))
+        self.others = [n for n in dict.fromkeys(self.voters + self.members["learners"])
+                       if n != self.id]
 
     def write(self, index, entries):
         self.log[index - 1 - self.base:] = entries
@@ -162,7 +183,7 @@ class Node:
         self.out.append({"to": to, "kind": kind, "term": self.term, **more})
 
     def wait(self):
-        self.answer["deadline_us"] = self.now + self.random.uniform(*ELECTION_US)
+        self.answer["deadline_us"] = self.now + self.random.uniform(*self.election_us)
 
     def on_start(self, event):
         self.find_members()
@@ -174,6 +195,8 @@ class Node:
             self.shown = self.base + 1
         if event["life"] == 1 and self.log:
             self.write(1, self.log[:])
+        if "leases" in ARGS:  # it may have granted one just before it crashed
+            self.heard = self.now
         self.wait()
 
     def on_timer(self, event):
@@ -186,10 +209,10 @@ class Node:
     def on_message(self, event):
         m = event["message"].get("inner", event["message"])
         is_served = self.role == "leader" or (
-            self.heard is not None and self.now < self.heard + ELECTION_US[0])
+            self.heard is not None and self.now < self.heard + self.election_us[0])
         if m["kind"] == "vote_request" and is_served and not m["transfer"] and (
-                event["from"] not in self.voters):
-            return  # one that was removed (dissertation, 4.2.3)
+                event["from"] not in self.voters or "leases" in ARGS):
+            return  # dissertation, 4.2.3
         if m["term"] > self.term:
             self.follow(0)
             self.term, self.vote = m["term"], 0
@@ -200,13 +223,15 @@ class Node:
             self.wait()
         self.answer["refused"] += [{"id": waits[0]} for waits in self.queue + self.reads]
         self.role, self.leader, self.heir = "follower", leader, None
-        self.queue, self.reads = [], []
+        self.queue, self.reads, self.began_us = [], [], {}
         self.heard = self.now if leader else None
 
     # --- elections
 
     def campaign(self, transfer=False):
         self.wait()
+        if "keeps-leader" in ARGS and self.id not in self.voters:
+            return
         self.leader = 0
         if self.id not in self.voters and self.changed <= self.commit:
             return
@@ -233,8 +258,9 @@ class Node:
             self.campaign(transfer=True)
 
     def majority(self, values, own):
-        values = sorted(own if n == self.id else values.get(n, 0) for n in self.voters)
-        return values[(len(values) - 1) // 2]
+        values = {**values, self.id: own}
+        return min(sorted(values.get(n, 0) for n in voters)[(len(voters) - 1) // 2]
+                   for voters in self.quorums)
 
     # --- a follower
 
@@ -276,7 +302,9 @@ class Node:
         if "refuses-logged" in ARGS:
             self.answer["refused"] += [{"id": request} for request, _ in queue]
         self.queue, self.round = [], self.round + 1
-        self.answer["deadline_us"] = self.now + HEARTBEAT_US
+        self.answer["deadline_us"] = self.now + self.heartbeat_us
+        if self.began_us is not None:
+            self.began_us[self.round] = self.now
         for n in self.others:
             self.send_entries(n)
 
@@ -309,7 +337,7 @@ class Node:
                 dict.fromkeys(self.votes, 1), 1):
             self.role, self.leader = "leader", self.id
             self.next = dict.fromkeys(self.others, self.last + 1)
-            self.match, self.acked = {}, {}
+            self.match, self.acked, self.began_us = {}, {}, {}
             self.lead_with([], {})
             self.flush()
         if self.role == "leader":
@@ -317,6 +345,8 @@ class Node:
             if index > self.commit and self.term_at(index) == self.term:
                 self.commit = index
         self.apply()
+        if "members_at_commit" in ARGS:
+            self.find_members()
         if self.role == "leader":
             self.serve()
 
@@ -341,7 +371,9 @@ class Node:
         if self.heir and self.match.get(self.heir[0]) == self.last and not self.heir[2]:
             self.send(self.heir[0], "timeout_now")
             self.heir[2] = True
-        if self.id not in self.voters and self.commit >= self.changed:
+        if self.members.get("old_voters") and self.commit >= self.changed:
+            self.lead_with([], {"members": {**self.members, "old_voters": []}})
+        elif self.id not in self.voters and self.commit >= self.changed:
             self.follow(0)
 
     # --- requests
@@ -358,25 +390,39 @@ class Node:
             self.answer.update(accepted=True, deadline_us=self.now)
             self.queue.append((event["id"], event["command"]))
 
+    def has_lease(self):
+        began_us = (self.began_us or {}).get(self.majority(self.acked, self.round))
+        lasts_us = self.election_us[0] * (5 if "long-lease" in ARGS else 0.5)
+        return (began_us is not None and self.now < began_us + lasts_us
+                and self.term_at(self.commit) == self.term)
+
     def on_read(self, event):
-        if self.takes() and "reads-at-once" in ARGS:
+        if self.takes() and ("reads-at-once" in ARGS or (
+                "leases" in ARGS and event["lease"] and self.has_lease())):
             self.answer["ready"] = [event["id"]]
         elif self.takes():
             self.lead_with(self.queue)
             self.reads.append((event["id"], self.round))
 
     def on_change(self, event):
-        is_time = self.changed <= self.commit and self.term_at(self.commit) == self.term
+        is_time = (self.changed <= self.commit and not self.members.get("old_voters")
+                   and self.term_at(self.commit) == self.term)
         if self.takes(is_time=is_time or "changes-at-once" in ARGS):
             self.answer["accepted"] = True
-            self.lead_with(self.queue, {"members": event["members"]})
+            old = {"old_voters": self.voters} if event["joint"] else {}
+            before = self.others
+            self.lead_with(self.queue, {"members": {**event["members"], **old}})
+            for n in before * ("keeps-leader" in ARGS):
+                if n not in self.others:
+                    self.send_entries(n)
 
     def on_transfer(self, event):
         voters = [n for n in self.voters if n != self.id]
         to = event["to"] or max(voters, key=lambda n: self.match.get(n, 0), default=0)
         if self.takes(is_possible=to in voters):
             self.answer["accepted"] = True
-            self.heir = [to, self.now + ELECTION_US[0], False]
+            self.heir = [to, self.now + self.election_us[0], False]
+            self.began_us = None  # the heir asks voters to forget their leader
 
     def on_snapshot(self, event):
         index = event["index"]

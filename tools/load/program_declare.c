@@ -21,7 +21,8 @@ const struct help_line program_declaration_keys[] = {
      "A list of what it takes for granted. fifo: messages keep their order and "
      "never come twice. ticks: a deadline need not be an election timeout. "
      "late_messages: one answer may hold several events. first_entry: the "
-     "first members are in entry 1 of term 1. members_at_commit: members "
+     "first members are in entry 1 of term 1, which a program with data of its "
+     "own writes itself. members_at_commit: members "
      "change when their entry is committed. heartbeats_apart: heartbeats name "
      "no previous entry."},
     {"promises",
