@@ -250,6 +250,7 @@ static const struct {
                                         NULL},
     [SIM_CHECK_TOO_MANY_READS] = {"settings_obeyed.too_many_reads", NULL},
     [SIM_CHECK_TOO_MANY_SESSIONS] = {"settings_obeyed.too_many_sessions", NULL},
+    [SIM_CHECK_LEASE_TOO_LONG] = {"settings_obeyed.lease_too_long", NULL},
     [SIM_CHECK_TIME_STANDS_STILL] =
         {"contract.time_stands_still",
          "virtual time stands still at _ us: clients, links and disks answer, "

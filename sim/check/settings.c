@@ -10,6 +10,7 @@
 struct peer {
     uint64_t sent_us;  /* the last message, or else when it became a member */
     uint64_t heard_us; /* its last answer of any kind; 0: none */
+    uint64_t asked_us; /* the latest that a message of its may answer */
     bool has_answered; /* since it became one, by acknowledging entries; */
     uint64_t answered_us, match_index;
     uint64_t joined_index; /* the end of the leader's log then */
@@ -99,6 +100,15 @@ void sim_settings_boot(struct sim_settings *settings, uint32_t node,
                       .campaign_term = view->hard_state.term,
                       .peers = settings->nodes[node].peers};
     take_members(settings, &settings->nodes[node], members);
+}
+
+uint64_t sim_settings_lease_us(const struct sim_node_options *options)
+{
+    const uint64_t million = 1000000;
+    uint64_t fast = million + options->clock_drift_ppm;
+    uint64_t slow = million - options->clock_drift_ppm;
+    uint64_t timeout_us = options->election_timeout_min_us;
+    return timeout_us / fast * slow + timeout_us % fast * slow / fast;
 }
 
 static bool promises(const struct sim_settings *settings, uint32_t what)
@@ -389,11 +399,35 @@ static void take_accepted(struct sim_settings *settings,
     }
 }
 
+/* A leader that answers a read in its own step relies on a lease. That began at
+ * the latest when it sent what a majority has answered. */
+static void check_lease(struct sim_settings *settings, uint32_t id)
+{
+    const struct node *node = &settings->nodes[id];
+    uint64_t lease_us = sim_settings_lease_us(node->options);
+    struct sim_set bound = {{0}};
+    for (uint32_t other = 1; other <= settings->checker->n_nodes; other++) {
+        if (other == id ||
+            node->now_us - node->peers[other].asked_us <= lease_us) {
+            sim_set_add(&bound, other);
+        }
+    }
+    if (fails(settings, !sim_configuration_is_quorum(&node->members, &bound))) {
+        checker__violate(
+            settings->checker, SIM_CHECK_LEASE_TOO_LONG, id, SIM_NONE,
+            "leader %" PRIu32 " answers a read by lease, although no majority "
+            "has answered what it sent in the last %s, which is all that "
+            "\"election_timeout\" and \"clock_drift\" allow for.",
+            id, sim_duration(lease_us).text);
+    }
+}
+
 static void take_outputs(struct sim_settings *settings,
                          const struct sim_observation *seen)
 {
     struct node *node = &settings->nodes[seen->node];
     bool is_read = seen->input->kind == SIM_INPUT_READ;
+    bool is_at_once = false;
     uint64_t asked = 0;
     bool asks = !is_read && sim_input_asks(seen->input, &asked);
     node->pending_reads += is_read;
@@ -403,6 +437,9 @@ static void take_outputs(struct sim_settings *settings,
             (output->kind == SIM_OUTPUT_REJECTED &&
              (!asks || output->rejected.tag != asked))) {
             node->pending_reads--;
+            is_at_once =
+                is_at_once || (is_read && output->kind == SIM_OUTPUT_READY &&
+                               output->ready.tag == seen->input->read.tag);
         } else if (output->kind == SIM_OUTPUT_WRITE) {
             node->disk_us = node->write_id > node->written_id ? node->disk_us
                                                               : node->now_us;
@@ -410,6 +447,11 @@ static void take_outputs(struct sim_settings *settings,
         } else if (output->kind == SIM_OUTPUT_ACCEPTED) {
             take_accepted(settings, seen, output->accepted.position);
         }
+    }
+    if (is_at_once && seen->after->role == SIM_LEADER &&
+        seen->input->read.lease && node->options->lease_reads &&
+        promises(settings, SIM_PROMISES_DRIFT_BOUND)) {
+        check_lease(settings, seen->node);
     }
     if (is_read && promises(settings, SIM_PROMISES_READ_LIMIT)) {
         hold_to_limit(settings, SIM_CHECK_TOO_MANY_READS, seen->node,
@@ -427,6 +469,7 @@ static void take_message(struct node *node, const struct sim_observation *seen)
     struct peer *peer = &node->peers[from];
     sim_set_add(&node->heard, from);
     peer->messages = 0;
+    peer->asked_us = peer->sent_us;
     if (message->term == seen->after->hard_state.term &&
         (message->kind == SIM_MESSAGE_APPEND_RESPONSE ||
          message->kind == SIM_MESSAGE_INSTALL_RESPONSE)) {
@@ -460,6 +503,7 @@ static void begin_with(const struct sim_settings *settings, struct node *node,
     for (uint32_t id = 1; id <= settings->checker->n_nodes; id++) {
         if (sim_set_has(nodes, id)) {
             node->peers[id] = (struct peer){.sent_us = node->now_us,
+                                            .asked_us = node->now_us,
                                             .joined_index = before->last.index};
         }
     }

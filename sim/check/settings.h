@@ -17,6 +17,10 @@ struct sim_settings *sim_settings_new(struct sim_checker *checker,
                                       const struct sim_node_type *type);
 void sim_settings_free(struct sim_settings *settings);
 
+/* The longest lease that is safe: the shortest election timeout on a fast
+ * clock, as a slow one measures it (dissertation, 6.4.1). */
+uint64_t sim_settings_lease_us(const struct sim_node_options *options);
+
 /* A node starts, with settings that are valid until its next start. */
 void sim_settings_boot(struct sim_settings *settings, uint32_t node,
                        const struct sim_node_options *options,

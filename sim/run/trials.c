@@ -1,5 +1,6 @@
 #include "sim/run/trials.h"
 
+#include "sim/check/settings.h"
 #include "sim/clients/probe.h"
 #include "sim/stall/pace.h"
 
@@ -13,8 +14,6 @@
 
 /* Beyond this loss, how long an answer takes says nothing of the nodes. */
 #define MAX_DROP_PPM 100000u
-
-#define MILLION UINT64_C(1000000)
 
 static bool promises(const struct sim_audit *audit, uint32_t what)
 {
@@ -123,9 +122,15 @@ static void read_once(struct sim_audit *audit)
     ask(audit, SIM_PROBE_READ);
 }
 
+static uint64_t count_leased(const struct sim_cluster *cluster)
+{
+    return cluster->read_counts.by_way[SIM_WAY_LEASE] +
+           cluster->granted_at_once;
+}
+
 static void read_by_lease(struct sim_audit *audit)
 {
-    audit->mark = audit->cluster->read_counts.by_way[SIM_WAY_LEASE];
+    audit->mark = count_leased(audit->cluster);
     ask(audit, SIM_PROBE_READ_LEASE);
 }
 
@@ -275,27 +280,31 @@ static enum trial_state is_transferred(struct sim_audit *audit)
  */
 static bool can_hold_lease(struct sim_audit *audit)
 {
-    const struct sim_node_options *options = options_of(audit);
-    uint64_t drift_ppm = options->clock_drift_ppm;
-    uint64_t lease_us = options->election_timeout_min_us *
-                        (MILLION - drift_ppm) / (MILLION + drift_ppm);
-    return sim_cluster_can(audit->cluster, SIM_FEATURE_LEASES) &&
-           options->lease_reads &&
-           options->heartbeat_interval_us + quick_us(audit) < lease_us &&
-           can_read_quickly(audit) &&
-           audit->cluster->elections > audit->elections &&
-           !is_outranked(audit, audit->node);
+    const struct sim_cluster *cluster = audit->cluster;
+    uint32_t leader = cluster->led[0] != SIM_NONE ? cluster->led[0] : 1;
+    const struct sim_node_options *options = cluster->machines[leader].options;
+    return sim_cluster_can(cluster, SIM_FEATURE_LEASES) &&
+           options->lease_reads && options_of(audit)->lease_reads &&
+           options->heartbeat_interval_us + quick_us(audit) <
+               sim_settings_lease_us(options) &&
+           can_read_quickly(audit) && cluster->elections > audit->elections &&
+           !is_outranked(audit, leader);
 }
 
-/* Not by the first one, which may never be renewed. */
 static enum trial_state is_served_by_lease(struct sim_audit *audit)
 {
     enum trial_state state = is_served(audit);
-    bool by_lease =
-        audit->cluster->read_counts.by_way[SIM_WAY_LEASE] > audit->mark &&
-        audit->attempt_us - audit->began_us >
-            options_of(audit)->election_timeout_min_us;
+    bool by_lease = count_leased(audit->cluster) > audit->mark;
     return state == TRIAL_PASSED && !by_lease ? TRIAL_AGAIN : state;
+}
+
+/* The first lease may never be renewed. */
+static enum trial_state is_served_by_later_lease(struct sim_audit *audit)
+{
+    enum trial_state state = is_served_by_lease(audit);
+    bool is_later = audit->attempt_us - audit->began_us >
+                    options_of(audit)->election_timeout_min_us;
+    return state == TRIAL_PASSED && !is_later ? TRIAL_AGAIN : state;
 }
 
 /* --- members: a voter becomes a learner, leaves, and comes back ----------- */
@@ -494,8 +503,12 @@ const struct trial audit__trials[] = {
      .state = is_transferred, .check = SIM_CHECK_TRANSFER_DOES_NOT_WORK,
      .timeouts = 40},
     {"serve a read by lease", .applies = can_hold_lease,
-     .attempt = read_by_lease, .state = is_served_by_lease,
+     .attempt = read_by_lease, .state = is_served_by_later_lease,
      .check = SIM_CHECK_LEASES_DO_NOT_WORK, .timeouts = 40},
+    {"serve a read by its leader's lease", .is_for = serves_reads,
+     .applies = can_hold_lease, .attempt = read_by_lease,
+     .state = is_served_by_lease, .check = SIM_CHECK_LEASES_DO_NOT_WORK,
+     .timeouts = 40},
     {"make a voter a learner", .applies = can_change, .attempt = demote,
      .state = is_changed_or_refused, .check = SIM_CHECK_CHANGE_DOES_NOT_WORK,
      .topic = SIM_TOPIC_MEMBERS, .outlasts_leader = true},

@@ -29,6 +29,7 @@ IGNORES(no_check_quorum, options->check_quorum = false);
 IGNORES(no_catch_up, options->catch_up = false);
 IGNORES(no_takeover, options->priority_takeover = false);
 IGNORES(no_leases, options->lease_reads = false);
+IGNORES(no_drift, options->clock_drift_ppm = 0);
 IGNORES(more_entries, options->max_entries_per_message++);
 IGNORES(more_bytes, options->max_bytes_per_message *= 4);
 IGNORES(more_in_flight, options->max_inflight_messages++);
@@ -53,6 +54,15 @@ static bool ignore_forwarded_reads(struct broken_node *self,
 {
     (void)self;
     return !hears(input, SIM_MESSAGE_READ_REQUEST);
+}
+
+static bool forward_without_lease(struct broken_node *self,
+                                  struct sim_input *input)
+{
+    if (input->kind == SIM_INPUT_READ && self->after.role != SIM_LEADER) {
+        input->read.lease = false;
+    }
+    return true;
 }
 
 static bool ignore_orders(struct broken_node *self, struct sim_input *input)
@@ -139,6 +149,7 @@ static void wait_once_it_followed(struct broken_node *self,
 
 static const struct broken_type never_forwarded = {.input =
                                                        ignore_forwarded_reads};
+static const struct broken_type leases_alone = {.input = forward_without_lease};
 static const struct broken_type never_transfers = {.input = ignore_orders};
 static const struct broken_type never_chooses = {.input = ignore_choice};
 static const struct broken_type resigns = {.input = ignore_late_answers};
@@ -201,6 +212,13 @@ static const struct row {
      0},
     {&no_leases, SIM_CHECK_LEASES_DO_NOT_WORK,
      QUIET ", 'raft': {'lease_reads': true}", 0},
+    {&leases_alone, SIM_CHECK_LEASES_DO_NOT_WORK,
+     QUIET ", 'raft': {'lease_reads': true}", 0},
+    {&no_drift, SIM_CHECK_LEASE_TOO_LONG,
+     CALM ", 'raft': {'lease_reads': true, 'clock_drift': '50%'}, 'workload': "
+          "{'clients': 8, 'rate': '2000/s', 'operations': {'read_lease': 1}}, "
+          "'faults': [{'at': '1s', 'isolate': 'leader', 'for': '140ms'}]",
+     0},
     {&never_forwarded, SIM_CHECK_READS_DO_NOT_WORK, QUIET, SIM_PROMISES_ALL},
     {&never_transfers, SIM_CHECK_TRANSFER_DOES_NOT_WORK, QUIET,
      SIM_PROMISES_ALL},
