@@ -4,8 +4,12 @@
     check_instructions.py MEASURE BUILD [--update]
 
 MEASURE is the program of that name in tools/benchmark, BUILD what made it:
-compiler, its major version, optimization and processor, as gcc-12-O2-x86_64. Three
-fixed parts of runs are counted by callgrind. Counts repeat exactly and have nothing
+compiler, its major version, optimization and processor, as gcc-12-O2-x86_64.
+Callgrind counts two fixed parts of runs, and whole runs of swarms by the command
+raftsim of the same build, from its start to its last line of output. swarm.json
+beside this file stays as release 7f2cc16 had it, to compare revisions by.
+
+Counts repeat exactly and have nothing
 to do with how busy the machine is, so 5% more or fewer is a change of the program:
 a slow-down, or a gain that is to be recorded, so that it is held from then on.
 
@@ -52,7 +56,12 @@ RUNS = {
         },
         PART,
     ),
-    "swarm-seed-7": ("swarm", ["--seed", "7", "--seeds", "1"]),
+}
+WHOLE_RUNS = {
+    "whole-swarm": ("scenarios/swarm.json", "--seeds", "1..20"),
+    "whole-first-swarm": ("tests/benchmark/swarm.json", "--seeds", "1..20"),
+    "whole-first-swarm-rules": (
+        "tests/benchmark/swarm.json", "--seeds", "1..20", "--rules"),
 }
 
 HEAD = """\
@@ -63,30 +72,38 @@ HEAD = """\
 
 def command_of(measure, name, folder):
     scenario, options = RUNS[name]
-    if isinstance(scenario, str):
-        path = os.path.join(TOP, "scenarios", scenario + ".json")
-    else:
-        path = os.path.join(folder, name + ".json")
-        whole = {
-            "description": name,
-            "duration": "1h",
-            "expect": {"progress_within": "never"},
-            **scenario,
-        }
-        with open(path, "w", encoding="utf-8") as file:
-            json.dump(whole, file)
+    path = os.path.join(folder, name + ".json")
+    whole = {
+        "description": name,
+        "duration": "1h",
+        "expect": {"progress_within": "never"},
+        **scenario,
+    }
+    with open(path, "w", encoding="utf-8") as file:
+        json.dump(whole, file)
     return [measure, path, *options]
 
 
+def stripped(program, folder):
+    """There are compilers whose information for debuggers valgrind cannot read."""
+    bare = os.path.join(folder, os.path.basename(program))
+    subprocess.run(["strip", "--strip-debug", "-o", bare, program], check=True)
+    return bare
+
+
 def count(measure):
-    """{run: instructions a step}; of a program without what is there for debuggers,
-    as there are compilers whose valgrind cannot read."""
+    """{run: instructions a step}"""
+    jobs = os.cpu_count() or 1
     with tempfile.TemporaryDirectory() as folder:
-        bare = os.path.join(folder, "measure")
-        subprocess.run(["strip", "--strip-debug", "-o", bare, measure], check=True)
-        measure = bare
-        commands = {name: command_of(measure, name, folder) for name in RUNS}
-        found = callgrind.count_all(commands, os.cpu_count() or 1)
+        raftsim = stripped(os.path.join(os.path.dirname(measure), "../raftsim"), folder)
+        measure = stripped(measure, folder)
+        parts = {name: command_of(measure, name, folder) for name in RUNS}
+        wholes = {
+            name: [raftsim, "run", os.path.join(TOP, file), *options]
+            for name, (file, *options) in WHOLE_RUNS.items()
+        }
+        found = callgrind.count_all(parts, jobs)
+        found.update(callgrind.for_all(callgrind.count_command, wholes, jobs))
     return {
         name: counted.instructions / counted.told["steps"]
         for name, counted in found.items()

@@ -8,6 +8,7 @@ if counts_instructions
   test('instructions', find_program('check_instructions.py'),
     args: [measure, '-'.join([cc.get_id(), cc.version().split('.')[0],
       'O' + get_option('optimization'), host_machine.cpu_family()])],
+    depends: raftsim,
     suite: 'benchmark',
     timeout: 120,
     workdir: source,

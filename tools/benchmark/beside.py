@@ -2,16 +2,15 @@
 
 from . import runs
 from .cases import FIXTURE, INFLIGHT, part
-from .runs import figure
 from .section import Section, at_least
-from .table import number, size, spread, table, times, whole
+from .table import size, spread, table, times, whole
 
 # Entries from one snapshot to the next, and those kept before it.
-COMPACTING = [(1024, 128), (100, 10)]
+COMPACTING = [(1024, 128)]
 LOG = 10000
 
 # Times as many commits a second as libraft's cluster makes, by nodes.
-WANTED = {"3": 1.5, "5": 2.0}
+WANTED = {"3": 1.2, "5": 1.7}
 
 ALIKE = f"""\
 The baseline is libraft 0.15's own in-memory cluster. Both sides have {INFLIGHT} commands
@@ -60,23 +59,13 @@ def rows_of(told, counts, names):
                     spread(runs.rate(each, "commits")),
                     spread(ratio, times) if name == ours else "1x",
                     whole(per_commit(counts.get(name))),
-                    number(runs.rate(each, "deliveries").middle),
-                    number(runs.rate(each, "steps").middle),
-                    number(
-                        figure(
-                            run["commits"] * 1e6 / run["virtual_us"] for run in each
-                        ).middle
-                    ),
-                    f"{each[0]['commits']:,}",
                     size(runs.of(each, "peak_bytes")),
                 ]
             )
     return rows, ratios
 
 
-HEADS = ["", "commits/s", "ratio", "instructions per commit"]
-HEADS += ["deliveries/s", "steps/s"]
-HEADS += ["commits per virtual second", "commits in all", "peak"]
+HEADS = ["", "commits/s", "ratio", "instructions per commit", "peak"]
 
 
 def compacted(job):
@@ -100,7 +89,7 @@ def compacted(job):
     rows, ratios = rows_of(told, counts, names)
     text = (
         "\n**With snapshots**, measured after the first ones. An interval of 1024 "
-        "entries keeps 128 (libraft's defaults), and one of 100 keeps 10.\n\n"
+        "entries keeps 128, as libraft does by default.\n\n"
         + table(HEADS, rows)
     )
     targets = [

@@ -1,6 +1,6 @@
 """Counts instructions with valgrind's callgrind, by source file.
 
-Callgrind counts only while the function `measured` of measure.c (or fixture.c)
+Callgrind counts only while a function `measured...` of measure.c (or fixture.c)
 is on the stack. Such counts repeat exactly, on a busy machine as well.
 """
 
@@ -73,8 +73,8 @@ def parse(lines):
     return costs
 
 
-def run(command, *options):
-    """Runs it under callgrind; what it told, and the lines of the profile."""
+def run(command, *options, within="measured*"):
+    """Runs it under callgrind; its output, and the lines of the profile."""
     with tempfile.TemporaryDirectory() as folder:
         output = os.path.join(folder, "callgrind.out")
         done = subprocess.run(
@@ -82,7 +82,7 @@ def run(command, *options):
                 "valgrind",
                 "--tool=callgrind",
                 "--callgrind-out-file=" + output,
-                "--toggle-collect=measured",
+                "--toggle-collect=" + within,
                 *options,
                 *command,
             ],
@@ -95,7 +95,7 @@ def run(command, *options):
         if done.returncode != 0:
             raise RuntimeError("valgrind: " + done.stderr.strip()[-2000:])
         with open(output, encoding="utf-8") as file:
-            return json.loads(done.stdout), file.readlines()
+            return done.stdout, file.readlines()
 
 
 def words_of(lines, name):
@@ -110,7 +110,15 @@ def count(command):
     totals = words_of(lines, "totals: ")
     if totals != [str(sum(by_file.values()))]:
         raise RuntimeError(f"callgrind counted {totals}, and its lines do not say so")
-    return Counted(told, int(totals[0]), by_file)
+    return Counted(json.loads(told), int(totals[0]), by_file)
+
+
+def count_command(command):
+    """Of `raftsim run`, all of it."""
+    _, lines = run(command, within="main")
+    runs = subprocess.check_output([*command, "--json"], text=True).splitlines()
+    told = {"steps": sum(json.loads(line).get("steps", 0) for line in runs)}
+    return Counted(told, int(words_of(lines, "totals: ")[0]), parse(lines))
 
 
 def count_events(command):
@@ -124,7 +132,7 @@ def count_events(command):
         "--D1=32768,8,64",
         "--LL=8388608,16,64",
     )
-    return told, dict(
+    return json.loads(told), dict(
         zip(words_of(lines, "events: "), map(int, words_of(lines, "totals: ")))
     )
 

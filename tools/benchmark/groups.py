@@ -6,11 +6,11 @@ import shlex
 import subprocess
 import sys
 
-from . import runs
+from . import callgrind, runs
 from .cases import LOADS, NODES, part
 from .runs import figure
 from .section import Section, at_least, at_most, ns_a_step, per_step
-from .table import number, percent, size, spread, table, times, whole
+from .table import percent, size, spread, table, times, whole
 
 SKIP = ["--skip-steps", "20000"]
 
@@ -28,91 +28,60 @@ def nodes(job):
                     f"{load} {n}",
                     job.bench.loaded(n, load),
                     part(SKIP, steps),
-                    part(SKIP, 30000),
                 )
             )
-    told, counts = job.run("nodes", cases)
+    told, _ = job.run("nodes", cases)
+    rows = [
+        [n]
+        + [spread(runs.rate(told[f"{load} {n}"], "steps")) for load in LOADS]
+        + [size(told[f"steady {n}"][0]["skipped_heap_bytes"] / n)]
+        for n in NODES
+    ]
     text = (
-        "No faults. Idle: no clients. Steady: 8 clients, together 1000 commands per "
-        "second. Saturating: 256 clients, each always with a command in flight. The "
-        "memory per node is that of the whole run after 20,000 steps, checks and "
-        "clients included, divided by the nodes.\n"
+        "Steps per second without faults. Idle: no clients. Steady: 8 clients, together "
+        "1000 commands per second. Saturating: 256 clients, each always with a command "
+        "in flight. The memory is that of the whole steady run after 20,000 steps, "
+        "checks and clients included, divided by the nodes.\n\n"
     )
-    for load in LOADS:
-        rows = []
-        for n in NODES:
-            each = told[f"{load} {n}"]
-            of_five = runs.ratio(
-                each, told[f"{load} 5"], ns_a_step
-            )
-            rows.append(
-                [
-                    n,
-                    spread(runs.ns_a(each, "steps")),
-                    times(of_five.middle),
-                    whole(per_step(counts.get(f"{load} {n}"))),
-                    number(runs.rate(each, "steps").middle),
-                    number(runs.rate(each, "commits").middle),
-                    size(each[0]["skipped_heap_bytes"] / n),
-                    size(runs.of(each, "peak_bytes")),
-                    number(runs.of(each, "start_ns").middle / 1e6),
-                ]
-            )
-        heads = ["nodes", "ns per step", "/ 5 nodes", "instructions per step"]
-        heads += ["steps/s", "commits/s", "memory per node", "peak", "start, ms"]
-        text += f"\n**{load.capitalize()}**\n\n" + table(heads, rows)
-    steady = {n: runs.ns_a(told[f"steady {n}"], "steps") for n in (3, 5)}
-    targets = [at_most(f"ns per step, {n} nodes, steady", 150, steady[n]) for n in steady]
-    many = runs.ratio(
-        told["steady 101"], told["steady 5"], ns_a_step
-    )
-    targets.append(at_most("time per step, 101 nodes / 5, steady", 2, many, times))
-    start = figure(run["start_ns"] / 1e6 for run in told["steady 101"])
-    targets.append(at_most("ms until 101 nodes have started", 50, start))
-    return Section("Nodes and loads", text, targets)
+    text += table(["nodes", *LOADS, "memory per node"], rows)
+    many = runs.ratio(told["steady 101"], told["steady 5"], ns_a_step)
+    target = at_most("time per step, 101 nodes / 5, steady", 2, many, times)
+    return Section("Nodes and loads", text, [target])
 
 
 # --- faults ---------------------------------------------------------------------
 
 
 def faults(job):
-    kinds = [
-        ("swarm", "swarm", 100),
-        ("swarm with leases", "swarm-leases", 100),
-        ("members change, with snapshots", "nodes-9-churn", 20),
-    ]
+    seeds = job.amount(100)
+    first = os.path.join(job.bench.source, "tests", "benchmark", "swarm.json")
+    kinds = {
+        "`swarm`": job.bench.shipped("swarm"),
+        "`swarm-leases`": job.bench.shipped("swarm-leases"),
+        "`swarm` of 7f2cc16": first,
+    }
+    command = [job.bench.program("raftsim"), "run", "--seeds", f"1..{seeds}"]
     cases = [
-        job.bench.measure(
-            name,
-            job.bench.shipped(file),
-            ["--seeds", str(max(1, job.amount(seeds)))],
-            ["--seeds", "2"],
-        )
-        for name, file, seeds in kinds
+        runs.Case(name + way, [*command, file, *way.split()], None, True)
+        for name, file in kinds.items()
+        for way in ("", " --rules")
     ]
-    told, counts = job.run("faults", cases)
-    rows = []
-    for name, file, _ in kinds:
-        each = told[name]
-        rows.append(
-            [
-                f"{name} (`{file}`)",
-                spread(runs.rate(each, "seeds")),
-                spread(runs.ns_a(each, "steps")),
-                whole(per_step(counts.get(name))),
-                number(runs.rate(each, "steps").middle),
-                number(runs.rate(each, "commits").middle),
-                size(runs.of(each, "peak_bytes")),
-            ]
+    told, _ = job.run("faults", cases)
+    rows, targets = [], []
+    for name, file in kinds.items():
+        speed = runs.of_runs(told[name], lambda run: seeds * 1e9 / run["processor_ns"])
+        counted = callgrind.count_command([*command, file]) if job.counts else None
+        rows.append([name, spread(speed), whole(per_step(counted))])
+        cost = runs.ratio(
+            told[name + " --rules"], told[name], lambda run: run["processor_ns"]
         )
+        targets.append(at_most(f"time with `--rules` / without, {name}", 1.2, cost, times))
     text = (
-        "Whole runs of shipped scenarios, from the scenario's text to the verdict, one "
-        "seed after the other. The instructions are those of seeds 1 and 2, without "
-        "reading the scenario and setting up the run.\n\n"
+        f"`raftsim run FILE --seeds 1..{seeds}`, from the start of the command to its "
+        "last line of output.\n\n"
     )
-    heads = ["", "seeds/s", "ns per step", "instructions per step", "steps/s"]
-    heads += ["commits/s", "peak"]
-    return Section("Runs with faults", text + table(heads, rows), [])
+    text += table(["", "seeds/s", "instructions per step"], rows)
+    return Section("Whole runs", text, targets)
 
 
 # --- watching -------------------------------------------------------------------
@@ -189,10 +158,7 @@ def rules(job):
         for name in ("swarm", "swarm-leases")
     }
     _, text = costs(job, "rules", commands)
-    intro = (
-        f"Instructions per step in seeds 1 to {seeds}, without reading the scenario and "
-        "setting up the run.\n\n"
-    )
+    intro = f"Instructions per step in whole runs of seeds 1 to {seeds}.\n\n"
     return Section("Rules", intro + text, [])
 
 

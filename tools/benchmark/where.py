@@ -1,5 +1,7 @@
 """The profile: instructions by folder of the source."""
 
+import os
+
 from . import callgrind, runs
 from .cases import part
 from .groups import SKIP
@@ -11,11 +13,11 @@ STEPS = 50000
 
 def profile(job):
     bench = job.bench
+    first = os.path.join(bench.source, "tests", "benchmark", "swarm.json")
     kinds = {
         "3 nodes, steady": (bench.loaded(3, "steady"), part(SKIP, STEPS)),
-        "5 nodes, saturating": (bench.loaded(5, "saturating"), part(SKIP, STEPS)),
-        "101 nodes, steady": (bench.loaded(101, "steady"), part(SKIP, STEPS)),
-        "swarm, 10 seeds": (bench.shipped("swarm"), ["--seeds", "10"]),
+        "`swarm`, 30 seeds": (bench.shipped("swarm"), ["--seeds", "30"]),
+        "`swarm` of 7f2cc16, 100 seeds": (first, ["--seeds", "100"]),
     }
     cases = [
         bench.measure(name, scenario, options, options)
@@ -36,7 +38,7 @@ def profile(job):
     rows.append(row("**all**", lambda name: found[name].instructions))
     text = (
         "Instructions per step by folder of the source, and their share. Inlined code "
-        "counts for the file in which it is written. Reading the scenario and setting up "
-        "a run are not counted.\n\n"
+        "counts for the file in which it is written. The swarms are whole runs, from the "
+        "scenario's text to the summary.\n\n"
     )
     return Section("Profile", text + table(["", *kinds], rows), [])
