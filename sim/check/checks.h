@@ -7,12 +7,14 @@
  * something else. Messages can be reworded at any time.
  *
  * To add a check, add it to both lists, here and in checks.c, without released
- * words. Only a check that is written in properties.c names itself there.
+ * words, and give it a line in headlines.c. Only a check that is written in
+ * properties.c names itself there.
  */
 #ifndef SIM_CHECKS_H
 #define SIM_CHECKS_H
 
 #include "sim/check/checker.h"
+#include "sim/check/evidence.h"
 
 enum sim_check {
     SIM_CHECK_SECOND_LEADER_IN_TERM,
@@ -172,6 +174,13 @@ enum sim_property sim_check_property(enum sim_check check);
  * revision 7f2cc16, with "_" for each value. Several checks can share one. It
  * is the identifier if the check is newer. */
 const char *sim_check_kind(enum sim_check check);
+
+/* Its line in headlines.c; NULL for a check of the contract. */
+const char *sim_check_headline(enum sim_check check);
+
+/* The headline and the exhibits of the violation. What judges for the checker
+ * may add to them. */
+struct sim_evidence *sim_checker_evidence(struct sim_checker *checker);
 
 /* Clients were not served, or not well: `check` is one of the checks of
  * Progress that say so, and `text` is the whole sentence. */

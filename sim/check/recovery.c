@@ -77,16 +77,24 @@ static void judge(struct sim_checker *checker, uint32_t id, sim_tip tip,
     const struct checker_node *node = &checker->nodes[id];
     struct sim_hard_state promised = node->promised;
     if (found.term < promised.term) {
+        sim_show_term(&checker->evidence, "it restarted in", found.term);
+        sim_show_term(&checker->evidence, "others relied on", promised.term);
         checker__violate(checker, SIM_CHECK_TERM_FORGOTTEN, id, SIM_NONE,
                          "node %" PRIu32 " restarted in term %" PRIu64
                          ", but others had relied on it in term %" PRIu64 ".",
                          id, found.term, promised.term);
     } else if (!covers(checker, found, promised)) {
+        sim_show_hard_state(&checker->evidence, "it restarted with", found);
+        sim_show_hard_state(&checker->evidence, "it had promised", promised);
         checker__violate(checker, SIM_CHECK_VOTE_FORGOTTEN, id, promised.vote,
                          "node %" PRIu32 " restarted with %s, but it had given "
                          "its vote in that term to node %" PRIu32 ".",
                          id, checker__hard_state(found).text, promised.vote);
     } else if (!sim_log_tree_contains(checker->tree, tip, node->promised_log)) {
+        sim_show_tip(&checker->evidence, "it had acknowledged", checker->tree,
+                     node->promised_log);
+        sim_show_tip(&checker->evidence, "its log ends with", checker->tree,
+                     tip);
         checker__violate(checker, SIM_CHECK_ENTRIES_FORGOTTEN, id, SIM_NONE,
                          "node %" PRIu32 " restarted without %s, which it had "
                          "acknowledged: its log %s.",

@@ -96,6 +96,8 @@ static void add_promise(struct sim_checker *checker,
 SIM_RARE static bool report_unasked(struct sim_checker *checker, uint32_t id,
                                     sim_tip tip)
 {
+    sim_show_tip(&checker->evidence, "in its log", checker->tree, tip);
+    sim_show_words(&checker->evidence, "accepted from a client", "no");
     return checker__violate(
         checker, SIM_CHECK_LOGGED_WITHOUT_REQUEST, id, SIM_NONE,
         "the log of node %" PRIu32 " has a %s as %s, but no leader accepted "
@@ -111,6 +113,8 @@ SIM_RARE static bool report_different(struct sim_checker *checker, uint32_t id,
                                       struct sim_position position,
                                       const char *what)
 {
+    sim_show_entry(&checker->evidence, "in its log", position);
+    sim_show_words(&checker->evidence, "not as the client sent it", what);
     return checker__violate(
         checker, SIM_CHECK_LOGGED_DIFFERENT_REQUEST, id, SIM_NONE,
         "node %" PRIu32 " accepted a client's request as %s, but what is in "
@@ -349,6 +353,10 @@ bool checker__is_asked(struct sim_checker *checker, uint32_t id, uint64_t term,
     if (change->term == term) {
         sim_configuration_describe(&change->members, shall);
     }
+    sim_show_members(&checker->evidence, "new members", next);
+    sim_show_members(&checker->evidence, "requested",
+                     change->term == term ? &change->members : NULL);
+    sim_show_members(&checker->evidence, "members before", before);
     return checker__violate(
         checker, SIM_CHECK_UNREQUESTED_MEMBERS, id, SIM_NONE,
         "node %" PRIu32 ", leader of term %" PRIu64

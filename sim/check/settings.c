@@ -133,6 +133,8 @@ static void hold_to_limit(struct sim_settings *settings, enum sim_check check,
                           const char *key, uint64_t limit)
 {
     if (fails(settings, number > limit)) {
+        sim_show_number(&settings->checker->evidence, what, number);
+        sim_show_number(&settings->checker->evidence, key, limit);
         checker__violate(settings->checker, check, id, SIM_NONE,
                          "node %" PRIu32 " has %" PRIu64
                          " %s, but \"%s\" is %" PRIu64 ".",
@@ -175,6 +177,9 @@ static void check_deadline(struct sim_settings *settings,
         most_us += 2 * options->election_timeout_min_us;
     }
     if (fails(settings, deadline_us > node->now_us + most_us)) {
+        sim_show_duration(&settings->checker->evidence, "it sets its timer to",
+                          deadline_us - node->now_us);
+        sim_show_duration(&settings->checker->evidence, "allowed", most_us);
         checker__violate(
             settings->checker,
             leads ? SIM_CHECK_HEARTBEAT_LATE : SIM_CHECK_TIMEOUT_TOO_LONG,
@@ -194,6 +199,11 @@ static void check_patience(struct sim_settings *settings,
     uint64_t waited_us = node->now_us - node->heard_leader_us;
     if (seen->before->leader != SIM_NONE && seen->after->role != SIM_FOLLOWER &&
         fails(settings, waited_us < node->options->election_timeout_min_us)) {
+        sim_show_duration(&settings->checker->evidence,
+                          "since it heard its leader", waited_us);
+        sim_show_duration(&settings->checker->evidence,
+                          "shortest election timeout",
+                          node->options->election_timeout_min_us);
         checker__violate(
             settings->checker, SIM_CHECK_TIMEOUT_TOO_SHORT, seen->node,
             SIM_NONE,
@@ -216,6 +226,12 @@ static void check_heartbeats(struct sim_settings *settings, uint32_t id)
          to = sim_set_next(&members, to)) {
         if (to != id && fails(settings, node->peers[to].sent_us + interval_us <
                                             node->timer_us)) {
+            sim_show_duration(&settings->checker->evidence,
+                              "it sent nothing for",
+                              node->timer_us - node->peers[to].sent_us);
+            sim_show_duration(&settings->checker->evidence,
+                              "heartbeat interval", interval_us);
+            sim_show_node(&settings->checker->evidence, "to", to);
             checker__violate(
                 settings->checker, SIM_CHECK_HEARTBEAT_LATE, id, to,
                 "leader %" PRIu32 " sent node %" PRIu32
@@ -246,6 +262,13 @@ static void check_quorum(struct sim_settings *settings, uint32_t id)
     }
     if (fails(settings,
               node->unheard_us > 3 * options->election_timeout_max_us)) {
+        sim_show_tally(&settings->checker->evidence, "answered it",
+                       &node->heard, &node->members);
+        sim_show_duration(&settings->checker->evidence, "no majority for",
+                          node->unheard_us);
+        sim_show_duration(&settings->checker->evidence,
+                          "longest election timeout",
+                          options->election_timeout_max_us);
         checker__violate(
             settings->checker, SIM_CHECK_QUORUM_NOT_CHECKED, id, SIM_NONE,
             "node %" PRIu32 " still leads after it has not heard from a "
@@ -280,6 +303,11 @@ static void check_stepping_down(struct sim_settings *settings,
     }
     if (seen->after->role == SIM_LEADER) {
         if (fails(settings, hangs && !sim_set_is_empty(&others))) {
+            sim_show_duration(&settings->checker->evidence,
+                              "no finished write for", waited_us);
+            sim_show_duration(&settings->checker->evidence,
+                              "longest election timeout",
+                              node->options->election_timeout_max_us);
             checker__violate(
                 settings->checker, SIM_CHECK_LEADS_WITHOUT_DISK, id, SIM_NONE,
                 "node %" PRIu32 " still leads after its disk has finished no "
@@ -290,6 +318,8 @@ static void check_stepping_down(struct sim_settings *settings,
                                    sim_set_has(&node->members.voters, id) &&
                                    sim_configuration_is_quorum(&node->members,
                                                                &answer))) {
+        sim_show_tally(&settings->checker->evidence, "answered it", &answer,
+                       &node->members);
         checker__violate(settings->checker, SIM_CHECK_STEPS_DOWN_WITHOUT_CAUSE,
                          id, SIM_NONE,
                          "node %" PRIu32
@@ -365,6 +395,15 @@ static void check_new_voters(struct sim_settings *settings,
                          node->now_us - peer->answered_us <=
                              2 * node->options->election_timeout_max_us;
         if (fails(settings, !caught_up)) {
+            sim_show_index(&settings->checker->evidence,
+                           "the new voter has up to", peer->match_index);
+            sim_show_index(&settings->checker->evidence, "it has to reach",
+                           peer->joined_index);
+            sim_show_words(&settings->checker->evidence, "it was a learner",
+                           sim_set_has(&node->members.learners, id) ? "yes"
+                                                                    : "no");
+            sim_show_words(&settings->checker->evidence, "it has answered",
+                           peer->has_answered ? "yes" : "no");
             checker__violate(settings->checker, SIM_CHECK_VOTER_NOT_CAUGHT_UP,
                              seen->node, id,
                              "leader %" PRIu32 " makes node %" PRIu32
@@ -558,6 +597,8 @@ static void check_campaign(struct sim_settings *settings, uint32_t id,
     bool may = node->may_campaign || !node->options->pre_vote ||
                sim_configuration_is_quorum(&node->members, &node->pre_votes);
     if (fails(settings, !may)) {
+        sim_show_tally(&settings->checker->evidence, "granted a pre-vote",
+                       &node->pre_votes, &node->members);
         checker__violate(settings->checker, SIM_CHECK_PRE_VOTE_IGNORED, id,
                          SIM_NONE,
                          "node %" PRIu32 " campaigns in term %" PRIu64
@@ -579,6 +620,11 @@ static void check_pre_vote(struct sim_settings *settings, uint32_t id,
               node->leader != SIM_NONE && node->leader != id &&
                   node->leader != to &&
                   since_us < node->options->election_timeout_min_us)) {
+        sim_show_duration(&settings->checker->evidence,
+                          "since it heard its leader", since_us);
+        sim_show_duration(&settings->checker->evidence,
+                          "shortest election timeout",
+                          node->options->election_timeout_min_us);
         checker__violate(
             settings->checker, SIM_CHECK_PRE_VOTE_DISTURBS, id, to,
             "node %" PRIu32 " grants node %" PRIu32

@@ -15,7 +15,10 @@ struct why_account_line *why__add_line(struct why_account *account,
                               account->n + 1, sizeof *account->lines);
     struct why_account_line *line = &account->lines[account->n];
     *line = (struct why_account_line){
-        .line = {.step = r->step, .time_us = r->time_us, .node = r->node},
+        .line = {.step = r->step,
+                 .time_us = r->time_us,
+                 .node = r->node,
+                 .record = record},
         .weight = weight,
         .record = record,
         .number = (uint32_t)account->n,
@@ -34,7 +37,9 @@ static void add_fact(struct why_account *account, struct why_fact fact,
                      enum why_weight weight)
 {
     struct why_walk walk = {.rec = account->rec, .current = REC_NONE};
-    struct sim_text text = text_of(why__add_line(account, fact.record, weight));
+    struct why_account_line *line = why__add_line(account, fact.record, weight);
+    struct sim_text text = text_of(line);
+    why__note_fact(&line->line, &fact);
     why__words(&walk, &fact, &text);
 }
 
@@ -72,6 +77,7 @@ static struct sim_text add_line_at(struct why_account *account, uint32_t node,
     line->line.time_us = time_us;
     line->line.step = rec__get(rec, last)->step;
     line->line.node = node;
+    line->line.aspects = 1u << (node != SIM_NONE ? REC_OF_STATE : REC_OF_EVENT);
     line->record = node != SIM_NONE ? REC_NONE : last;
     if (node == SIM_NONE) {
         line->line.role = line->line.input = NULL;

@@ -263,14 +263,23 @@ static void put_commands(const struct sim_recorder *rec,
     sim_json_close_list(json);
 }
 
-static void put_set(struct sim_json_writer *json, const char *name,
-                    const struct sim_set *set)
+void why__put_set(struct sim_json_writer *json, const char *name,
+                  const struct sim_set *set)
 {
     sim_json_open_list(json, name);
     SIM_SET_FOR_EACH (node, set) {
         sim_json_put_number(json, NULL, node);
     }
     sim_json_close_list(json);
+}
+
+void why__put_members(struct sim_json_writer *json,
+                      const struct sim_configuration *members)
+{
+    why__put_set(json, "voters", &members->voters);
+    why__put_set(json, "old_voters", &members->old_voters);
+    why__put_set(json, "learners", &members->learners);
+    why__put_set(json, "witnesses", &members->witnesses);
 }
 
 static void put_members_of(const struct sim_recorder *rec, sim_tip tip,
@@ -280,10 +289,7 @@ static void put_members_of(const struct sim_recorder *rec, sim_tip tip,
     if (members != NULL) {
         sim_json_open_object(json, NULL);
         sim_json_put_number(json, "entry", tip);
-        put_set(json, "voters", &members->voters);
-        put_set(json, "old_voters", &members->old_voters);
-        put_set(json, "learners", &members->learners);
-        put_set(json, "witnesses", &members->witnesses);
+        why__put_members(json, members);
         sim_json_close_object(json);
     }
 }
@@ -397,7 +403,7 @@ static void put_conditions(const struct sim_recorder *rec,
         sim_json_put_number(json, "time_us", epoch->from_us);
         for (size_t k = 0; k < sizeof states / sizeof *states; k++) {
             struct sim_set nodes = sim_epoch_nodes(epoch, states[k].state);
-            put_set(json, states[k].name, &nodes);
+            why__put_set(json, states[k].name, &nodes);
         }
         put_blocked(epoch, json);
         sim_json_close_object(json);

@@ -12,14 +12,20 @@ static bool commit_falls(const struct rule_step *s)
 {
     return s->after->commit_index < s->before->commit_index &&
            rules__say(s->how, ", though its commit index was %" PRIu64,
-                      s->before->commit_index);
+                      s->before->commit_index) &&
+           sim_show_index(s->evidence, "its commit index",
+                          s->after->commit_index) &&
+           sim_show_index(s->evidence, "it was", s->before->commit_index);
 }
 
 static bool is_uncommitted(const struct rule_step *s, uint64_t index)
 {
     return index > s->after->commit_index &&
            rules__say(s->how, ", though its commit index is only %" PRIu64,
-                      s->after->commit_index);
+                      s->after->commit_index) &&
+           sim_show_index(s->evidence, "it goes up to", index) &&
+           sim_show_index(s->evidence, "its commit index",
+                          s->after->commit_index);
 }
 
 static bool applies_uncommitted(const struct rule_step *s)
@@ -76,6 +82,10 @@ static bool commits_by_minority(const struct rule_step *s)
     if (is_quorum(rec, s->record, &set) || applies_late(s)) {
         return false;
     }
+    sim_show_entry(s->evidence, "it commits",
+                   rec__last_committed(rec, s->record));
+    sim_show_tally(s->evidence, "acknowledged it", &set,
+                   rec__members(rec, rec__ruling_tip(rec, s->record)));
     sim_text_put(s->how, ", which is not a majority of ");
     rec__add_voters(s->how, rec__members(rec, rec__ruling_tip(rec, s->record)));
     return true;
@@ -89,7 +99,10 @@ static bool commits_old_term(const struct rule_step *s)
     uint64_t term = rec__last_committed(s->rec, s->record).term;
     return term != s->after->hard_state.term && !applies_late(s) &&
            rules__say(s->how, ", though that is an entry of term %" PRIu64,
-                      term);
+                      term) &&
+           sim_show_entry(s->evidence, "it commits",
+                          rec__last_committed(s->rec, s->record)) &&
+           sim_show_term(s->evidence, "it leads", s->after->hard_state.term);
 }
 
 bool rules__lacks_own_commit(const struct rule_step *s)
@@ -99,7 +112,9 @@ bool rules__lacks_own_commit(const struct rule_step *s)
         return false;
     }
     return rules__say(s->how, ", though its last committed entry is %s",
-                      sim_words_entry(committed).text);
+                      sim_words_entry(committed).text) &&
+           sim_show_entry(s->evidence, "its last committed entry", committed) &&
+           sim_show_term(s->evidence, "it leads", s->after->hard_state.term);
 }
 
 /* --- followers ----------------------------------------------------------- */
@@ -137,7 +152,9 @@ static bool commits_beyond_request(const struct rule_step *s)
     uint64_t index = s->after->commit_index;
     if (index > s->after->last.index) {
         return rules__say(s->how, ", though its log ends at %" PRIu64,
-                          s->after->last.index);
+                          s->after->last.index) &&
+               sim_show_index(s->evidence, "it commits", index) &&
+               sim_show_entry(s->evidence, "its log ends with", s->after->last);
     }
     if (!commits(s) || rec__leads(rec, s->record)) {
         return false;
@@ -159,7 +176,10 @@ static bool commits_beyond_request(const struct rule_step *s)
            rules__say(
                s->how,
                ", though the requests that it received cover at most %" PRIu64,
-               best);
+               best) &&
+           sim_show_entry(s->evidence, "it commits",
+                          rec__last_committed(rec, s->record)) &&
+           sim_show_index(s->evidence, "requests cover up to", best);
 }
 
 /* --- snapshots ----------------------------------------------------------- */
@@ -187,11 +207,14 @@ static bool installs_by_index(const struct rule_step *s)
         return false;
     }
     return rules__say(
-        s->how,
-        ", though the snapshot from %" PRIu32
-        " ends with %s, and its own log has %s",
-        s->input->from, sim_words_entry(place).text,
-        sim_words_entry_at(s->rec->tree, s->r->tip, place.index).text);
+               s->how,
+               ", though the snapshot from %" PRIu32
+               " ends with %s, and its own log has %s",
+               s->input->from, sim_words_entry(place).text,
+               sim_words_entry_at(s->rec->tree, s->r->tip, place.index).text) &&
+           sim_show_entry_at(s->evidence, "it keeps", s->rec->tree, s->r->tip,
+                             place.index) &&
+           sim_show_entry(s->evidence, "the snapshot ends with", place);
 }
 
 static bool begins_with_other_state(const struct rule_step *s)
@@ -200,6 +223,9 @@ static bool begins_with_other_state(const struct rule_step *s)
     if (s->r->input != SIM_INPUT_START || s->r->rare->restored.index == had) {
         return false;
     }
+    sim_show_index(s->evidence, "it starts from the state at",
+                   s->r->rare->restored.index);
+    sim_show_index(s->evidence, "its snapshot ends at", had);
     if (s->r->rare->restored.index == 0 || had == 0) { /* or the line says so */
         sim_text_add(s->how, ", though its snapshot ends at %" PRIu64, had);
     }
@@ -218,39 +244,47 @@ static bool is_at_stake(const struct rule_step *s)
 static const struct sim_rule rules[] = {
     {"commit_never_falls", SIM_SAFETY, REC_OF_COMMIT,
      "A server's commit index increases monotonically (paper, Figure 2).",
-     .step = commit_falls},
+     .fault = "lowers its commit index", .step = commit_falls},
     {"snapshot_by_term", SIM_SAFETY, REC_OF_COMMIT,
      "A server that receives a snapshot keeps its log only if the log has the "
      "snapshot's last entry, with the same index and term (dissertation, 5.3).",
+     .fault = "keeps a log that conflicts with a snapshot",
      .step = installs_by_index},
     {"begins_with_snapshot", SIM_SAFETY, REC_OF_SNAPSHOT,
      "A server that starts restores the state of its snapshot and applies its "
      "log from there on (dissertation, 5.1).",
+     .fault = "does not start from its snapshot",
      .step = begins_with_other_state},
     {"commit_within_request", SIM_SAFETY, REC_OF_COMMIT,
      "A follower sets its commit index to the leader's, but not beyond the "
      "last entry that the leader's request covers (paper, Figure 2).",
+     .fault = "commits more than the leader's request covers",
      .step = commits_beyond_request, .hidden_by = SIM_ASSUMES_LATE_MESSAGES,
      .misses_messages = true},
     {"majority_commits", SIM_SAFETY, REC_OF_COMMIT,
      "A leader commits an entry once it is stored on a majority of the voters "
      "(paper, 5.3), and during joint consensus also on a majority of the old "
      "voters (dissertation, 4.3).",
-     .step = commits_by_minority, .hidden_by = SIM_ASSUMES_MEMBERS_AT_COMMIT},
+     .fault = "commits without a majority", .step = commits_by_minority,
+     .hidden_by = SIM_ASSUMES_MEMBERS_AT_COMMIT},
     {"own_term_commits", SIM_SAFETY, REC_OF_COMMIT,
      "A leader commits by counting replicas only an entry of its own term; "
      "earlier entries are committed with it (paper, 5.4.2).",
+     .fault = "commits an older term's entry by counting",
      .step = commits_old_term},
     {"applies_committed", SIM_SAFETY, REC_OF_APPLY,
      "A server applies an entry only once it is committed (paper, 5.3).",
+     .fault = "applies an entry that is not committed",
      .step = applies_uncommitted},
     {"snapshot_of_applied", SIM_SAFETY, REC_OF_SNAPSHOT,
      "A server's snapshot covers only entries that it has applied "
      "(dissertation, 5.1).",
+     .fault = "puts uncommitted entries in a snapshot",
      .step = snapshots_uncommitted, .hidden_by = SIM_ASSUMES_LATE_MESSAGES},
     {"snapshot_is_replay", SIM_SAFETY, REC_OF_SNAPSHOT,
      "A snapshot is the state, with members and sessions, that results from "
      "the committed log up to its position (dissertation, 5.1).",
+     .fault = "has a snapshot that differs from the log",
      .checks = {{SIM_CHECK_SNAPSHOT_HAS_DIFFERENT_MEMBERS,
                  ", though that has other members than the log gives"},
                 {SIM_CHECK_SNAPSHOT_HAS_DIFFERENT_STATE,
@@ -262,6 +296,7 @@ static const struct sim_rule rules[] = {
      "replicated state, also as a follower and across snapshots, so all "
      "servers agree on whether a command was applied before (dissertation, "
      "6.3).",
+     .fault = "disagrees about the clients' sessions",
      .checks = {{SIM_CHECK_CLOSED_UNKNOWN_SESSION,
                  ", though there is no such session"},
                 {SIM_CHECK_CLOSED_DIFFERENT_SESSION,

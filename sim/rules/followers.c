@@ -84,7 +84,11 @@ static bool ignores_leader(const struct rule_step *s)
                       rules__receives(s, SIM_MESSAGE_VOTE_REQUEST) ? "vote"
                                                                    : "pre-vote",
                       sim_seconds(since_us).text,
-                      sim_seconds(options->election_timeout_min_us).text);
+                      sim_seconds(options->election_timeout_min_us).text) &&
+           sim_show_duration(s->evidence, "since it heard a leader",
+                             since_us) &&
+           sim_show_duration(s->evidence, "shortest election timeout",
+                             options->election_timeout_min_us);
 }
 
 /* --- timeouts ------------------------------------------------------------ */
@@ -101,7 +105,13 @@ static bool restarts_timer(const struct rule_step *s)
            rules__say(s->how, ", and waits anew for a leader, though it %s",
                       rules__grants(s, SIM_MESSAGE_PRE_VOTE_RESPONSE)
                           ? "only granted a pre-vote"
-                          : "refused the vote");
+                          : "refused the vote") &&
+           sim_show_duration(s->evidence, "its timer now runs",
+                             s->r->deadline_us - s->r->local_us) &&
+           sim_show_words(s->evidence, "it granted",
+                          rules__grants(s, SIM_MESSAGE_PRE_VOTE_RESPONSE)
+                              ? "only a pre-vote"
+                              : "nothing");
 }
 
 static bool ignores_transfer(const struct rule_step *s)
@@ -110,7 +120,9 @@ static bool ignores_transfer(const struct rule_step *s)
            s->after->role == SIM_PRE_CANDIDATE &&
            s->before->role == SIM_FOLLOWER &&
            rules__say(s->how, ", though %" PRIu32 " tells it to campaign",
-                      s->input->from);
+                      s->input->from) &&
+           sim_show_words(s->evidence, "it asks for", "pre-votes") &&
+           sim_show_node(s->evidence, "told to campaign by", s->input->from);
 }
 
 /* --- snapshots ----------------------------------------------------------- */
@@ -151,7 +163,11 @@ static bool ignores_snapshot(const struct rule_step *s)
            rules__say(s->how,
                       ", and stores nothing of the snapshot up to %" PRIu64
                       ", though it has committed only up to %" PRIu64,
-                      request->place.index, s->before->commit_index);
+                      request->place.index, s->before->commit_index) &&
+           sim_show_entry(s->evidence, "it refuses a snapshot to",
+                          request->place) &&
+           sim_show_index(s->evidence, "its commit index",
+                          s->before->commit_index);
 }
 
 static bool is_at_stake(const struct rule_step *s)
@@ -165,19 +181,22 @@ static const struct sim_rule rules[] = {
      "timeout grants no vote and no pre-vote, unless that leader transfers its "
      "leadership (dissertation, 4.2.3 and 9.6). Leases rely on that, also "
      "across crashes (6.4.1).",
+     .fault = "votes although it has just heard a leader",
      .step = ignores_leader, .leases_rely = true,
      .hidden_by = SIM_ASSUMES_TICKS},
     {"timer_runs_on", SIM_AVAILABILITY, REC_OF_BREACH,
      "A follower's election timeout starts again only when it hears from the "
      "current leader or grants a vote (paper, Figure 2).",
+     .fault = "restarts its election timer without a leader",
      .step = restarts_timer},
     {"campaigns_when_told", SIM_AVAILABILITY, REC_OF_ROLE,
      "A server that its leader tells to campaign starts an election at once "
      "(dissertation, 3.10).",
-     .step = ignores_transfer},
+     .fault = "does not campaign when it is told to", .step = ignores_transfer},
     {"snapshot_is_installed", SIM_AVAILABILITY, REC_OF_BREACH,
      "A follower stores the snapshot that its leader sends, if that covers "
      "more than it has committed (paper, Figure 13).",
+     .fault = "does not install the leader's snapshot",
      .step = ignores_snapshot},
 };
 

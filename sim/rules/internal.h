@@ -24,6 +24,7 @@ struct rule_step {
     struct rule_request request;
     const struct rec_machine *machine;
     struct sim_text *how; /* see sim_rules_check_record() */
+    struct sim_evidence *evidence; /* of a breach; NULL: not asked for */
 };
 
 /* A message that has left. */
@@ -33,6 +34,7 @@ struct rule_message {
     const struct rec_record *made; /* the step that made it */
     const struct rec_record *disk; /* of its sender, when it left */
     struct sim_text *how;
+    struct sim_evidence *evidence;
 };
 
 extern const struct sim_rule_topic rules__votes, rules__log, rules__commit,

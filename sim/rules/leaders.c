@@ -93,7 +93,14 @@ static bool puts_off_too_long(const struct rule_step *s, bool after_transfer)
                s->r->input == SIM_INPUT_SESSION ? "sessions" : "commands",
                sim_seconds(since_us).text,
                transfers ? "the transfer of its leadership failed long ago"
-                         : "nothing else is under way");
+                         : "nothing else is under way") &&
+           sim_show_duration(s->evidence, "requests put off for", since_us) &&
+           sim_show_duration(s->evidence, "longest election timeout",
+                             s->r->options->election_timeout_max_us) &&
+           sim_show_words(s->evidence, "it puts off",
+                          s->r->input == SIM_INPUT_SESSION ? "new sessions"
+                          : s->r->in_session ? "commands in sessions"
+                                             : "commands");
 }
 
 static bool takes_no_commands(const struct rule_step *s)
@@ -131,11 +138,18 @@ static bool never_transfers(const struct rule_step *s)
         }
         if (step->local_us - r->local_us > limit_us(s)) {
             return rules__say(
-                s->how,
-                ", and accepts to transfer its leadership to %" PRIu32
-                ", but never tells it to campaign, though that has the whole "
-                "log",
-                r->rare->transfer_to);
+                       s->how,
+                       ", and accepts to transfer its leadership to %" PRIu32
+                       ", but never tells it to campaign, though that has the "
+                       "whole "
+                       "log",
+                       r->rare->transfer_to) &&
+                   sim_show_words(s->evidence, "it tells that one to campaign",
+                                  "never") &&
+                   sim_show_node(s->evidence, "it accepts a transfer to",
+                                 r->rare->transfer_to) &&
+                   sim_show_entry(s->evidence, "which has acknowledged",
+                                  r->view.last);
         }
     }
     return false;
@@ -177,9 +191,15 @@ static bool leads_unheard(const struct rule_step *s)
         looked_us = step->local_us;
         if (between_us > looked_us + limit) {
             return rules__say(
-                s->how,
-                ", and leads on, though no majority has answered for %s",
-                sim_seconds(r->local_us - looked_us).text);
+                       s->how,
+                       ", and leads on, though no majority has answered for %s",
+                       sim_seconds(r->local_us - looked_us).text) &&
+                   sim_show_tally(s->evidence, "answered it", &heard,
+                                  members) &&
+                   sim_show_duration(s->evidence, "no majority for",
+                                     r->local_us - looked_us) &&
+                   sim_show_duration(s->evidence, "longest election timeout",
+                                     r->options->election_timeout_max_us);
         }
     }
     return false;
@@ -205,6 +225,10 @@ static bool leads_removed(const struct rule_step *s)
         r->local_us - rec__get(rec, at)->local_us <= 2 * limit_us(s)) {
         return false;
     }
+    sim_show_members(s->evidence, "members", members);
+    sim_show_index(s->evidence, "committed with", index);
+    sim_show_duration(s->evidence, "it has led on for",
+                      r->local_us - rec__get(rec, at)->local_us);
     sim_text_put(s->how, ", and leads on, though it is not among the voters (");
     rec__add_voters(s->how, members);
     return rules__say(s->how, ") since entry %" PRIu64 " was committed", index);
@@ -213,24 +237,27 @@ static bool leads_removed(const struct rule_step *s)
 static const struct sim_rule rules[] = {
     {"takes_commands", SIM_AVAILABILITY, REC_OF_BREACH,
      "A leader appends the commands of its clients to its log (paper, 5.3).",
-     .step = takes_no_commands},
+     .fault = "keeps putting off its clients", .step = takes_no_commands},
     {"transfer_ends", SIM_AVAILABILITY, REC_OF_BREACH,
      "A leader aborts a transfer of its leadership after about an election "
      "timeout, and takes commands again (dissertation, 3.10).",
-     .step = transfers_for_ever},
+     .fault = "never gives up a failed transfer", .step = transfers_for_ever},
     {"transfer_is_carried_out", SIM_AVAILABILITY, REC_OF_BREACH,
      "A leader that transfers its leadership tells the other server to "
      "campaign as soon as that has the leader's whole log (dissertation, "
      "3.10).",
-     .step = never_transfers, .misses_messages = true},
+     .fault = "accepts a transfer, and does nothing", .step = never_transfers,
+     .misses_messages = true},
     {"steps_down_unheard", SIM_AVAILABILITY, REC_OF_BREACH,
      "A leader steps down if an election timeout passes without answers from a "
      "majority (dissertation, 6.2).",
-     .step = leads_unheard, .hidden_by = SIM_ASSUMES_LATE_MESSAGES},
+     .fault = "leads on without hearing a majority", .step = leads_unheard,
+     .hidden_by = SIM_ASSUMES_LATE_MESSAGES},
     {"removed_leader_steps_down", SIM_AVAILABILITY, REC_OF_BREACH,
      "A leader that is not among the new voters steps down once that "
      "configuration is committed (dissertation, 4.2.2).",
-     .step = leads_removed, .hidden_by = SIM_ASSUMES_LATE_MESSAGES},
+     .fault = "leads on after its removal", .step = leads_removed,
+     .hidden_by = SIM_ASSUMES_LATE_MESSAGES},
 };
 
 const struct sim_rule_topic rules__leaders = {

@@ -113,6 +113,9 @@ static bool skips_consistency_check(const struct rule_step *s)
         rec__has_entry(s->rec, s->tip_before, prev) || !takes_request(s)) {
         return false;
     }
+    sim_show_entry_at(s->evidence, "its log had", s->rec->tree, s->tip_before,
+                      prev.index);
+    sim_show_entry(s->evidence, "the request follows", prev);
     if (changes_log(s)) {
         sim_text_add(
             s->how, ", though the request follows %s, where its own log had %s",
@@ -149,6 +152,9 @@ static bool keeps_conflict(const struct rule_step *s)
         return false;
     }
     uint64_t index = first_difference(s);
+    sim_show_entry_at(s->evidence, "its log has", rec->tree, s->r->tip, index);
+    sim_show_entry_at(s->evidence, "the leader has", rec->tree, expected,
+                      index);
     if (changes_log(s)) {
         sim_tip other = sim_log_tree_ancestor(rec->tree, expected, index);
         bool alike = rec__has_entry(rec, s->r->tip,
@@ -176,7 +182,9 @@ static bool appends_more(const struct rule_step *s)
            last > sim_log_tree_position(s->rec->tree, s->tip_before).index &&
            rules__say(s->how,
                       ", though the request has entries up to %" PRIu64 " only",
-                      s->request.end);
+                      s->request.end) &&
+           sim_show_index(s->evidence, "it appends up to", last) &&
+           sim_show_index(s->evidence, "the request ends at", s->request.end);
 }
 
 /* The log before and what was sent are the same where both have an entry. */
@@ -192,7 +200,11 @@ static bool deletes_match(const struct rule_step *s)
     return sim_log_tree_ancestor(tree, s->tip_before, end) ==
                sim_log_tree_ancestor(tree, s->request.expected, end) &&
            rules__say(s->how,
-                      ", though none of them conflicted with the request");
+                      ", though none of them conflicted with the request") &&
+           sim_show_tip(s->evidence, "it deletes up to", tree, s->tip_before) &&
+           sim_show_tip(s->evidence, "the request ends with", tree,
+                        s->request.expected) &&
+           sim_show_words(s->evidence, "in conflict", "no entry");
 }
 
 /* --- by itself ----------------------------------------------------------- */
@@ -202,7 +214,11 @@ static bool leader_deletes(const struct rule_step *s)
     return changes_log(s) && s->after->role == SIM_LEADER &&
            rec__has_role(s->before, SIM_LEADER, s->after->hard_state.term) &&
            !sim_log_tree_contains(s->rec->tree, s->r->tip, s->tip_before) &&
-           rules__say(s->how, ", though it is the leader");
+           rules__say(s->how, ", though it is the leader") &&
+           sim_show_tip(s->evidence, "its log ends with", s->rec->tree,
+                        s->r->tip) &&
+           sim_show_tip(s->evidence, "it ended with", s->rec->tree,
+                        s->tip_before);
 }
 
 static bool deletes_committed(const struct rule_step *s)
@@ -214,9 +230,12 @@ static bool deletes_committed(const struct rule_step *s)
     if (sim_log_tree_contains(s->rec->tree, s->r->tip, held)) {
         return false;
     }
-    return rules__say(
-        s->how, ", though %s was already committed",
-        sim_words_entry(sim_log_tree_position(s->rec->tree, held)).text);
+    return rules__say(s->how, ", though %s was already committed",
+                      sim_words_entry(sim_log_tree_position(s->rec->tree, held))
+                          .text) &&
+           sim_show_tip(s->evidence, "it deletes", s->rec->tree, held) &&
+           sim_show_index(s->evidence, "its commit index",
+                          s->before->commit_index);
 }
 
 /* --- members ------------------------------------------------------------- */
@@ -261,6 +280,9 @@ static bool changes_too_much(const struct rule_step *s)
     if (wrong == NULL) {
         return false;
     }
+    sim_show_members(s->evidence, "new members", change.to);
+    sim_show_members(s->evidence, "members before", change.from);
+    sim_show_words(s->evidence, "not allowed", wrong);
     sim_text_put(s->how, ", though the previous members are ");
     rec__add_members(s->how, change.from);
     return rules__say(s->how, ": %s", wrong);
@@ -282,7 +304,12 @@ static bool overlaps_change(const struct rule_step *s)
     return rules__say(s->how,
                       ", though the previous change, %s, is not committed "
                       "(commit index %" PRIu64 ")",
-                      sim_words_entry(place).text, s->after->commit_index);
+                      sim_words_entry(place).text, s->after->commit_index) &&
+           sim_show_tip(s->evidence, "new change", s->rec->tree,
+                        sim_log_tree_configuration(s->rec->tree, s->r->tip)) &&
+           sim_show_entry(s->evidence, "change before it", place) &&
+           sim_show_index(s->evidence, "its commit index",
+                          s->after->commit_index);
 }
 
 static bool changes_before_own_entry(const struct rule_step *s)
@@ -303,7 +330,9 @@ static bool uses_other_members(const struct rule_step *s)
                       ", and uses the configuration of %s, though the latest "
                       "one in its log is that of %s",
                       sim_words_place(shown).text,
-                      sim_words_place(latest).text);
+                      sim_words_place(latest).text) &&
+           sim_show_entry(s->evidence, "it uses the members of", shown) &&
+           sim_show_entry(s->evidence, "the latest in its log", latest);
 }
 
 static bool is_at_stake(const struct rule_step *s)
@@ -324,48 +353,54 @@ static const struct sim_rule rules[] = {
     {"leader_appends", SIM_SAFETY, REC_OF_LOG,
      "A leader never overwrites or deletes entries in its own log (paper, "
      "5.3).",
-     .step = leader_deletes},
+     .fault = "deletes entries as the leader", .step = leader_deletes},
     {"consistency_check", SIM_SAFETY, REC_OF_LOG,
      "A follower rejects new entries if its log has no entry at the preceding "
      "index with the term that the leader names (paper, 5.3).",
+     .fault = "accepts a request that does not fit its log",
      .step = skips_consistency_check},
     {"conflict_is_deleted", SIM_SAFETY, REC_OF_LOG,
      "A follower deletes an entry that conflicts with a new one, and all that "
      "follow it, and appends the entries that it lacks (paper, Figure 2).",
-     .step = keeps_conflict, .hidden_by = SIM_ASSUMES_LATE_MESSAGES},
+     .fault = "does not take over the leader's entries", .step = keeps_conflict,
+     .hidden_by = SIM_ASSUMES_LATE_MESSAGES},
     {"appends_what_is_sent", SIM_SAFETY, REC_OF_LOG,
      "A follower appends the entries of a request that its log does not have, "
      "each at its own index (paper, Figure 2).",
-     .step = appends_more},
+     .fault = "appends more than it was sent", .step = appends_more},
     {"no_match_is_deleted", SIM_SAFETY, REC_OF_LOG,
      "A follower deletes entries only if one of them conflicts with a new one "
      "(paper, Figure 2).",
-     .step = deletes_match},
+     .fault = "deletes entries that do not conflict", .step = deletes_match},
     {"committed_stays", SIM_SAFETY, REC_OF_LOG,
      "A committed entry stays in the log, or in a snapshot that replaces it "
      "(paper, 5.4; dissertation, 5.1).",
-     .step = deletes_committed},
+     .fault = "deletes a committed entry", .step = deletes_committed},
     {"change_by_majorities", SIM_SAFETY, REC_OF_LOG,
      "A membership change adds or removes one voter (dissertation, 4.1), or "
      "enters a joint configuration of the old and new voters and then leaves "
      "it for the new ones (4.3).",
-     .step = changes_too_much},
+     .fault = "makes an unsafe change of members", .step = changes_too_much},
     {"changes_one_by_one", SIM_SAFETY, REC_OF_LOG,
      "A leader begins a membership change only when the previous one is "
      "committed (dissertation, 4.1).",
+     .fault = "changes members while a change is open",
      .step = overlaps_change},
     {"change_after_own_entry", SIM_SAFETY, REC_OF_LOG,
      "A leader begins a membership change only when an entry of its own term "
      "is committed (the correction of 2015 to the dissertation, 4.1).",
+     .fault = "changes members before its own commit",
      .step = changes_before_own_entry,
      .hidden_by = SIM_ASSUMES_MEMBERS_AT_COMMIT},
     {"latest_members", SIM_SAFETY, REC_OF_LOG,
      "A server uses the latest configuration in its log, committed or not "
      "(dissertation, 4.1).",
+     .fault = "does not use its latest configuration",
      .step = uses_other_members, .hidden_by = SIM_ASSUMES_MEMBERS_AT_COMMIT},
     {"logs_what_is_asked", SIM_SAFETY, REC_OF_LOG,
      "A leader appends a client's command as it was sent, with its session and "
      "number, and appends none that it rejects (dissertation, 6.3).",
+     .fault = "logs what no client asked for",
      .checks = {{SIM_CHECK_LOGGED_WITHOUT_REQUEST,
                  ", though no client requested that, or it was rejected"},
                 {SIM_CHECK_LOGGED_DIFFERENT_REQUEST,
@@ -373,6 +408,7 @@ static const struct sim_rule rules[] = {
     {"change_as_asked", SIM_SAFETY, REC_OF_LOG,
      "A leader changes the members only as it was asked to (dissertation, "
      "4.1).",
+     .fault = "chooses members that were not requested",
      .checks = {{SIM_CHECK_UNREQUESTED_MEMBERS,
                  ", though nobody requested these members"}}},
 };

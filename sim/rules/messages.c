@@ -11,7 +11,16 @@
 
 bool rules__say_disk(const struct rule_message *m)
 {
+    const struct rec_message *sent = m->sent;
     struct sim_hard_state disk = m->disk->disk;
+    sim_show_hard_state(m->evidence, "its disk has", disk);
+    if (rules__lacks_vote(m)) {
+        bool asks = sent->message.kind == SIM_MESSAGE_VOTE_REQUEST;
+        sim_show_vote(m->evidence, "its message promises", sent->message.term,
+                      asks ? sent->from : sent->to);
+    } else {
+        sim_show_term(m->evidence, "its message promises", sent->message.term);
+    }
     sim_text_add(m->how, ", though its disk has term %" PRIu64, disk.term);
     return disk.vote == SIM_NONE
                ? rules__say(m->how, " and no vote")
@@ -80,6 +89,10 @@ static bool leaves_too_early(const struct rule_message *m)
     if (!promises_entries(m) || has_match(m, m->disk->tip)) {
         return false;
     }
+    sim_show_entry_at(m->evidence, "its disk has", m->rec->tree, m->disk->tip,
+                      message->match_index);
+    sim_show_entry_at(m->evidence, "it acknowledges", m->rec->tree,
+                      m->made->tip, message->match_index);
     return rules__say(
         m->how, ", though its disk has %s",
         sim_words_entry_at(m->rec->tree, m->disk->tip, message->match_index)
@@ -99,13 +112,17 @@ static bool acknowledges_other_entry(const struct rule_message *m)
         has_match(m, leader->tip)) {
         return false;
     }
-    return rules__say(
-        m->how, ", though it has %s where the leader has %s",
-        sim_words_entry_at(m->rec->tree, m->made->tip,
-                           sent->message.match_index)
-            .text,
-        sim_words_entry_at(m->rec->tree, leader->tip, sent->message.match_index)
-            .text);
+    return rules__say(m->how, ", though it has %s where the leader has %s",
+                      sim_words_entry_at(m->rec->tree, m->made->tip,
+                                         sent->message.match_index)
+                          .text,
+                      sim_words_entry_at(m->rec->tree, leader->tip,
+                                         sent->message.match_index)
+                          .text) &&
+           sim_show_entry_at(m->evidence, "it acknowledges", m->rec->tree,
+                             m->made->tip, sent->message.match_index) &&
+           sim_show_entry_at(m->evidence, "the leader has", m->rec->tree,
+                             leader->tip, sent->message.match_index);
 }
 
 /* --- requests of a leader ------------------------------------------------ */
@@ -125,14 +142,21 @@ static bool transfers_too_early(const struct rule_message *m)
         return false;
     }
     return rules__say(
-        m->how, ", which has not acknowledged %s, the last entry in this log",
-        sim_words_entry(last).text);
+               m->how,
+               ", which has not acknowledged %s, the last entry in this log",
+               sim_words_entry(last).text) &&
+           sim_show_entry(m->evidence, "the target has not acknowledged",
+                          last) &&
+           sim_show_nodes(m->evidence, "acknowledged by", &has);
 }
 
 static bool names_other_entry(const struct rule_message *m)
 {
     return rules__is_misplaced(m->rec, m->sent) &&
-           rules__say(m->how, ", though its own log has them elsewhere");
+           rules__say(m->how, ", though its own log has them elsewhere") &&
+           sim_show_entry(m->evidence, "it says they follow",
+                          m->sent->message.place) &&
+           sim_show_words(m->evidence, "in its own log", "they are elsewhere");
 }
 
 /* Whether the disk of a voter that stores commands has the entry. */
@@ -170,9 +194,14 @@ static bool sends_witness_first(const struct rule_message *m)
         return false;
     }
     return rules__say(
-        m->how,
-        ", a witness, though no voter with the whole log has %s on its disk",
-        sim_words_entry(sim_log_tree_position(rec->tree, last)).text);
+               m->how,
+               ", a witness, though no voter with the whole log has %s on its "
+               "disk",
+               sim_words_entry(sim_log_tree_position(rec->tree, last)).text) &&
+           sim_show_tip(m->evidence, "it sends a witness", m->rec->tree,
+                        last) &&
+           sim_show_words(m->evidence, "on the disk of a full voter", "no") &&
+           sim_show_members(m->evidence, "members", members);
 }
 
 /* --- a follower that lacks entries --------------------------------------- */
@@ -249,7 +278,17 @@ static bool repeats_in_vain(const struct rule_step *s, uint32_t number)
                           last->to, granted > 0 ? "heartbeats" : "requests",
                           sim_words_entry(last->message.place).text,
                           sim_seconds(since_us).text,
-                          granted > 0 ? "lacks what follows" : "rejects them");
+                          granted > 0 ? "lacks what follows"
+                                      : "rejects them") &&
+               sim_show_entry(s->evidence, "it repeats requests after",
+                              last->message.place) &&
+               sim_show_node(s->evidence,
+                             granted > 0 ? "only heartbeats, to"
+                                         : "all rejected by",
+                             last->to) &&
+               sim_show_duration(s->evidence, "for", since_us) &&
+               sim_show_entry(s->evidence, "its own log ends with",
+                              s->after->last);
     }
     return false;
 }
@@ -278,30 +317,34 @@ static const struct sim_rule rules[] = {
     {"names_previous", SIM_SAFETY, REC_OF_MESSAGE,
      "A leader's request names the entry that immediately precedes those it "
      "carries (paper, Figure 2).",
-     .message = names_other_entry},
+     .fault = "names the wrong previous entry", .message = names_other_entry},
     {"witness_follows", SIM_AVAILABILITY, REC_OF_MESSAGE,
      "A witness has no commands to pass on, so a leader sends it only entries "
      "that a voter with the whole log has stored: else they could be lost "
      "while the witness still refuses its vote to everyone without them "
      "(paper, 5.4.1).",
+     .fault = "sends a witness entries too early",
      .message = sends_witness_first},
     {"transfer_to_complete_log", SIM_AVAILABILITY, REC_OF_MESSAGE,
      "A leader tells a server to campaign only when that server's log is as "
      "long as its own (dissertation, 3.10).",
+     .fault = "transfers to a node that lacks entries",
      .message = transfers_too_early},
     {"durable_first", SIM_SAFETY, REC_OF_MESSAGE,
      "A server updates its term, vote and log on stable storage before it "
      "answers (paper, Figure 2).",
+     .fault = "sends a promise before it is on disk",
      .message = leaves_too_early},
     {"acknowledges_match", SIM_SAFETY, REC_OF_MESSAGE,
      "A follower acknowledges only entries that its log shares with the "
      "leader's: those covered by a request that passed the consistency check "
      "(paper, 5.3).",
+     .fault = "acknowledges entries that are not the leader's",
      .message = acknowledges_other_entry},
     {"sends_what_is_missing", SIM_AVAILABILITY, REC_OF_BREACH,
      "A leader sends a follower the entries that it lacks until it has stored "
      "them, and goes further back after each rejection (paper, 5.3).",
-     .step = withholds_entries},
+     .fault = "does not send what a follower lacks", .step = withholds_entries},
 };
 
 const struct sim_rule_topic rules__messages = {

@@ -17,6 +17,21 @@ static bool still_leads(const struct rule_step *s, uint32_t asked)
                          s->after->hard_state.term);
 }
 
+/* How far behind the state is from which the node answers. */
+static bool show_lag(const struct rule_step *s)
+{
+    uint64_t committed = 0;
+    for (uint32_t node = 1; s->evidence != NULL && node <= s->rec->n; node++) {
+        uint32_t at = rec__at(s->rec, node, s->record);
+        uint64_t index =
+            at == REC_NONE ? 0 : rec__get(s->rec, at)->view.commit_index;
+        committed = index > committed ? index : committed;
+    }
+    return sim_show_index(s->evidence, "it has applied up to",
+                          s->after->last_applied) &&
+           sim_show_index(s->evidence, "the cluster has committed", committed);
+}
+
 /* --- leases -------------------------------------------------------------- */
 
 /* Another node that leads a later term by then; SIM_NONE. */
@@ -92,18 +107,27 @@ static uint32_t find_basis(const struct sim_recorder *rec, uint32_t record)
     return found;
 }
 
-static void add_basis(struct sim_text *text, const struct sim_recorder *rec,
-                      uint32_t record)
+static void add_basis(const struct rule_step *s)
 {
-    const struct rec_record *r = rec__get(rec, record);
+    const struct sim_recorder *rec = s->rec;
+    const struct rec_record *r = s->r;
+    uint32_t record = s->record;
     uint32_t basis = find_basis(rec, record);
     char clock[128];
     struct sim_text words = sim_text_in(clock, sizeof clock);
     if (basis == REC_NONE) {
         return;
     }
+    sim_show_duration(s->evidence, "true age of its lease",
+                      r->time_us - rec__get(rec, basis)->time_us);
+    sim_show_duration(s->evidence, "by its own clock",
+                      r->local_us - rec__get(rec, basis)->local_us);
+    if (r->options != NULL) {
+        sim_show_duration(s->evidence, "shortest election timeout",
+                          r->options->election_timeout_min_us);
+    }
     rec__add_clock(&words, rec, r->node, r->time_us);
-    sim_text_add(text,
+    sim_text_add(s->how,
                  "; it had sent the latest message that a majority answered %s "
                  "earlier (%s by its own clock%s%s)",
                  sim_seconds(r->time_us - rec__get(rec, basis)->time_us).text,
@@ -151,7 +175,9 @@ static bool outlasts_lease(const struct rule_step *s, uint32_t asked)
     }
     sim_text_add(s->how, ", though %" PRIu32 " already leads term %" PRIu64,
                  other, term);
-    add_basis(s->how, s->rec, asked);
+    sim_show_term(s->evidence, "its lease is of", s->after->hard_state.term);
+    sim_show_term(s->evidence, "another node leads", term);
+    add_basis(s);
     return true;
 }
 
@@ -187,14 +213,18 @@ static bool reads_unapplied(const struct rule_step *s, uint32_t asked)
                    s->how,
                    "; but it has applied only up to %" PRIu64
                    ", and the leader it asked had committed up to %" PRIu64,
-                   applied, least);
+                   applied, least) &&
+               sim_show_index(s->evidence, "it has applied up to", applied) &&
+               sim_show_index(s->evidence, "the leader had committed", least);
     }
     uint64_t committed = rec__get(s->rec, asked)->view.commit_index;
     return applied < committed && still_leads(s, asked) &&
            rules__say(s->how,
                       "; but it has applied only up to %" PRIu64
                       ", and %" PRIu64 " was committed when the read arrived",
-                      applied, committed);
+                      applied, committed) &&
+           sim_show_index(s->evidence, "it has applied up to", applied) &&
+           sim_show_index(s->evidence, "committed at the read", committed);
 }
 
 /* The least term of the leaders that allowed a read of the node meanwhile;
@@ -243,7 +273,10 @@ static bool reads_before_own_entry(const struct rule_step *s, uint32_t asked)
            rules__say(s->how,
                       ", though it has applied no entry of term %" PRIu64
                       ", whose leader confirmed the read",
-                      term);
+                      term) &&
+           sim_show_entry_at(s->evidence, "it has applied up to", s->rec->tree,
+                             s->r->tip, s->after->last_applied) &&
+           sim_show_term(s->evidence, "confirmed by the leader of", term);
 }
 
 /* The step in which the leader got the question, which is when it looks at what
@@ -278,10 +311,12 @@ static bool confirms_before_own_entry(const struct rule_message *m)
         !is_behind_term(m->rec, answer, term)) {
         return false;
     }
-    return rules__say(
-        m->how,
-        ", though the last entry that it had committed when it was asked is %s",
-        sim_words_entry(committed).text);
+    return rules__say(m->how,
+                      ", though the last entry that it had committed when it "
+                      "was asked is %s",
+                      sim_words_entry(committed).text) &&
+           sim_show_entry(m->evidence, "its last committed entry", committed) &&
+           sim_show_term(m->evidence, "it leads", term);
 }
 
 /* --- which nodes have to be heard ---------------------------------------- */
@@ -305,7 +340,9 @@ static bool reads_alone(const struct rule_step *s, uint32_t asked)
     struct sim_set heard = heard_at_most(s->rec, asked, s->record);
     return sim_set_count(&heard) == 1 &&
            rules__say(s->how, ", though it has heard from no other server "
-                              "since the read arrived");
+                              "since the read arrived") &&
+           sim_show_words(s->evidence, "it asked the leader", "no") &&
+           show_lag(s);
 }
 
 /* A majority has to have answered at some moment since the read arrived, by the
@@ -325,6 +362,10 @@ static bool reads_unconfirmed(const struct rule_step *s, uint32_t asked)
             return false;
         }
     }
+    struct sim_set heard = heard_at_most(rec, asked, s->record);
+    sim_show_tally(s->evidence, "answered since the read", &heard,
+                   rec__members_of(rec, s->record));
+    show_lag(s);
     return rules__say(s->how, ", though no majority has answered a message "
                               "that it sent after the read arrived");
 }
@@ -336,7 +377,10 @@ static bool witness_reads(const struct rule_step *s)
     const struct sim_configuration *members =
         s->r->n_ready > 0 ? rec__members_of(s->rec, s->record) : NULL;
     return members != NULL && sim_set_has(&members->witnesses, s->r->node) &&
-           rules__say(s->how, ", though it is a witness");
+           rules__say(s->how, ", though it is a witness") &&
+           sim_show_words(s->evidence, "it is",
+                          "a witness, without commands") &&
+           sim_show_members(s->evidence, "members", members);
 }
 
 /* Whether the read could have been answered by the record: its leader has what
@@ -372,7 +416,12 @@ static bool never_answers(const struct rule_step *s)
            rec__crash_between(s->rec, s->r->node, s->record, last) ==
                REC_NONE &&
            was_possible(s->rec, s->record, last) &&
-           rules__say(s->how, ", and never answers it");
+           rules__say(s->how, ", and never answers it") &&
+           sim_show_duration(s->evidence, "no answer for",
+                             rec__get(s->rec, last)->local_us -
+                                 s->r->local_us) &&
+           sim_show_duration(s->evidence, "longest election timeout",
+                             options->election_timeout_max_us);
 }
 
 static bool is_at_stake(const struct rule_step *s)
@@ -384,32 +433,37 @@ static const struct sim_rule rules[] = {
     {"witness_has_no_state", SIM_SAFETY, REC_OF_ANSWER,
      "Reads are answered from the state machine (dissertation, 6.4), which a "
      "witness does not have.",
-     .step = witness_reads,
+     .fault = "answers a read as a witness", .step = witness_reads,
      .checks = {{SIM_CHECK_READY_WITHOUT_STATE,
                  ", though it does not have all commands, like a witness"}}},
     {"answers_reads", SIM_AVAILABILITY, REC_OF_QUESTION,
      "A server answers a read once a leader has confirmed it, or rejects it "
      "(dissertation, 6.4).",
-     .step = never_answers},
+     .fault = "never answers a read", .step = never_answers},
     {"follower_asks", SIM_SAFETY, REC_OF_ANSWER,
      "A follower answers a read only after it has asked the leader how far it "
      "has to apply the log for that (dissertation, 6.4).",
-     .read = reads_alone, .misses_messages = true},
+     .fault = "answers a read without asking the leader", .read = reads_alone,
+     .misses_messages = true},
     {"read_after_own_entry", SIM_SAFETY, REC_OF_ANSWER,
      "A leader serves reads only once an entry of its own term is committed "
      "(dissertation, 6.4).",
+     .fault = "serves a read before the leader's first commit",
      .read = reads_before_own_entry, .message = confirms_before_own_entry},
     {"read_of_applied", SIM_SAFETY, REC_OF_ANSWER,
      "A read waits until the state machine has applied everything that was "
      "committed when the read arrived (dissertation, 6.4).",
+     .fault = "answers a read before it has caught up",
      .read = reads_unapplied},
     {"lease_excludes_leaders", SIM_SAFETY, REC_OF_ANSWER,
      "A lease lasts no longer than other servers certainly refuse to elect "
      "another leader (dissertation, 6.4.1).",
+     .fault = "trusts its lease after another was elected",
      .read = outlasts_lease},
     {"read_confirmed", SIM_SAFETY, REC_OF_ANSWER,
      "A leader answers a read only after a majority has answered a message "
      "that it sent after the read arrived (dissertation, 6.4).",
+     .fault = "answers a read that no majority confirmed",
      .read = reads_unconfirmed, .misses_messages = true},
 };
 

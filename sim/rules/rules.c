@@ -1,6 +1,7 @@
 /* Holds records and messages against the rows of all topics. */
 #undef NDEBUG
 #include <assert.h>
+#include <inttypes.h>
 
 #include "sim/rules/internal.h"
 
@@ -86,6 +87,9 @@ static const struct sim_rule *check_topic(const struct sim_rule_topic *topic,
             return rule;
         }
         *s->how = sim_text_in(s->how->bytes, HOW_SIZE);
+        if (s->evidence != NULL) {
+            *s->evidence = (struct sim_evidence){.count = 0};
+        }
         break;
     }
     return NULL;
@@ -113,9 +117,11 @@ static inline struct rule_step step_of(const struct sim_recorder *rec,
 }
 
 static const struct sim_rule *check_step(const struct sim_recorder *rec,
-                                         uint32_t record, struct sim_text *how)
+                                         uint32_t record, struct sim_text *how,
+                                         struct sim_evidence *evidence)
 {
     struct rule_step s = step_of(rec, record, how);
+    s.evidence = evidence;
     bool commits_first = rec__commits_first(rec, record);
     const struct sim_rule *rule = NULL;
     for (size_t i = 0; rule == NULL && i < TOPIC_COUNT; i++) {
@@ -153,9 +159,10 @@ static const struct sim_rule *rule_of_check(enum sim_check check,
     return NULL;
 }
 
-const struct sim_rule *sim_rules_check_record(const struct sim_recorder *rec,
-                                              uint32_t record,
-                                              struct sim_text *how)
+static const struct sim_rule *check_record(const struct sim_recorder *rec,
+                                           uint32_t record,
+                                           struct sim_text *how,
+                                           struct sim_evidence *evidence)
 {
     enum rec_kind kind = rec__get(rec, record)->kind;
     if (kind != REC_START && kind != REC_STEP) {
@@ -166,7 +173,8 @@ const struct sim_rule *sim_rules_check_record(const struct sim_recorder *rec,
     bool failed = record == rec->failed;
     /* What a step that was refused wrote is not in its log. */
     const struct sim_rule *rule =
-        failed && rec->refused ? NULL : check_step(rec, record, &words);
+        failed && rec->refused ? NULL
+                               : check_step(rec, record, &words, evidence);
     if (rule == NULL && failed) {
         rule = rule_of_check(rec->check, &words);
     }
@@ -174,6 +182,13 @@ const struct sim_rule *sim_rules_check_record(const struct sim_recorder *rec,
         sim_text_put(how, buffer);
     }
     return rule;
+}
+
+const struct sim_rule *sim_rules_check_record(const struct sim_recorder *rec,
+                                              uint32_t record,
+                                              struct sim_text *how)
+{
+    return check_record(rec, record, how, NULL);
 }
 
 /* --- messages ------------------------------------------------------------ */
@@ -192,9 +207,9 @@ static const struct sim_rule *check_message(const struct rule_message *m)
     return NULL;
 }
 
-const struct sim_rule *sim_rules_check_message(const struct sim_recorder *rec,
-                                               uint32_t number,
-                                               struct sim_text *how)
+static const struct sim_rule *check_sent(const struct sim_recorder *rec,
+                                         uint32_t number, struct sim_text *how,
+                                         struct sim_evidence *evidence)
 {
     const struct rec_message *sent = &rec->messages[number];
     if (sent->left_us == SIM_NEVER) {
@@ -202,8 +217,12 @@ const struct sim_rule *sim_rules_check_message(const struct sim_recorder *rec,
     }
     char buffer[HOW_SIZE];
     struct sim_text words = sim_text_in(buffer, sizeof buffer);
-    struct rule_message m = {rec, sent, rec__get(rec, sent->made),
-                             rec__disk(rec, sent->from, sent->left), &words};
+    struct rule_message m = {rec,
+                             sent,
+                             rec__get(rec, sent->made),
+                             rec__disk(rec, sent->from, sent->left),
+                             &words,
+                             evidence};
     const struct sim_rule *rule = m.disk == NULL ? NULL : check_message(&m);
     /* What follows from a step that is wrong is not a breach of its own. */
     if (rule == NULL || sim_rules_check_record(rec, sent->made, NULL) != NULL) {
@@ -215,7 +234,29 @@ const struct sim_rule *sim_rules_check_message(const struct sim_recorder *rec,
     return rule;
 }
 
-/* --- the whole run ------------------------------------------------------- */
+const struct sim_rule *sim_rules_check_message(const struct sim_recorder *rec,
+                                               uint32_t number,
+                                               struct sim_text *how)
+{
+    return check_sent(rec, number, how, NULL);
+}
+
+const struct sim_rule *sim_rules_show(const struct sim_recorder *rec,
+                                      uint32_t record, uint32_t number,
+                                      struct sim_evidence *evidence)
+{
+    *evidence = (struct sim_evidence){.count = 0};
+    const struct sim_rule *rule =
+        number != REC_NONE ? check_sent(rec, number, NULL, evidence)
+                           : check_record(rec, record, NULL, evidence);
+    if (rule != NULL && evidence->headline[0] == '\0') {
+        sim_show_headline(evidence, "Node %" PRIu32 " %s",
+                          number != REC_NONE ? rec->messages[number].from
+                                             : rec__get(rec, record)->node,
+                          rule->fault);
+    }
+    return rule;
+}
 
 /* --- a whole run --------------------------------------------------------- */
 
@@ -282,9 +323,12 @@ static bool message_passes(const struct sim_recorder *rec, uint32_t number,
     if (sent->left_us == SIM_NEVER) {
         return true;
     }
-    struct rule_message m = {rec, sent, rec__get(rec, sent->made),
+    struct rule_message m = {rec,
+                             sent,
+                             rec__get(rec, sent->made),
                              rec__disk(rec, sent->from, sent->left),
-                             &sieve->how};
+                             &sieve->how,
+                             NULL};
     for (const struct sim_rule *const *rule = sieve->of_messages;
          *rule != NULL && m.disk != NULL; rule++) {
         if ((*rule)->message(&m)) {

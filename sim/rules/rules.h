@@ -31,6 +31,8 @@ struct sim_rule {
     enum sim_rule_kind kind;
     enum rec_aspect aspect; /* the side of a step that it is about */
     const char *text;       /* what a correct node does, with the section */
+    const char *fault;      /* what a node does that breaks it, in a few words
+                               that follow "Node 3" */
 
     /* Its checks; NULL: it has none there. Each returns whether the rule is
      * broken, and then has said how (see sim/rules/internal.h). */
@@ -76,6 +78,12 @@ const struct sim_rule *sim_rules_check_record(const struct sim_recorder *rec,
 const struct sim_rule *sim_rules_check_message(const struct sim_recorder *rec,
                                                uint32_t number,
                                                struct sim_text *how);
+
+/* The same with a headline and exhibits, of a message if `number` is not
+ * REC_NONE. */
+const struct sim_rule *sim_rules_show(const struct sim_recorder *rec,
+                                      uint32_t record, uint32_t number,
+                                      struct sim_evidence *evidence);
 
 struct sim_breach {
     const struct sim_rule *rule; /* NULL: all were kept */

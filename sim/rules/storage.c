@@ -11,10 +11,14 @@ static bool shows_other_log(const struct rule_step *s)
         (s->rec->refused && s->r->step == s->rec->step)) {
         return false;
     }
-    return rules__say(
-        s->how,
-        ", and shows %s as its last entry, though the last one it wrote is %s",
-        sim_words_entry(s->after->last).text, sim_words_entry(end).text);
+    return rules__say(s->how,
+                      ", and shows %s as its last entry, though the last one "
+                      "it wrote is %s",
+                      sim_words_entry(s->after->last).text,
+                      sim_words_entry(end).text) &&
+           sim_show_entry(s->evidence, "it shows as its last",
+                          s->after->last) &&
+           sim_show_entry(s->evidence, "the last that it wrote", end);
 }
 
 /* Entries that the disk has twice are easily counted twice. */
@@ -28,6 +32,10 @@ static bool starts_with_other_log(const struct rule_step *s)
     if (s->r->rare->first_index > 0 && s->r->rare->first_index <= last) {
         sim_text_put(s->how, "; its snapshot and its log both cover ");
         rec__add_indexes(s->how, s->r->rare->first_index, last);
+        sim_show_index(s->evidence, "its snapshot ends at",
+                       s->after->snapshot.index);
+        sim_show_index(s->evidence, "its log begins at",
+                       s->r->rare->first_index);
     }
     return true;
 }
@@ -36,10 +44,12 @@ static const struct sim_rule rules[] = {
     {"log_as_written", SIM_SAFETY, REC_OF_LOG,
      "A server's log and term are what it has written to stable storage, or is "
      "writing (paper, Figure 2).",
-     .start = starts_with_other_log, .step = shows_other_log},
+     .fault = "shows another log than it wrote", .start = starts_with_other_log,
+     .step = shows_other_log},
     {"applies_durable", SIM_SAFETY, REC_OF_APPLY,
      "A state machine may keep its state on disk, so it never runs ahead of "
      "the log and the snapshot on the disk of its server (dissertation, 3.8).",
+     .fault = "applies what is not on its disk",
      .checks = {{SIM_CHECK_APPLY_BEFORE_DURABLE,
                  ", though its disk does not have all of them"},
                 {SIM_CHECK_RESTORE_BEFORE_DURABLE,
@@ -47,6 +57,7 @@ static const struct sim_rule rules[] = {
     {"snapshot_replaces_log", SIM_SAFETY, REC_OF_LOG,
      "A server whose log does not have the last entry of its snapshot discards "
      "the whole log (paper, Figure 13).",
+     .fault = "keeps a log that its snapshot replaced",
      .checks = {{SIM_CHECK_ENTRIES_AFTER_REPLACED_LOG,
                  ", though part of the log that its snapshot replaced is still "
                  "on its disk"}}},

@@ -9,14 +9,19 @@ static bool term_falls_at_start(const struct rule_step *s)
 {
     return s->after->hard_state.term < s->r->disk.term &&
            rules__say(s->how, ", but starts with term %" PRIu64,
-                      s->after->hard_state.term);
+                      s->after->hard_state.term) &&
+           sim_show_term(s->evidence, "it starts in",
+                         s->after->hard_state.term) &&
+           sim_show_term(s->evidence, "its disk has", s->r->disk.term);
 }
 
 static bool term_falls(const struct rule_step *s)
 {
     return s->after->hard_state.term < s->before->hard_state.term &&
            rules__say(s->how, ", though it was in term %" PRIu64,
-                      s->before->hard_state.term);
+                      s->before->hard_state.term) &&
+           sim_show_term(s->evidence, "it is in", s->after->hard_state.term) &&
+           sim_show_term(s->evidence, "it was in", s->before->hard_state.term);
 }
 
 /* Whether the node may ignore a candidate, because it leads or hears a leader
@@ -69,7 +74,10 @@ static bool ignores_higher_term(const struct rule_step *s)
                       ", and stays in term %" PRIu64
                       ", though the message from %" PRIu32
                       " is of term %" PRIu64,
-                      term, s->input->from, s->input->message.term);
+                      term, s->input->from, s->input->message.term) &&
+           sim_show_term(s->evidence, "it stays in", term) &&
+           sim_show_term(s->evidence, "the message has",
+                         s->input->message.term);
 }
 
 /* --- votes --------------------------------------------------------------- */
@@ -78,7 +86,13 @@ static bool forgets_vote_at_start(const struct rule_step *s)
 {
     return s->after->hard_state.term == s->r->disk.term &&
            s->after->hard_state.vote != s->r->disk.vote &&
-           rules__say(s->how, ", but starts without that vote");
+           rules__say(s->how, ", but starts without that vote") &&
+           sim_show_headline(s->evidence,
+                             "Node %" PRIu32 " restarts without its vote",
+                             s->r->node) &&
+           sim_show_hard_state(s->evidence, "it starts with",
+                               s->after->hard_state) &&
+           sim_show_hard_state(s->evidence, "its disk has", s->r->disk);
 }
 
 static bool changes_vote(const struct rule_step *s)
@@ -90,7 +104,13 @@ static bool changes_vote(const struct rule_step *s)
            rules__say(s->how, ", %s voted for %" PRIu32 " in this term",
                       has.vote == SIM_NONE ? "and forgets that it"
                                            : "though it had",
-                      had.vote);
+                      had.vote) &&
+           sim_show_headline(s->evidence, "Node %" PRIu32 " %s", s->r->node,
+                             has.vote == SIM_NONE
+                                 ? "forgets its vote within a term"
+                                 : "votes a second time in a term") &&
+           sim_show_hard_state(s->evidence, "it has now", has) &&
+           sim_show_hard_state(s->evidence, "it had", had);
 }
 
 static bool sends_second_vote(const struct rule_message *m)
@@ -112,7 +132,9 @@ static bool has_unrequested_vote(const struct rule_step *s)
                       ", which did not request one in that term",
                       has.vote == had.vote ? "keeps its old vote"
                                            : "has a vote",
-                      has.vote);
+                      has.vote) &&
+           sim_show_hard_state(s->evidence, "it has now", has) &&
+           sim_show_hard_state(s->evidence, "it had", had);
 }
 
 /* A leader that steps down may drop commands that it had only collected. */
@@ -125,7 +147,10 @@ static bool votes_for_older_log(const struct rule_step *s)
            has.vote == s->input->from &&
            sim_position_compare(s->input->message.place, s->before->last) < 0 &&
            sim_position_compare(s->input->message.place, s->after->last) < 0 &&
-           rules__say(s->how, ", though its own log is more up-to-date");
+           rules__say(s->how, ", though its own log is more up-to-date") &&
+           sim_show_entry(s->evidence, "the candidate ends with",
+                          s->input->message.place) &&
+           sim_show_entry(s->evidence, "the voter ends with", s->before->last);
 }
 
 /* --- elections ----------------------------------------------------------- */
@@ -142,7 +167,10 @@ static bool claims_transfer(const struct rule_step *s)
     return request != NULL && request->message.granted &&
            rules__say(s->how,
                       "; it tells the voters that its leader told it to "
-                      "campaign, though none did");
+                      "campaign, though none did") &&
+           sim_show_words(s->evidence, "its request says",
+                          "the leader told me to") &&
+           sim_show_words(s->evidence, "told by a leader", "no");
 }
 
 /* Whether the votes are those of a majority; `words` lead up to them. */
@@ -154,6 +182,7 @@ static bool suffice(const struct rule_step *s, const struct sim_set *votes,
     if (members == NULL || !sim_configuration_is_quorum(members, votes)) {
         return false;
     }
+    sim_show_tally(s->evidence, "voted for it", votes, members);
     sim_text_put(s->how, words);
     rec__add_set(s->how, votes);
     sim_text_put(s->how, " (");
@@ -177,8 +206,13 @@ static bool stays_candidate(const struct rule_step *s)
     struct sim_set stale;
     struct sim_set votes = rec__votes(s->rec, s->record, &stale);
     return (gets_vote || sim_set_count(&votes) > 1) &&
-           suffice(s, &votes,
-                   ", and does not become leader, though it has the votes of ");
+           suffice(
+               s, &votes,
+               ", and does not become leader, though it has the votes of ") &&
+           sim_show_headline(s->evidence,
+                             "Node %" PRIu32
+                             " has a majority, but does not lead",
+                             s->r->node);
 }
 
 static bool miscounts_votes(const struct rule_step *s)
@@ -196,6 +230,8 @@ static bool miscounts_votes(const struct rule_step *s)
     if (members == NULL || sim_configuration_is_quorum(members, &votes)) {
         return false;
     }
+    sim_show_tally(s->evidence, "voted in this term", &votes, members);
+    sim_show_nodes(s->evidence, "voted in an older term", &stale);
     sim_text_put(s->how, ", which is not a majority of ");
     rec__add_voters(s->how, members);
     if (!sim_set_is_empty(&stale)) {
@@ -223,7 +259,9 @@ static bool leads_as_stranger(const struct rule_step *s)
            rules__say(
                s->how,
                ", though it knows that it is not a voter since entry %" PRIu64,
-               index);
+               index) &&
+           sim_show_index(s->evidence, "not a voter since", index) &&
+           sim_show_members(s->evidence, "members", members);
 }
 
 static bool stays_pre_candidate(const struct rule_step *s)
@@ -263,41 +301,48 @@ static bool is_at_stake(const struct rule_step *s)
 static const struct sim_rule rules[] = {
     {"term_never_falls", SIM_SAFETY, REC_OF_BREACH,
      "A server's current term increases monotonically (paper, 5.1).",
-     .start = term_falls_at_start, .step = term_falls},
+     .fault = "goes back to an older term", .start = term_falls_at_start,
+     .step = term_falls},
     {"higher_term_wins", SIM_SAFETY, REC_OF_BREACH,
      "A server that learns of a higher term adopts it and becomes a follower "
      "(paper, 5.1).",
-     .step = ignores_higher_term, .hidden_by = SIM_ASSUMES_LATE_MESSAGES},
+     .fault = "ignores a higher term", .step = ignores_higher_term,
+     .hidden_by = SIM_ASSUMES_LATE_MESSAGES},
     {"one_vote", SIM_SAFETY, REC_OF_VOTE,
      "A server votes for at most one candidate in a term, also across crashes "
      "(paper, 5.2).",
-     .start = forgets_vote_at_start, .step = changes_vote,
-     .message = sends_second_vote},
+     .fault = "votes a second time in a term", .start = forgets_vote_at_start,
+     .step = changes_vote, .message = sends_second_vote},
     {"no_vote_in_new_term", SIM_SAFETY, REC_OF_ROLE,
      "A server that adopts a new term has not voted in it yet (paper, 5.2).",
-     .step = has_unrequested_vote, .hidden_by = SIM_ASSUMES_LATE_MESSAGES},
+     .fault = "carries a vote into a new term", .step = has_unrequested_vote,
+     .hidden_by = SIM_ASSUMES_LATE_MESSAGES},
     {"vote_for_newer_log", SIM_SAFETY, REC_OF_VOTE,
      "A server denies its vote if its own log is more up-to-date than the "
      "candidate's: if it ends with a later term, or with the same term and is "
      "longer (paper, 5.4.1).",
+     .fault = "votes for a candidate with an older log",
      .step = votes_for_older_log},
     {"told_by_leader", SIM_SAFETY, REC_OF_ROLE,
      "A candidate asks voters to forget the leader that they hear only if its "
      "leader told it to campaign (dissertation, 3.10 and 4.2.3).",
-     .step = claims_transfer, .leases_rely = true,
-     .hidden_by = SIM_ASSUMES_LATE_MESSAGES},
+     .fault = "claims a transfer that did not happen", .step = claims_transfer,
+     .leases_rely = true, .hidden_by = SIM_ASSUMES_LATE_MESSAGES},
     {"majority_elects", SIM_SAFETY, REC_OF_ROLE,
      "A candidate wins an election with votes of its term from a majority of "
      "the voters (paper, 5.2), and during joint consensus also from a majority "
      "of the old voters (dissertation, 4.3).",
-     .step = miscounts_votes, .hidden_by = SIM_ASSUMES_LATE_MESSAGES},
+     .fault = "leads without a majority of votes", .step = miscounts_votes,
+     .hidden_by = SIM_ASSUMES_LATE_MESSAGES},
     {"voters_lead", SIM_AVAILABILITY, REC_OF_ROLE,
      "A server that is not a voter campaigns only as long as it does not know "
      "that the change which says so is committed (dissertation, 4.2.2).",
-     .step = leads_as_stranger, .hidden_by = SIM_ASSUMES_LATE_MESSAGES},
+     .fault = "leads although it is not a voter", .step = leads_as_stranger,
+     .hidden_by = SIM_ASSUMES_LATE_MESSAGES},
     {"pre_votes_suffice", SIM_AVAILABILITY, REC_OF_BREACH,
      "A server that has the pre-votes of a majority of the voters campaigns "
      "(dissertation, 9.6).",
+     .fault = "wins the pre-vote, but does not campaign",
      .step = stays_pre_candidate},
 };
 

@@ -4,7 +4,9 @@
 #include <assert.h>
 
 #include "sim/explain/columns.h"
+#include "sim/explain/exhibits.h"
 #include "sim/run/internal.h"
+#include "sim/run/questions.h"
 
 void sim_simulation_put_part(const struct sim_simulation *simulation,
                              uint64_t from_us, uint64_t to_us,
@@ -26,4 +28,42 @@ void sim_simulation_put_records(const struct sim_simulation *simulation,
 {
     sim_simulation_put_part(simulation, 0, simulation->cluster->now_us, json,
                             name);
+}
+
+/* What was missed; a step that never happened comes first, because the rest may
+ * follow from it. */
+static uint32_t first_missed(const struct sim_result *result)
+{
+    for (uint32_t i = 0; i < result->n_unmet; i++) {
+        if (result->unmet_kinds[i] == SIM_UNMET_STEP) {
+            return i;
+        }
+    }
+    return 0;
+}
+
+void sim_simulation_put_evidence(const struct sim_simulation *simulation,
+                                 const struct sim_why_story *story,
+                                 struct sim_json_writer *json, const char *name)
+{
+    const struct sim_result *result = &simulation->result;
+    struct sim_question question;
+    struct sim_diagnosis diagnosis;
+    struct why_case failure = {.rec = simulation->cluster->recorder,
+                               .clients = simulation->clients,
+                               .story = story,
+                               .diagnosis = &diagnosis};
+    bool is_stopped =
+        result->violated || result->verdict == SIM_VERDICT_CONTRACT;
+    sim_simulation_diagnose(simulation,
+                            is_stopped ? SIM_OBSTACLE_TO_PROGRESS
+                                       : first_missed(result),
+                            &question, &diagnosis);
+    if (result->violated) {
+        failure.evidence = *sim_checker_evidence(simulation->cluster->checker);
+    }
+    if (question.time.until_us > 0 && (is_stopped || result->rule == NULL)) {
+        failure.question = &question;
+    }
+    why__put_case(&failure, json, name);
 }

@@ -16,4 +16,11 @@ void sim_simulation_put_part(const struct sim_simulation *simulation,
                              uint64_t from_us, uint64_t to_us,
                              struct sim_json_writer *json, const char *name);
 
+/* Writes the `story` of that run, which has failed, with its evidence: see
+ * sim/explain/exhibits.h. */
+void sim_simulation_put_evidence(const struct sim_simulation *simulation,
+                                 const struct sim_why_story *story,
+                                 struct sim_json_writer *json,
+                                 const char *name);
+
 #endif

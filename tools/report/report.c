@@ -137,8 +137,9 @@ static void print_violation(FILE *out, const struct runner_outcome *outcome)
 {
     const struct sim_violation *violation = &outcome->result.violation;
     fputs("\n  ", out);
-    terminal_print(out, TERMINAL_BAD, "A property was violated");
-    fprintf(out, " in step %" PRIu64, violation->step);
+    terminal_print(out, TERMINAL_BAD, outcome->result.headline);
+    fprintf(out, "\n  A property was violated in step %" PRIu64,
+            violation->step);
     for (uint32_t i = 0; i < violation->n_nodes; i++) {
         if (i == 0) {
             fputs(violation->n_nodes == 1 ? ", node" : ", nodes", out);

@@ -32,6 +32,7 @@ void result_json_put_violation(struct sim_json_writer *json, const char *name,
     }
     sim_json_close_list(json);
     sim_json_put_text(json, "text", violation->text);
+    sim_json_put_text(json, "headline", result->headline);
     sim_json_close_object(json);
 }
 

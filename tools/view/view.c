@@ -51,6 +51,7 @@ static char *usual_output(const struct subject *subject)
 struct camera {
     struct runner_guest base;
     struct sim_json_writer records;
+    struct sim_json_writer evidence; /* empty without a story */
     uint64_t limit; /* of the page, in bytes */
     uint64_t from_us, to_us, whole_us;
 };
@@ -72,6 +73,9 @@ static void look(struct runner_guest *base,
     camera->whole_us = sim_simulation_whereabouts(simulation).time_us;
     camera->to_us = camera->whole_us;
     uint64_t focus_us = focus_of(story, camera->whole_us);
+    if (story != NULL) {
+        sim_simulation_put_evidence(simulation, story, &camera->evidence, NULL);
+    }
     for (;;) {
         sim_json_rewind(&camera->records);
         sim_simulation_put_part(simulation, camera->from_us, camera->to_us,
@@ -135,6 +139,11 @@ static void put_run(struct sim_json_writer *json, struct view *view,
     explain_put_json(json, "explanation", subject->path, outcome,
                      told ? &story : NULL, NULL, &decided, repeat);
     free(repeat);
+    if (camera->evidence.size > 0) {
+        sim_json_put_raw(json, "evidence", camera->evidence.text,
+                         camera->evidence.size);
+    }
+    sim_json_writer_clear(&camera->evidence);
     sim_json_put_raw(json, "run", camera->records.text, camera->records.size);
     sim_json_close_object(json);
     sim_json_writer_clear(&camera->records);

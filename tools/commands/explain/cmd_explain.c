@@ -243,6 +243,11 @@ static void print_story(const struct explanation *explanation,
         print_missed(explanation, story, out);
         return;
     }
+    if (result->violated) {
+        fputs("\n  ", out);
+        terminal_print(out, TERMINAL_BAD, result->headline);
+        fputc('\n', out);
+    }
     if (story->told) {
         print_path(story, out);
     } else {

@@ -114,6 +114,8 @@ static void put_explanation(const struct sim_result *result)
     explain_put_json(&play.answer, "explanation", "this scenario", outcome,
                      told ? &story : NULL, NULL, NULL, NULL);
     if (told) {
+        sim_simulation_put_evidence(play.simulation, &story, &play.answer,
+                                    "evidence");
         sim_why_story_free(&story);
     }
     free(outcome);

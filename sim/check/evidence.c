@@ -1,0 +1,150 @@
+#include "sim/check/evidence.h"
+
+#include "sim/base/text.h"
+
+static bool add(struct sim_evidence *evidence, struct sim_exhibit exhibit)
+{
+    if (evidence != NULL && evidence->count < SIM_MAX_EXHIBITS) {
+        evidence->exhibits[evidence->count++] = exhibit;
+    }
+    return true;
+}
+
+bool sim_show_headline(struct sim_evidence *evidence, const char *format, ...)
+{
+    if (evidence != NULL) {
+        struct sim_text text =
+            sim_text_in(evidence->headline, sizeof evidence->headline);
+        va_list list;
+        va_start(list, format);
+        sim_text_add_list(&text, format, list);
+        va_end(list);
+    }
+    return true;
+}
+
+/* --- entries -------------------------------------------------------------- */
+
+bool sim_show_entry(struct sim_evidence *evidence, const char *label,
+                    struct sim_position position)
+{
+    return add(evidence, (struct sim_exhibit){SIM_EXHIBIT_ENTRY, label,
+                                              .position = position});
+}
+
+bool sim_show_index(struct sim_evidence *evidence, const char *label,
+                    uint64_t index)
+{
+    return sim_show_entry(evidence, label,
+                          (struct sim_position){.index = index});
+}
+
+bool sim_show_tip(struct sim_evidence *evidence, const char *label,
+                  const struct sim_log_tree *tree, sim_tip tip)
+{
+    return tip == SIM_NO_TIP ||
+           sim_show_entry(evidence, label, sim_log_tree_position(tree, tip));
+}
+
+bool sim_show_entry_at(struct sim_evidence *evidence, const char *label,
+                       const struct sim_log_tree *tree, sim_tip tip,
+                       uint64_t index)
+{
+    if (index > sim_log_tree_position(tree, tip).index) {
+        return add(evidence,
+                   (struct sim_exhibit){SIM_EXHIBIT_NO_ENTRY, label,
+                                        .position = {.index = index}});
+    }
+    sim_tip entry = sim_log_tree_ancestor(tree, tip, index);
+    return entry == SIM_NO_TIP ? sim_show_index(evidence, label, index)
+                               : sim_show_tip(evidence, label, tree, entry);
+}
+
+/* --- single values -------------------------------------------------------- */
+
+bool sim_show_term(struct sim_evidence *evidence, const char *label,
+                   uint64_t term)
+{
+    return add(evidence,
+               (struct sim_exhibit){SIM_EXHIBIT_TERM, label, .number = term});
+}
+
+bool sim_show_number(struct sim_evidence *evidence, const char *label,
+                     uint64_t number)
+{
+    return add(evidence, (struct sim_exhibit){SIM_EXHIBIT_NUMBER, label,
+                                              .number = number});
+}
+
+bool sim_show_duration(struct sim_evidence *evidence, const char *label,
+                       uint64_t duration_us)
+{
+    return add(evidence, (struct sim_exhibit){SIM_EXHIBIT_DURATION, label,
+                                              .number = duration_us});
+}
+
+bool sim_show_words(struct sim_evidence *evidence, const char *label,
+                    const char *words)
+{
+    return add(evidence,
+               (struct sim_exhibit){SIM_EXHIBIT_WORDS, label, .words = words});
+}
+
+bool sim_show_hard_state(struct sim_evidence *evidence, const char *label,
+                         struct sim_hard_state hard_state)
+{
+    return add(evidence, (struct sim_exhibit){SIM_EXHIBIT_HARD_STATE, label,
+                                              .hard_state = hard_state});
+}
+
+bool sim_show_vote(struct sim_evidence *evidence, const char *label,
+                   uint64_t term, uint32_t vote)
+{
+    return sim_show_hard_state(
+        evidence, label, (struct sim_hard_state){.term = term, .vote = vote});
+}
+
+bool sim_show_operation(struct sim_evidence *evidence, const char *label,
+                        const struct sim_history_operation *operation)
+{
+    return add(evidence, (struct sim_exhibit){SIM_EXHIBIT_OPERATION, label,
+                                              .operation = *operation});
+}
+
+/* --- nodes ---------------------------------------------------------------- */
+
+bool sim_show_nodes(struct sim_evidence *evidence, const char *label,
+                    const struct sim_set *nodes)
+{
+    return sim_set_is_empty(nodes) ||
+           add(evidence,
+               (struct sim_exhibit){SIM_EXHIBIT_NODES, label, .nodes = *nodes});
+}
+
+bool sim_show_node(struct sim_evidence *evidence, const char *label,
+                   uint32_t node)
+{
+    struct sim_set nodes = {{0}};
+    if (node != SIM_NONE) {
+        sim_set_add(&nodes, node);
+    }
+    return sim_show_nodes(evidence, label, &nodes);
+}
+
+bool sim_show_members(struct sim_evidence *evidence, const char *label,
+                      const struct sim_configuration *members)
+{
+    return members == NULL ||
+           add(evidence, (struct sim_exhibit){SIM_EXHIBIT_MEMBERS, label,
+                                              .members = *members});
+}
+
+bool sim_show_tally(struct sim_evidence *evidence, const char *label,
+                    const struct sim_set *nodes,
+                    const struct sim_configuration *members)
+{
+    return members == NULL ||
+           add(evidence,
+               (struct sim_exhibit){SIM_EXHIBIT_TALLY, label, .nodes = *nodes,
+                                    .members = *members});
+}

@@ -1,0 +1,109 @@
+/* Evidence: the values that a failed check or a broken rule is about, as data,
+ * for pictures. The first exhibit is what is wrong, and the others contradict
+ * it.
+ *
+ * Each function that adds an exhibit returns true, so that it can follow a
+ * condition after &&. It adds nothing to NULL, or to evidence that is full.
+ * Labels are literals of a few words; "it" is the node that is to blame.
+ */
+#ifndef SIM_CHECK_EVIDENCE_H
+#define SIM_CHECK_EVIDENCE_H
+
+#include "sim/base/rare.h"
+#include "sim/configuration.h"
+#include "sim/history/linearizability.h"
+#include "sim/model/log_tree.h"
+#include "sim/node.h"
+
+enum sim_exhibit_kind {
+    SIM_EXHIBIT_ENTRY,      /* `position`; term 0: only the index is known */
+    SIM_EXHIBIT_NO_ENTRY,   /* a log has none at the index of `position` */
+    SIM_EXHIBIT_TERM,       /* `number` */
+    SIM_EXHIBIT_NUMBER,     /* `number` */
+    SIM_EXHIBIT_DURATION,   /* `number`, in microseconds */
+    SIM_EXHIBIT_WORDS,      /* `words`, a literal */
+    SIM_EXHIBIT_HARD_STATE, /* `hard_state` */
+    SIM_EXHIBIT_NODES,      /* `nodes` */
+    SIM_EXHIBIT_MEMBERS,    /* `members` */
+    SIM_EXHIBIT_TALLY,      /* `nodes` count, of `members` */
+    SIM_EXHIBIT_OPERATION,  /* `operation` of a client */
+};
+
+struct sim_exhibit {
+    enum sim_exhibit_kind kind;
+    const char *label;
+    union {
+        struct sim_position position;
+        uint64_t number;
+        const char *words;
+        struct sim_hard_state hard_state;
+        struct {
+            struct sim_set nodes;
+            struct sim_configuration members;
+        };
+        struct sim_history_operation operation;
+    };
+};
+
+#define SIM_MAX_EXHIBITS 8u
+
+/* Room for a headline, its NUL included. */
+#define SIM_HEADLINE_SIZE 96u
+
+struct sim_evidence {
+    char headline[SIM_HEADLINE_SIZE]; /* one line, without a full stop */
+    uint32_t count;
+    struct sim_exhibit exhibits[SIM_MAX_EXHIBITS];
+};
+
+SIM_RARE bool sim_show_headline(struct sim_evidence *evidence,
+                                const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
+
+SIM_RARE bool sim_show_entry(struct sim_evidence *evidence, const char *label,
+                             struct sim_position position);
+SIM_RARE bool sim_show_index(struct sim_evidence *evidence, const char *label,
+                             uint64_t index);
+
+/* The last entry of the log `tip`; nothing for SIM_NO_TIP. */
+SIM_RARE bool sim_show_tip(struct sim_evidence *evidence, const char *label,
+                           const struct sim_log_tree *tree, sim_tip tip);
+
+/* What the log `tip` has at `index`, which may be nothing. */
+SIM_RARE bool sim_show_entry_at(struct sim_evidence *evidence,
+                                const char *label,
+                                const struct sim_log_tree *tree, sim_tip tip,
+                                uint64_t index);
+
+SIM_RARE bool sim_show_term(struct sim_evidence *evidence, const char *label,
+                            uint64_t term);
+SIM_RARE bool sim_show_number(struct sim_evidence *evidence, const char *label,
+                              uint64_t number);
+SIM_RARE bool sim_show_duration(struct sim_evidence *evidence,
+                                const char *label, uint64_t duration_us);
+SIM_RARE bool sim_show_words(struct sim_evidence *evidence, const char *label,
+                             const char *words);
+SIM_RARE bool sim_show_vote(struct sim_evidence *evidence, const char *label,
+                            uint64_t term, uint32_t vote);
+SIM_RARE bool sim_show_hard_state(struct sim_evidence *evidence,
+                                  const char *label,
+                                  struct sim_hard_state hard_state);
+SIM_RARE bool sim_show_node(struct sim_evidence *evidence, const char *label,
+                            uint32_t node);
+
+/* Nothing for an empty set. */
+SIM_RARE bool sim_show_nodes(struct sim_evidence *evidence, const char *label,
+                             const struct sim_set *nodes);
+
+/* Nothing if `members` is NULL. */
+SIM_RARE bool sim_show_members(struct sim_evidence *evidence, const char *label,
+                               const struct sim_configuration *members);
+SIM_RARE bool sim_show_tally(struct sim_evidence *evidence, const char *label,
+                             const struct sim_set *nodes,
+                             const struct sim_configuration *members);
+
+SIM_RARE bool sim_show_operation(struct sim_evidence *evidence,
+                                 const char *label,
+                                 const struct sim_history_operation *operation);
+
+#endif

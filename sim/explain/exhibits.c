@@ -1,0 +1,424 @@
+#include "sim/explain/exhibits.h"
+
+#include <string.h>
+
+#include "sim/explain/internal.h"
+#include "sim/explain/obstacles.h"
+
+/* Of the votes that came to a candidate, more would not be told apart. */
+#define MAX_VOTES 16u
+
+/* --- exhibits ------------------------------------------------------------- */
+
+static void put_value(const struct why_case *failure, const char *name,
+                      uint64_t value, struct sim_json_writer *json)
+{
+    struct sim_clients_words words = sim_clients_words(failure->clients);
+    char text[sizeof(struct sim_words)];
+    if (value == 0) {
+        sim_json_put_null(json, name);
+    } else {
+        sim_json_put_text(
+            json, name,
+            words.base.value(&words.base, value, text, sizeof text));
+    }
+}
+
+static void put_operation(const struct why_case *failure,
+                          const struct sim_history_operation *operation,
+                          struct sim_json_writer *json)
+{
+    static const char *const kinds[] = {[SIM_HISTORY_READ] = "read",
+                                        [SIM_HISTORY_WRITE] = "write",
+                                        [SIM_HISTORY_COMPARE_AND_SET] =
+                                            "compare_and_set"};
+    static const char *const ways[] = {[SIM_WAY_LOG] = "log",
+                                       [SIM_WAY_READ_INDEX] = "read_index",
+                                       [SIM_WAY_LEASE] = "lease",
+                                       [SIM_WAY_FOLLOWER] = "follower"};
+    const struct sim_history_request *request = &operation->request;
+    struct sim_clients_words words = sim_clients_words(failure->clients);
+    char key[sizeof(struct sim_words)];
+    sim_json_open_object(json, "operation");
+    sim_json_put_number(json, "client", operation->client);
+    sim_json_put_text(json, "kind",
+                      request->appends ? "append" : kinds[request->kind]);
+    sim_json_put_text(
+        json, "key",
+        words.base.key(&words.base, request->key, key, sizeof key));
+    put_value(failure, "value", request->value, json);
+    put_value(failure, "expected", request->expected, json);
+    sim_json_put_number(json, "called_us", operation->invoked_us);
+    if (operation->outcome == SIM_HISTORY_RETURNED) {
+        const struct sim_history_result *result = &operation->result;
+        sim_json_put_number(json, "answered_us", operation->returned_us);
+        sim_json_put_number(json, "node", result->node);
+        sim_json_put_text(json, "way", ways[result->way]);
+        sim_json_put_bool(json, "succeeded", result->succeeded);
+        if (request->kind == SIM_HISTORY_READ || result->saw_value) {
+            put_value(failure, "seen", result->value, json);
+        }
+    }
+    sim_json_close_object(json);
+}
+
+static void put_exhibit(const struct why_case *failure,
+                        const struct sim_exhibit *exhibit,
+                        struct sim_json_writer *json)
+{
+    static const char *const kinds[] = {[SIM_EXHIBIT_ENTRY] = "entry",
+                                        [SIM_EXHIBIT_NO_ENTRY] = "no_entry",
+                                        [SIM_EXHIBIT_TERM] = "term",
+                                        [SIM_EXHIBIT_NUMBER] = "number",
+                                        [SIM_EXHIBIT_DURATION] = "duration",
+                                        [SIM_EXHIBIT_WORDS] = "words",
+                                        [SIM_EXHIBIT_HARD_STATE] = "hard_state",
+                                        [SIM_EXHIBIT_NODES] = "nodes",
+                                        [SIM_EXHIBIT_MEMBERS] = "members",
+                                        [SIM_EXHIBIT_TALLY] = "tally",
+                                        [SIM_EXHIBIT_OPERATION] = "operation"};
+    sim_json_open_object(json, NULL);
+    sim_json_put_text(json, "kind", kinds[exhibit->kind]);
+    sim_json_put_text(json, "label", exhibit->label);
+    switch (exhibit->kind) {
+    case SIM_EXHIBIT_ENTRY:
+    case SIM_EXHIBIT_NO_ENTRY:
+        sim_json_put_number(json, "index", exhibit->position.index);
+        sim_json_put_number(json, "term", exhibit->position.term);
+        break;
+    case SIM_EXHIBIT_TERM:
+    case SIM_EXHIBIT_NUMBER:
+    case SIM_EXHIBIT_DURATION:
+        sim_json_put_number(json, "number", exhibit->number);
+        break;
+    case SIM_EXHIBIT_WORDS:
+        sim_json_put_text(json, "words", exhibit->words);
+        break;
+    case SIM_EXHIBIT_HARD_STATE:
+        sim_json_put_number(json, "term", exhibit->hard_state.term);
+        sim_json_put_number(json, "vote", exhibit->hard_state.vote);
+        break;
+    case SIM_EXHIBIT_NODES:
+    case SIM_EXHIBIT_MEMBERS:
+    case SIM_EXHIBIT_TALLY:
+        why__put_set(json, "nodes", &exhibit->nodes);
+        why__put_members(json, &exhibit->members);
+        break;
+    case SIM_EXHIBIT_OPERATION:
+        put_operation(failure, &exhibit->operation, json);
+        break;
+    }
+    sim_json_close_object(json);
+}
+
+/* --- nodes and messages --------------------------------------------------- */
+
+/* The node when the record `next` is the next to come. */
+static void put_state(const struct sim_recorder *rec, uint32_t node,
+                      uint32_t next, struct sim_json_writer *json,
+                      const char *name)
+{
+    uint32_t at = next > 0 ? rec__at(rec, node, next - 1) : REC_NONE;
+    const struct rec_record *disk = rec__disk(rec, node, next);
+    if (at == REC_NONE || disk == NULL) {
+        sim_json_put_null(json, name);
+        return;
+    }
+    const struct rec_record *r = rec__get(rec, at);
+    sim_json_open_object(json, name);
+    sim_json_put_number(json, "node", node);
+    sim_json_put_text(json, "role",
+                      r->kind == REC_CRASH ? "down"
+                                           : sim_role_name(r->view.role));
+    sim_json_put_number(json, "term", r->view.hard_state.term);
+    sim_json_put_number(json, "vote", r->view.hard_state.vote);
+    sim_json_put_number(json, "commit", r->view.commit_index);
+    sim_json_put_number(json, "applied", r->view.last_applied);
+    sim_json_put_number(json, "snapshot", r->view.snapshot.index);
+    sim_json_put_number(json, "log", r->tip);
+    sim_json_put_number(json, "disk", disk->tip);
+    sim_json_close_object(json);
+}
+
+static void put_evidence(const struct why_case *failure,
+                         const struct sim_evidence *evidence, uint32_t next,
+                         struct sim_json_writer *json)
+{
+    sim_json_put_text(json, "headline", evidence->headline);
+    sim_json_open_list(json, "exhibits");
+    for (uint32_t i = 0; i < evidence->count; i++) {
+        put_exhibit(failure, &evidence->exhibits[i], json);
+    }
+    sim_json_close_list(json);
+    sim_json_open_list(json, "nodes");
+    for (uint32_t node = 1; node <= failure->rec->n; node++) {
+        put_state(failure->rec, node, next, json, NULL);
+    }
+    sim_json_close_list(json);
+}
+
+/* `arrived`: the record that it came to; REC_NONE. */
+static void put_message(const struct sim_recorder *rec,
+                        const struct rec_message *sent, uint32_t arrived,
+                        struct sim_json_writer *json, const char *name)
+{
+    const struct sim_message *message = &sent->message;
+    const struct rec_record *made = rec__get(rec, sent->made);
+    sim_json_open_object(json, name);
+    sim_json_put_number(json, "from", sent->from);
+    sim_json_put_number(json, "to", sent->to);
+    sim_json_put_text(json, "kind", sim_message_kind_name(message->kind));
+    sim_json_put_number(json, "term", message->term);
+    sim_json_put_bool(json, "granted", message->granted);
+    sim_json_put_number(json, "match", message->match_index);
+    sim_json_put_number(json, "entries", message->n_entries);
+    sim_json_put_number(json, "commit", message->commit_index);
+    sim_json_put_number(json, "place_index", message->place.index);
+    sim_json_put_number(json, "place_term", message->place.term);
+    sim_json_put_number(json, "log", made->tip);
+    sim_json_put_number(json, "made_us", made->time_us);
+    sim_json_put_bool(json, "lost", sent->fate >= REC_NEVER_LEFT);
+    if (arrived != REC_NONE) {
+        sim_json_put_number(json, "arrived_us",
+                            rec__get(rec, arrived)->time_us);
+    }
+    sim_json_close_object(json);
+}
+
+/* The answers with a vote that a new leader got in its term. */
+static void put_votes(const struct sim_recorder *rec, uint32_t record,
+                      struct sim_json_writer *json)
+{
+    uint64_t term = rec__get(rec, record)->view.hard_state.term;
+    uint32_t count = 0;
+    sim_json_open_list(json, "votes");
+    for (uint32_t at = record;
+         at != REC_NONE && count < MAX_VOTES &&
+         rec__view_before(rec, at).hard_state.term == term;
+         at = rec__get(rec, at)->before) {
+        if (rec__term_of_vote(rec, rec__input(rec, at)) > 0) {
+            put_message(rec, rec__input(rec, at), at, json, NULL);
+            count++;
+        }
+    }
+    sim_json_close_list(json);
+}
+
+/* --- steps ---------------------------------------------------------------- */
+
+static bool tells(const struct sim_why_line *line, enum rec_aspect aspect)
+{
+    return (line->aspects >> aspect & 1) != 0;
+}
+
+static void put_aspects(const struct sim_why_line *line,
+                        struct sim_json_writer *json)
+{
+    static const char *const names[REC_ASPECT_COUNT] = {
+        [REC_OF_START] = "start",
+        [REC_OF_CRASH] = "crash",
+        [REC_OF_ROLE] = "role",
+        [REC_OF_VOTE] = "vote",
+        [REC_OF_LOG] = "log",
+        [REC_OF_COMMIT] = "commit",
+        [REC_OF_APPLY] = "apply",
+        [REC_OF_SNAPSHOT] = "snapshot",
+        [REC_OF_QUESTION] = "question",
+        [REC_OF_ANSWER] = "answer",
+        [REC_OF_BREACH] = "breach",
+        [REC_OF_MESSAGE] = "message",
+        [REC_OF_OPERATION] = "operation",
+        [REC_OF_EVENT] = "event",
+        [REC_OF_STATE] = "state"};
+    sim_json_open_list(json, "about");
+    for (int aspect = 0; aspect < REC_ASPECT_COUNT; aspect++) {
+        if (tells(line, (enum rec_aspect)aspect)) {
+            sim_json_put_text(json, NULL, names[aspect]);
+        }
+    }
+    sim_json_close_list(json);
+}
+
+static void put_record(const struct sim_recorder *rec,
+                       const struct sim_why_line *line,
+                       struct sim_json_writer *json)
+{
+    const struct rec_record *r = rec__get(rec, line->record);
+    put_state(rec, r->node, line->record, json, "before");
+    put_state(rec, r->node, line->record + 1, json, "after");
+    if (r->kind != REC_STEP) {
+        return;
+    }
+    sim_json_put_text(json, "input", sim_input_name(r->input));
+    sim_json_put_number(json, "entry", line->entry);
+    sim_json_put_number(json, "applies", r->n_applied);
+    sim_json_put_number(json, "applies_from", r->applied_from);
+    sim_json_put_number(json, "writes_snapshot", r->rare->snapshot.index);
+    sim_json_put_number(json, "restores", r->rare->restored.index);
+    sim_json_put_bool(json, "lease", r->lease);
+    if (r->n_ready > 0 || r->input == SIM_INPUT_READ) {
+        sim_json_put_number(
+            json, "client",
+            sim_clients_number(r->n_ready > 0 ? rec->tags[r->ready] : r->tag));
+    }
+    if (rec__input(rec, line->record) != NULL) {
+        put_message(rec, rec__input(rec, line->record), line->record, json,
+                    "received");
+    }
+    if (tells(line, REC_OF_ROLE) && r->view.role == SIM_LEADER) {
+        put_votes(rec, line->record, json);
+    }
+}
+
+static void put_step(const struct why_case *failure,
+                     const struct sim_why_line *line,
+                     struct sim_json_writer *json, const char *name)
+{
+    const struct sim_recorder *rec = failure->rec;
+    sim_json_open_object(json, name);
+    sim_json_put_number(json, "step", line->step);
+    sim_json_put_number(json, "time_us", line->time_us);
+    sim_json_put_number(json, "node", line->node);
+    sim_json_put_bool(json, "breach", line->breach);
+    sim_json_put_text(json, "text", line->text);
+    put_aspects(line, json);
+    if (tells(line, REC_OF_OPERATION)) {
+        put_operation(failure,
+                      sim_history_get(sim_clients_history(failure->clients),
+                                      line->number),
+                      json);
+    } else if (tells(line, REC_OF_MESSAGE)) {
+        const struct rec_message *sent = &rec->messages[line->number];
+        put_state(rec, line->node, sent->made + 1, json, "after");
+        put_message(rec, sent, sent->arrived, json, "sent");
+    } else if (tells(line, REC_OF_STATE)) {
+        put_state(rec, line->node, rec__count_before(rec, line->time_us + 1),
+                  json, "after");
+    } else if (line->node != SIM_NONE) {
+        put_record(rec, line, json);
+    }
+    sim_json_close_object(json);
+}
+
+/* --- the cause, and the failure ------------------------------------------- */
+
+/* A defect may show several times on the way. The last time is the one that
+ * does the harm: of two reads that nobody confirmed, the stale one. */
+static const struct sim_why_line *find_cause(const struct sim_why_story *story,
+                                             size_t *place)
+{
+    for (*place = story->n_lines; *place > 0; --*place) {
+        const struct sim_why_line *line = &story->lines[*place - 1];
+        if (line->breach && strcmp(line->rule, story->breach.rule) == 0) {
+            return line;
+        }
+    }
+    return &story->breach;
+}
+
+static void put_cause(const struct why_case *failure,
+                      struct sim_json_writer *json)
+{
+    if (!failure->story->has_breach) {
+        sim_json_put_null(json, "cause");
+        return;
+    }
+    size_t place;
+    struct sim_evidence evidence;
+    const struct sim_why_line *line = find_cause(failure->story, &place);
+    bool is_message = tells(line, REC_OF_MESSAGE);
+    sim_rules_show(failure->rec, line->record,
+                   is_message ? line->number : REC_NONE, &evidence);
+    sim_json_open_object(json, "cause");
+    put_step(failure, line, json, "step");
+    if (place > 0) {
+        sim_json_put_number(json, "line", place - 1);
+    }
+    put_evidence(failure, &evidence, line->record + !is_message, json);
+    sim_json_close_object(json);
+}
+
+/* Who voted in a round that was lost, and why the others did not. */
+static void show_round(const struct sim_recorder *rec, uint32_t record,
+                       struct sim_evidence *evidence)
+{
+    struct sim_round round = sim_round_of(rec, record);
+    sim_show_tally(evidence,
+                   round.pre ? "granted a pre-vote" : "voted for the candidate",
+                   &round.given, rec__members_of(rec, record));
+    sim_show_node(evidence, "the candidate", round.node);
+    for (int ballot = SIM_BALLOT_GIVEN + 1; ballot < SIM_BALLOT_COUNT;
+         ballot++) {
+        struct sim_set voters = {{0}};
+        SIM_SET_FOR_EACH (node, &round.voters) {
+            if ((int)round.ballots[node] == ballot) {
+                sim_set_add(&voters, node);
+            }
+        }
+        sim_show_nodes(evidence, why__ballots[ballot].of_voter, &voters);
+    }
+}
+
+static void show_cause(const struct sim_recorder *rec,
+                       const struct sim_cause *cause,
+                       struct sim_evidence *evidence)
+{
+    enum sim_cause_kind kind = cause->kind;
+    if (kind == SIM_CAUSE_LOST_ROUND) {
+        show_round(rec, cause->record, evidence);
+    } else if (kind == SIM_CAUSE_NO_MAJORITY) {
+        const struct sim_epoch *epoch =
+            sim_timeline_at(&rec->timeline, cause->time.from_us);
+        struct sim_set stopped = sim_epoch_nodes(
+            epoch, SIM_STATE_DOWN | SIM_STATE_PAUSED | SIM_STATE_DISK_HUNG);
+        struct sim_set working = sim_set_without(&cause->nodes, &stopped);
+        if (!sim_configuration_is_quorum(&epoch->members, &working)) {
+            sim_show_tally(evidence, "are working", &working, &epoch->members);
+        }
+        sim_show_duration(evidence, "no majority for",
+                          sim_length_us(cause->time));
+    } else if (kind == SIM_CAUSE_SILENT || kind == SIM_CAUSE_SILENT_SINCE) {
+        sim_show_nodes(evidence, "do not answer the leader", &cause->nodes);
+    } else if (kind == SIM_CAUSE_REJECTING) {
+        sim_show_nodes(evidence, "reject the leader's entries", &cause->nodes);
+    } else if (kind == SIM_CAUSE_LOG_STUCK || kind == SIM_CAUSE_LOG_END) {
+        sim_show_entry(evidence, "a log stays at",
+                       (struct sim_position){.index = cause->figures[0],
+                                             .term = cause->figures[1]});
+        sim_show_node(evidence, "that of", cause->node);
+    }
+}
+
+static void put_failure(const struct why_case *failure,
+                        struct sim_json_writer *json)
+{
+    const struct sim_recorder *rec = failure->rec;
+    struct sim_evidence evidence = failure->evidence;
+    uint32_t next = (uint32_t)rec->n_records;
+    sim_json_open_object(json, "failure");
+    if (failure->question != NULL) {
+        struct sim_interval time = failure->question->time;
+        sim_json_put_number(json, "from_us", time.from_us);
+        sim_json_put_number(json, "until_us", time.until_us);
+        next = rec__count_before(rec, time.until_us + 1);
+        for (size_t i = 0; i < failure->diagnosis->count; i++) {
+            show_cause(rec, &failure->diagnosis->causes[i], &evidence);
+        }
+    }
+    put_evidence(failure, &evidence, next, json);
+    sim_json_close_object(json);
+}
+
+void why__put_case(const struct why_case *failure, struct sim_json_writer *json,
+                   const char *name)
+{
+    sim_json_open_object(json, name);
+    sim_json_open_list(json, "steps");
+    for (size_t i = 0; i < failure->story->n_lines; i++) {
+        put_step(failure, &failure->story->lines[i], json, NULL);
+    }
+    sim_json_close_list(json);
+    put_cause(failure, json);
+    put_failure(failure, json);
+    sim_json_close_object(json);
+}

@@ -1,0 +1,39 @@
+/* A story and its evidence as data, for programs that draw it. It needs nothing
+ * of sim/explain/columns.h but the entries and the members, so it is complete
+ * even where those have only a part of a long run.
+ *
+ * The object has these members:
+ *
+ *   steps    one for each line of the story: "about" names the sides of the
+ *            record that the line tells. It has the node's state "before" and
+ *            "after", the message that it "received" or "sent", the "votes"
+ *            that a new leader counted, or the client's "operation"
+ *   cause    the breach of a rule that is to blame, or null: its "step" in the
+ *            same form, the "line" of the story if it is one, its "headline",
+ *            its "exhibits" (sim/check/evidence.h), and all "nodes" then
+ *   failure  "headline" and "exhibits" of the violation or the stall, and all
+ *            "nodes" at its end. A stall has "from_us" and "until_us"
+ *
+ * In a state, "log" and "disk" are numbers of entries. So is the "log" of a
+ * message, which is that of its sender.
+ */
+#ifndef SIM_EXPLAIN_EXHIBITS_H
+#define SIM_EXPLAIN_EXHIBITS_H
+
+#include "sim/base/json_write.h"
+#include "sim/explain/why.h"
+#include "sim/stall/stall.h"
+
+struct why_case {
+    const struct sim_recorder *rec;
+    const struct sim_clients *clients;
+    const struct sim_why_story *story;
+    struct sim_evidence evidence;          /* of the violation, or empty */
+    const struct sim_question *question;   /* of a stall; else NULL */
+    const struct sim_diagnosis *diagnosis; /* of that question */
+};
+
+void why__put_case(const struct why_case *failure, struct sim_json_writer *json,
+                   const char *name);
+
+#endif
