@@ -140,6 +140,7 @@ static struct run_request shared_request(const struct job *job)
 {
     struct run_request request = job->request;
     request.seeds.from_input = true;
+    request.double_check = 0; /* it comes with each job */
     return request;
 }
 
@@ -147,8 +148,9 @@ static void say_job(struct driver *driver, uint32_t number)
 {
     const struct job *job = driver->workers[number].job;
     struct seeds seeds = seeds_left(job);
-    char *text = sim_format("%" PRIu64 "..%" PRIu64 " %s", seeds.first,
-                            seeds.last, job->files[0]);
+    char *text =
+        sim_format("%" PRIu64 "..%" PRIu64 "/%" PRIu64 " %s", seeds.first,
+                   seeds.last, job->request.double_check, job->files[0]);
     pool_say(driver->pool, number, text, strlen(text) + 1);
     free(text);
 }

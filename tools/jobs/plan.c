@@ -113,7 +113,8 @@ static struct job *begin_batch(struct planner *planner,
                                        ? plan->memory_bytes
                                        : WORKERS_MEMORY_BYTES},
         .shares_worker = !plan->is_foreign && !item->replays &&
-                         node_is_builtin(run_request_node(&item->request)),
+                         (node_is_builtin(run_request_node(&item->request)) ||
+                          program_stays_alive(item->type)),
         .refusal = plan->refusal,
         .wants_last_steps = plan->wants_last_steps && !item->replays,
         .remarks = &pending->batch.remarks,

@@ -4,8 +4,8 @@
  * Seeds come in batches (tools/run/batches.h), and the items take turns: all
  * with their first batch, then all with their second. A batch is a job of the
  * driver (driver.h). A node that was loaded, which may keep something between
- * runs, has a process of its own for each batch; that of the built-in one goes
- * on.
+ * runs, has a process of its own for each batch. That of the built-in one goes
+ * on, and so does that of a program which stays alive, and is slow to start.
  *
  * Whichever worker is done first, the callback gets the batches in that order.
  * So whatever is made of them is the same for any number of workers. */

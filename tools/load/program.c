@@ -224,6 +224,11 @@ bool program_is_type(const struct sim_node_type *type)
     return type->create == create;
 }
 
+bool program_stays_alive(const struct sim_node_type *type)
+{
+    return program_is_type(type) && ((const struct program *)type)->stays_alive;
+}
+
 struct program_limits program_limits(void)
 {
     return latest != NULL ? latest->limits : (struct program_limits){0};

@@ -24,6 +24,9 @@ void program_forget(void);
 
 bool program_is_type(const struct sim_node_type *type);
 
+/* Whether it is a program whose processes serve one run after another. */
+bool program_stays_alive(const struct sim_node_type *type);
+
 /* What the last program can bear, as it declares; 0: anything. */
 struct program_limits {
     uint64_t min_nodes, max_nodes, max_commands, max_value_bytes;

@@ -7,7 +7,8 @@
 
 #include "tools/commands/run/run.h"
 
-/* Changes the request. */
+/* "A..B FILE", or "A..B/N FILE" with the N of --double-check. Changes the
+ * request. */
 static enum exit_code run_batch(const struct run *options, char *request)
 {
     struct run run = *options;
@@ -17,6 +18,11 @@ static enum exit_code run_batch(const struct run *options, char *request)
         return EXIT_BAD_INPUT;
     }
     *file++ = '\0';
+    char *twice = strchr(request, '/');
+    if (twice != NULL) {
+        *twice++ = '\0';
+        run.request.double_check = strtoull(twice, NULL, 10);
+    }
     if (!seeds_parse("seeds", request, &run.request.seeds.range)) {
         return EXIT_BAD_INPUT;
     }
