@@ -200,6 +200,7 @@ static void take_timeouts(struct program *program, struct sim_json *json,
                        "a millisecond to an hour");
     }
     program->limits.timeouts_us = (uint64_t)(least + most);
+    program->traits.timeouts_us = program->limits.timeouts_us;
     program->type.promises &= ~(uint32_t)SIM_PROMISES_TIMEOUTS;
 }
 
