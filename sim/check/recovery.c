@@ -83,6 +83,11 @@ static void judge(struct sim_checker *checker, uint32_t id, sim_tip tip,
                          "node %" PRIu32 " restarted in term %" PRIu64
                          ", but others had relied on it in term %" PRIu64 ".",
                          id, found.term, promised.term);
+    } else if (found.term < sim_log_tree_position(checker->tree, tip).term) {
+        checker__violate(checker, SIM_CHECK_TERM_FORGOTTEN, id, SIM_NONE,
+                         "node %" PRIu32 " restarted in term %" PRIu64
+                         ", but its log %s.",
+                         id, found.term, checker__end(checker, tip).text);
     } else if (!covers(checker, found, promised)) {
         sim_show_hard_state(&checker->evidence, "it restarted with", found);
         sim_show_hard_state(&checker->evidence, "it had promised", promised);
