@@ -11,6 +11,15 @@ test('transcripts', cram, args: [transcripts, meson.current_source_dir()],
   timeout: 3600,
 )
 
+# The correct Raft with threads passes five seeds of each topic, and the swarms.
+test('python_kit', raftsim,
+  args: ['test', '--node', files('../python/threaded.py'), '--runs', '80', '--rules',
+    '--failures', meson.current_build_dir() / 'python_kit'],
+  is_parallel: false,
+  suite: ['commands_long', 'long'],
+  timeout: 0,
+)
+
 # Cases that build or take apart documents, or need a terminal.
 foreach name, folder : {
   'check_history': source,

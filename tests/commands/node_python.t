@@ -1,5 +1,9 @@
 The Python kit: Rafts with threads, sockets and files.
 
+The first Python on the PATH may be a script that takes longer to start than Python does.
+
+  $ mkdir .bin; ln -s "$(python3 -S -c 'import sys; print(sys.executable)')" .bin/python3
+  $ PATH=$PWD/.bin:$PATH
   $ threaded=../tests/python/threaded.py
   $ run() { raftsim run "$1" --node "${node:-$threaded}" "${@:2}" 2>&1; }
   $ python_with() { (cd ../tools/.. && . tools/setup.sh && python_with "$1"); }
@@ -13,6 +17,7 @@ The Python kit: Rafts with threads, sockets and files.
   >   sed "$@" $threaded >mine.py
   >   node=./mine.py refused run short.json | sed -n "s/^raftsim: --node '[^']*': //p"
   > }
+  $ changed() { sed "$@" ../tests/python/threaded_raft.py >threaded_raft.py; cp $threaded mine.py; }
   $ starts() { glue "s/^    def start(self):/&\n        $1/"; }
 
 `checks` runs tests/python/standard_library.py over a bad network, with a crash.
@@ -29,12 +34,12 @@ The Python kit: Rafts with threads, sockets and files.
   >     run bad.json --double-check 1 | pick -o '[a-z_]* holds$|^AS EXP.*|^FAILED.*|Error.*' |
   >     awk '!seen[$0]++' | unwrap
   > }
-  $ all='clocks busy_loops chance threads tcp udp http asyncio'
+  $ all='machine clocks busy_loops chance threads tcp udp http asyncio'
 
 ## The standard library works, repeats, and leaves real files alone
 
   $ checks python3 $all
-  files holds clocks holds busy_loops holds chance holds threads holds tcp holds udp holds http holds asyncio holds recovery holds AS EXPECTED
+  files holds machine holds clocks holds busy_loops holds chance holds threads holds tcp holds udp holds http holds asyncio holds recovery holds AS EXPECTED
   $ cat real; ls
   kept
   bad.json
@@ -44,9 +49,9 @@ The Python kit: Rafts with threads, sockets and files.
 
 ## So does that of Python 3.13
 
-  $ python3.13 -c '' 2>/dev/null || exit 80
-  $ checks python3.13 $all
-  files holds clocks holds busy_loops holds chance holds threads holds tcp holds udp holds http holds asyncio holds recovery holds AS EXPECTED
+  $ python=$(PYENV_VERSION=3.13 python3.13 -c 'import sys; print(sys.executable)' 2>/dev/null) || exit 80
+  $ checks "$python" $all
+  files holds machine holds clocks holds busy_loops holds chance holds threads holds tcp holds udp holds http holds asyncio holds recovery holds AS EXPECTED
 
 ## Flask and requests work
 
@@ -79,17 +84,97 @@ The Python kit: Rafts with threads, sockets and files.
   FAILED: election_safety was violated
   [1]
 
-## PySyncObj forgets its term
+  $ finds race partitions
+  FAILED: log_matching was violated
+  [1]
+
+## What was found in PySyncObj
 
   $ python_with pysyncobj >/dev/null || exit 80
-  $ node=pysyncobj run ../scenarios/pysyncobj/term-forgotten.json | tail -n 1
+  $ node=pysyncobj run pysyncobj/term-forgotten | tail -n 1
   AS EXPECTED: durable_before_acknowledged was violated
+  $ node=pysyncobj run pysyncobj/commit-goes-back | tail -n 1
+  AS EXPECTED: monotonic_commit was violated
+  $ node=pysyncobj run pysyncobj/old-term-counted | unwrap | pick -o 'breaks the rule [a-z_]*' | uniq
+  breaks the rule own_term_commits
+  [1]
+
+## A defect is named as what it is, and not as a mistake in the user's file
+
+A candidate gives its vote to another. The module logging holds a lock during each fork.
+
+  $ check() { node=./mine.py run "$1" --json | members check | sed -n 1p; }
+  $ scenario '"workload": {"clients": 0}, "faults": [{"at": "20ms", "expire_timer": [1, 2]}]' >race.json
+  $ changed 's/^import json/import json, logging/; s/self.vote not in (None, /&self.me, /'
+  $ check race.json
+  "check":"one_vote_per_term.second_vote_in_term"
+  [1]
+
+A follower drops all of its log, which is no snapshot.
+
+  $ changed 's/^    def on_append.*/&\n        if self.commit == len(self.log) > 5: self.log.clear()/'
+  $ check short.json
+  "check":"committed_on_quorum.committed_entry_dropped"
+  [1]
+
+A follower stores its log, but not its term.
+
+  $ scenario '"workload": {"clients": 1, "sessions": false}, "faults": [
+  >   {"at": "0s", "crash": 3, "for": "500ms"}, {"at": "900ms", "crash": 3, "for": "1ms"}]' >crash.json
+  $ changed 's/json.dumps(\[term, vote/json.dumps([0, None/'
+  $ check crash.json
+  "check":"durable_before_acknowledged.term_forgotten"
+  [1]
+
+## Calls that time out long before an election are no stall
+
+An answer takes 0.4 s by the Raft's clock. The network is faster after the duration.
+
+  $ changed 's/^CALL_TIMEOUT = .*/CALL_TIMEOUT = 0.2/'
+  $ scenario '"network": {"delay": "20ms"}, "workload": {"clients": 0},
+  >   "expect": {"progress_within": "2s"}' >slow.json
+  $ node=./mine.py run slow.json | pick '^availability|AS EXPECTED|FAILED'
+  availability 1.000000 s without a leader
+  AS EXPECTED
+
+## One worker makes all runs, and imports libraries once
+
+  $ changed 's/^import json/import json, http.server/'
+  $ sed -i '/^from threaded_raft/d; s/^    def start(self):/&\
+  >         assert "http.server" in __import__("sys").modules\
+  >         from threaded_raft import Raft/' mine.py
+  $ echo 'echo >>starts; exec python3 mine.py' >counted
+  $ scenario '"workload": {"clients": 0}' >idle.json
+  $ cp idle.json too.json
+  $ raftsim sweep idle.json too.json --seeds 1..2 --node 'sh counted' -j 1 -q | tail -n 1
+  4 of 4 runs as expected
+  $ wc -l <starts
+  5
+
+## A failure is saved, replayed, explained, shrunk and shown
+
+  $ export DEFECT=forgotten_vote
+  $ scenario '"workload": {"clients": 0}, "faults": [{"at": "0s", "expire_timer": 1},
+  >   {"at": "20ms", "crash": 3}, {"at": "50ms", "crash": [1, 2], "for": "1ms"}]' >vote.json
+  $ run vote.json --failures kept | pick '^FAILED'
+  FAILED: durable_before_acknowledged was violated
+  [1]
+  $ raftsim replay kept/*.json --node $threaded 2>&1 | tail -n 2
+  STILL FAILING in the same way
+    The run is identical to the recorded one, byte for byte.
+  [1]
+  $ raftsim explain kept/*.json --node $threaded | unwrap | pick -o 'node . restarted with[^.]*'
+  node 1 restarted with term 1 and no vote, but it had given its vote in that term to node 1
+  $ raftsim shrink kept/*.json --node $threaded --time 2s -j 1 -o small.json >/dev/null 2>&1
+  $ run small.json | pick '^FAILED'
+  FAILED: durable_before_acknowledged was violated
+  [1]
+  $ [ -n "$(left_out view)" ] || { raftsim view small.json --node $threaded -o page.html &>/dev/null; test -s page.html; }
 
 ## What a Raft prints is hidden, and changes no run
 
-  $ sed 's/^    def save(self, kept=None):/&\n        print("saves"); logging.error("too")/
-  >   s/^import json/import json, logging/' ../tests/python/threaded_raft.py >threaded_raft.py
-  $ cp $threaded mine.py
+  $ changed 's/^    def save(self, kept=None):/&\n        print("saves"); logging.error("too")/
+  >   s/^import json/import json, logging/'
   $ node=./mine.py run first-election | grep -c saves
   0
   [1]
@@ -101,17 +186,24 @@ The Python kit: Rafts with threads, sockets and files.
 
 ## An exception is a finding, unless it is one of the network
 
-  $ cp $threaded mine.py
   $ raises() {
-  >   sed "s/^    def ask_for_vote.*/&\n        if peer == 3: raise $1/" \
-  >     ../tests/python/threaded_raft.py >threaded_raft.py
-  >   node=./mine.py run leader-crash --portable
+  >   changed "s/^    def ask_for_vote.*/&\n        if peer == 1: raise $1/"
+  >   node=./mine.py run first-election --portable
   > }
   $ raises 'KeyError(peer)' | unwrap | pick -o 'the program crashed: [^ ]* in [a-z_.]*'
   the program crashed: KeyError in threaded_raft.py
   [3]
   $ raises ConnectionError | tail -n 1
   AS EXPECTED
+
+Its text does not tell causes apart.
+
+  $ changed 's/^    def campaign.*/&\n        raise ValueError(random.choice("abcdefgh") * 9)/'
+  $ raftsim test --node mine.py --runs 3 -j 1 -q --no-shrink |
+  >   pick -o '^\[.* in threaded_raft|^FAILED[^;]*'
+  [1] BROKEN: contract.program_crashed: ValueError in threaded_raft
+  FAILED: 1 cause in 3 runs
+  [3]
 
 ## A mistake in the class says what to write
 
@@ -129,6 +221,8 @@ The Python kit: Rafts with threads, sockets and files.
   threaded_raft was imported before raftsim. Make 'import raftsim' the first import of your file.
   $ glue 's/from threaded_raft/from nowhere/' | sed 's/This is [^ ]* /This is PYTHON. /'
   mine.py raised ModuleNotFoundError in mine.py:2 in <module>: No module named 'nowhere'. This is PYTHON. Add the module's folder to sys.path, or name another interpreter: --node '/path/to/python3 FILE'.
+  $ PYTHONHASHSEED=random glue ''
+  the order of sets would differ from run to run. Leave PYTHONHASHSEED unset, and run Python without -E and -I.
   $ glue 's/Raft(self.me, /Raft(/'
   start() raised TypeError in mine.py:9 in start: Raft.__init__() missing 1 required positional argument: 'addresses'
 
@@ -194,11 +288,11 @@ The Python kit: Rafts with threads, sockets and files.
   A child process cannot be simulated; it is used in mine.py:9 in start. Start one node in start(), and not a launcher. If the node itself uses multiprocessing, write 'multiprocessing.Process = threading.Thread' and 'multiprocessing.Queue = queue.Queue' before you import it.
   $ starts 'import multiprocessing; multiprocessing.Process().start()' | cut -d. -f1,2
   A child process cannot be simulated; it is used in mine.py:9 in start
-  $ starts 'import sqlite3; sqlite3.connect(":memory:"); sqlite3.connect("db")'
-  sqlite3 on a file cannot be simulated; it is used in mine.py:9 in start. In start(), give your Raft a storage class that uses open() or shelve.
+  $ starts 'import sqlite3; sqlite3.connect(":memory:"); sqlite3.Connection("db")'
+  sqlite3.Connection() on a file cannot be simulated; it is used in mine.py:9 in start. Use sqlite3.connect().
   $ starts 'import _socket; _socket.socket()'
   A real socket, as for TLS, cannot be simulated; it is used in mine.py:9 in start. Turn TLS off, and use the module socket.
   $ starts 'import io; io.FileIO("db", "w")'
-  Writing a real file with io.FileIO cannot be simulated; it is used in mine.py:9 in start. In start(), give your Raft a storage class that uses open() or shelve.
+  Writing a real file with io.FileIO cannot be simulated; it is used in mine.py:9 in start. In start(), give your Raft a storage class that uses open() or sqlite3.
   $ test -e db
   [1]

@@ -16,6 +16,7 @@ import mmap
 import os
 import pathlib
 import pickle
+import platform
 import queue
 import random
 import secrets
@@ -25,6 +26,7 @@ import shelve
 import shutil
 import socket
 import socketserver
+import sqlite3
 import sys
 import tempfile
 import threading
@@ -215,6 +217,32 @@ def check_asyncio():
     asyncio.run(main())
 
 
+def check_machine():
+    """Runs 'file' and 'uname', if it can."""
+    assert platform.architecture()[0].endswith("bit") and platform.processor() == ""
+
+
+def check_sqlite():
+    def add(term):
+        with sqlite3.connect("log.db") as own:
+            own.execute("insert into log (term) values (?)", [term])
+            time.sleep(0.01)
+
+    database = sqlite3.connect("log.db", timeout=0.001)
+    database.executescript("create table log (term, at default current_timestamp)")
+    adders = [background(add, term) for term in (1, 2, 3)]
+    time.sleep(0.005)
+    assert database.execute("select * from log").fetchall() == []
+    assert raises(sqlite3.OperationalError, database.execute, "delete from log")
+    for adder in adders:
+        adder.join()
+    assert database.execute("select sum(term), date(max(at)), date('now') from log"
+                            ).fetchall() == [(6, "2023-11-14", "2023-11-14")]
+    database.cursor().execute("delete from log where term = 1")
+    database.commit()
+    database.execute("delete from log")  # is never committed
+
+
 def check_files():
     os.makedirs("data/old")
     with tempfile.NamedTemporaryFile("w", dir="data", delete=False) as file:
@@ -236,6 +264,7 @@ def check_files():
         shelf["vote"] = 2
     logging.basicConfig(filename="data/debug.log")
     os.remove("real")
+    check_sqlite()
     check_recovery()
 
 
@@ -244,6 +273,8 @@ def check_recovery():
     assert pathlib.Path("data/new/log").read_bytes() == b"01ab45!"
     assert os.path.getsize("data/new/log") == 7
     assert shelve.open("shelf")["vote"] == 2
+    terms = sqlite3.connect("log.db").execute("select term from log")
+    assert sorted(terms) == [(2,), (3,)]
     assert glob.glob("data/**", recursive=True) == [
         "data/", "data/new", "data/new/log", "data/state"]
     assert raises(FileNotFoundError, open, "real")
@@ -264,6 +295,7 @@ class Checks(raftsim.Node):
             for name in CHECKS if self.first_start else ["recovery"]:
                 globals()["check_" + name]()
                 print(name, "holds")
+        sys.exit()  # as a main thread does that leaves the work to others
 
     def state(self):
         return "follower", 0, None, [], 0

@@ -5,7 +5,7 @@ The import replaces the lowest layer of the standard library: clocks, random num
 locks, threads, sockets and files. What is built on those is Python's own code.
 """
 
-from . import environment
+from . import bytecode, environment  # noqa: F401
 from .life import run
 from .node import Node
 

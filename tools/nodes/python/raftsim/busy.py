@@ -7,6 +7,7 @@ the next event. The files do not change, and their bytecode has a cache of its o
 
 import ast
 import builtins
+import functools
 import gc
 import sys
 from collections.abc import Callable
@@ -60,6 +61,7 @@ class Counters(ast.NodeTransformer):
         return [added.body[0], loop]
 
 
+@functools.cache
 def compile_file(path: str) -> CodeType:
     with FileIO(path) as file:
         return compile_counted(file.readall(), path)

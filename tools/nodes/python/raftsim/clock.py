@@ -46,6 +46,10 @@ def seconds() -> float:
     return wall.read_us() / 1e6
 
 
+def clock_gettime(which: int) -> float:
+    return seconds() if which == time.CLOCK_REALTIME else monotonic()
+
+
 def clock_gettime_ns(which: int) -> int:
     return time_ns() if which == time.CLOCK_REALTIME else monotonic_ns()
 
@@ -89,7 +93,7 @@ def install() -> None:
     # logging.Formatter does. A staticmethod behaves alike.
     strftime, asctime, fixed = time.strftime, time.asctime, staticmethod
     replace(time, time=fixed(seconds), time_ns=fixed(time_ns), sleep=fixed(sleep),
-            clock_gettime=lambda which: clock_gettime_ns(which) / 1e9,
+            clock_gettime=clock_gettime,
             clock_gettime_ns=clock_gettime_ns, localtime=of_now(time.localtime),
             gmtime=of_now(time.gmtime), ctime=of_now(time.ctime),
             asctime=lambda when=None: asctime(when or time.localtime()),

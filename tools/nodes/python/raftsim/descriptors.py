@@ -5,6 +5,7 @@ import fcntl
 import os
 import stat
 from collections.abc import Callable
+from select import POLLIN, POLLOUT
 from typing import Any
 from weakref import WeakValueDictionary
 
@@ -24,17 +25,12 @@ class Descriptor:
 
     timeout: float | None = None
 
-    def readable(self) -> bool:
-        return True
-
-    def writable(self) -> bool:
-        return True
-
-    def failed(self) -> bool:
-        return False
+    def events(self) -> int:
+        """Those of poll()."""
+        return POLLIN | POLLOUT
 
     def signal(self) -> Signal:
-        """Announces a change of the three above."""
+        """Announces a change of the events."""
         return Signal()
 
     def os_close(self) -> None:

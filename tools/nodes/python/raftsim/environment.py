@@ -1,5 +1,6 @@
 """Puts the process under the simulator, once, when the package is imported."""
 
+import os
 import sys
 
 from . import (busy, chance, clock, descriptors, files, libraries, mapping, patching,
@@ -16,6 +17,12 @@ def check_imports() -> None:
                              "the first import of your file.")
 
 
+def check_hashes() -> None:
+    if sys.flags.ignore_environment or not os.getenv("PYTHONHASHSEED", "").isdigit():
+        problems.mistake("the order of sets would differ from run to run. Leave "
+                         "PYTHONHASHSEED unset, and run Python without -E and -I.")
+
+
 def install() -> None:
     if sys.version_info < (3, 11):
         sys.exit("raftsim: the Python kit needs Python 3.11 or later")
@@ -25,6 +32,7 @@ def install() -> None:
     prints.install()
     problems.install()
     check_imports()
+    check_hashes()
     for part in (clock, chance, threads, descriptors, polling, sockets, files, mapping,
                  refusals):
         part.install()

@@ -72,6 +72,14 @@ def adjust_ssl(ssl: Any) -> None:
         refusals.refuse("TLS", "Configure your Raft without it.")
 
     ssl.SSLContext.wrap_socket = ssl.SSLContext.wrap_bio = refuse
+    # httpx reads all certificates for each client, which takes longer than 100 steps.
+    for name in "load_verify_locations", "set_default_verify_paths":
+        setattr(ssl.SSLContext, name, lambda *arguments, **options: None)
+
+
+def adjust_sqlite(sqlite3: Any) -> None:
+    from .databases import connect
+    sqlite3.connect = sqlite3.dbapi2.connect = connect
 
 
 ADJUSTMENTS: dict[str, Callable[[Any], None]] = {
@@ -82,6 +90,9 @@ ADJUSTMENTS: dict[str, Callable[[Any], None]] = {
     "shutil": adjust_shutil,
     "uuid": adjust_uuid,
     "ssl": adjust_ssl,
+    "sqlite3": adjust_sqlite,
+    # It would ask the compiler and the linker.
+    "ctypes.util": lambda util: setattr(util, "find_library", lambda name: None),
     "dbm": lambda dbm: setattr(dbm, "_names", ["dbm.dumb"]),
     # The reloader would start the program again in a child process.
     "werkzeug.serving": lambda serving: setattr(

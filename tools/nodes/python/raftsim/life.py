@@ -11,12 +11,14 @@ from . import busy, prints, problems
 from .addresses import addresses
 from .chance import entropy
 from .clock import wall
-from .declaration import declare
+from .declaration import declare, timeouts_us
 from .disk import disk
 from .network import network
 from .node import Node
 from .observer import Observer
+from .patching import replace
 from .pipe import Json, pipe
+from .preload import preload
 from .proposals import Proposals
 from .scheduler import scheduler
 from .sockets import Socket
@@ -32,6 +34,11 @@ LONELY_TIMEOUTS = 3
 # Finalizers close sockets, so garbage is collected at times that each run repeats.
 COLLECT_STEPS = 200
 
+# A follower that has only looked at its clock in so many steps gets fewer of them: this
+# many in an election timeout, and as many in the range from which it draws that.
+QUIET_STEPS = 2
+QUIET_TICKS = 10
+
 NEVER_US = 10**13
 
 
@@ -40,21 +47,21 @@ class Life:
         self.event: Json | None = None  # an input whose turn has yet to come
         self.answer: Json = {}
         self.leaving: list[Json] = []
-        self.n_steps = self.syncs = self.deadline_us = 0
+        self.n_steps = self.n_quiet_steps = self.syncs = 0
         self.born_us = start["now_us"]
         me, seed = start["node"], start["seed"]
         node = self.node = kind()
         node.me, node.nodes = me, list(range(1, start["nodes"] + 1))
         node.peers = [other for other in node.nodes if other != me]
         node.first_start = start["life"] == 1
-        self.longest_us = round(node.election_timeout[1] * 1e6)
+        shortest_us, self.longest_us = timeouts_us(kind)
+        self.quiet_us = min(shortest_us, self.longest_us - shortest_us) // QUIET_TICKS
         wall.node = prints.Prints.node = me
         threads.tolerated, Socket.segment_size = node.tolerated, node.segment_size
         entropy.begin(seed)
         network.begin(seed)
         addresses.begin(me, {other: node.address(other) for other in node.nodes})
-        scheduler.begin(seed + 1, self.born_us, round(node.election_timeout[0] * 1e6),
-                        self.idle)
+        scheduler.begin(seed + 1, self.born_us, shortest_us, self.idle)
         disk.begin(start["data"])
         self.observer = Observer(node)
         self.proposals = Proposals(self.observer)
@@ -71,9 +78,10 @@ class Life:
                 loop.run_until_complete(result)
                 loop.run_forever()
         except BaseException as error:
-            if disk.starting and self.node.first_start:
-                problems.raised("start()", error, problems.advice_for(error))
-            problems.crashed(error)
+            if not isinstance(error, SystemExit) or error.code:
+                if disk.starting and self.node.first_start:
+                    problems.raised("start()", error, problems.advice_for(error))
+                problems.crashed(error)
         while True:
             scheduler.block((), None)
 
@@ -108,6 +116,7 @@ class Life:
 
     def take(self, event: Json) -> None:
         kind = event["input"]
+        self.n_quiet_steps = self.n_quiet_steps + 1 if kind == "timer" else 0
         if kind == "message":
             network.deliver(event["from"], event["message"])
         elif kind == "synced":
@@ -121,34 +130,45 @@ class Life:
         elif not (network.has_sent and network.has_heard):
             self.check_peers()
         network.expire()
-        scheduler.spinning.notify()
+        if scheduler.spinning:
+            scheduler.spinning.notify()
         self.n_steps += 1
         if self.n_steps % COLLECT_STEPS == 0:
             gc.collect(2 if self.n_steps % (25 * COLLECT_STEPS) == 0 else 0)
 
     def finish_step(self) -> None:
-        self.leaving += network.collect()
-        if scheduler.runnable or network.touched or network.frames:
-            return
-        state = self.state_at_start() if disk.starting else self.state()
-        if state is None:
-            return
-        answer, self.answer = self.answer, {}
-        self.observer.report(state, network.told, answer)
-        network.told.clear()
+        if network.touched or network.frames or network.datagrams:
+            self.leaving += network.collect()
+            if scheduler.runnable or network.touched or network.frames:
+                return
+        answer = self.answer
+        if scheduler.has_run:
+            state = self.state_at_start() if disk.starting else self.state()
+            if state is None:
+                return
+            self.observer.update(state, network.told, answer)
+            network.told.clear()
+        self.observer.report(answer)
         if self.leaving:
-            answer["send"], self.leaving = self.leaving, []
+            answer["send"], self.leaving, self.n_quiet_steps = self.leaving, [], 0
         if disk.changes:
             answer["store"], disk.changes = disk.changes, []
         if disk.syncs > self.syncs:
             answer["sync"] = self.syncs = disk.syncs
-        timer, repeat_us = scheduler.next_timer(), network.deadline_us()
-        deadline_us = timer[4] if timer else scheduler.now_us + NEVER_US
-        if repeat_us is not None:
-            deadline_us = min(deadline_us, repeat_us)
-        answer["deadline_us"] = max(deadline_us, scheduler.now_us) - scheduler.ahead_us
+        answer["deadline_us"] = self.deadline_us() - scheduler.ahead_us
+        self.answer, scheduler.has_run = {}, False
         pipe.answer(answer)
         self.event = pipe.receive()
+
+    def deadline_us(self) -> int:
+        now_us, timer = scheduler.now_us, scheduler.next_timer()
+        deadline_us = timer[4] if timer else now_us + NEVER_US
+        scheduler.slack_us = scheduler.tick_us
+        if (self.n_quiet_steps >= QUIET_STEPS and self.observer.role != "leader"
+                and not scheduler.unfinished and self.quiet_us > scheduler.tick_us):
+            scheduler.slack_us = self.quiet_us
+            deadline_us = max(deadline_us, now_us + self.quiet_us)
+        return max(min(deadline_us, network.deadline_us() or deadline_us), now_us)
 
     def state(self) -> Any:
         try:
@@ -206,17 +226,17 @@ def run(kind: type[Node]) -> NoReturn:
     declaration = declare(kind)
     entropy.check_imports()
     busy.count_in_loaded(problems.GLUE)
+    while "life" not in (start := pipe.receive()):
+        pipe.answer({"declare": declaration})
+    preload(problems.GLUE)
     gc.disable()
+    replace(gc, enable=lambda: None)
     gc.collect()
     gc.freeze()
-    while True:
+    while child := fork():
+        status = os.waitstatus_to_exitcode(waitpid(child, 0)[1])
+        if status != 0:
+            _exit(status if status > 0 else 128 - status)
         start = pipe.receive()
-        if "life" not in start:
-            pipe.answer({"declare": declaration})
-        elif child := fork():
-            status = os.waitstatus_to_exitcode(waitpid(child, 0)[1])
-            if status != 0:
-                _exit(status if status > 0 else 128 - status)
-        else:
-            sys.argv[1:] = []
-            Life(kind, start).run()
+    sys.argv[1:] = []
+    Life(kind, start).run()

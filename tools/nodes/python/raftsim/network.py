@@ -46,7 +46,7 @@ class Network:
         self.ports: dict[tuple[str, int], Port] = {}  # by "tcp" or "udp", and number
         self.streams: dict[int, Stream] = {}
         self.touched: dict[int, Stream] = {}  # may have something to send
-        self.unacknowledged: dict[int, Stream] = {}
+        self.due_us: dict[int, int] = {}  # of the streams that have a timer
         self.frames: dict[int, list[Frame]] = {}  # of TCP, by node: one message each
         self.texts: dict[int, str] = {}
         self.datagrams: list[Json] = []
@@ -163,12 +163,16 @@ class Network:
         self.frames.setdefault(node, []).append(["reset", peer_number, number])
 
     def expire(self) -> None:
-        """Repeats what is not acknowledged, and probes idle streams."""
+        """Acknowledges, repeats what is not acknowledged, and probes idle streams."""
         now_us = scheduler.now_us
-        for stream in self.unacknowledged.values():
+        for number in self.due_us:
+            stream = self.streams[number]
+            if 0 < stream.acknowledge_us <= now_us:
+                stream.owes = stream.owes or 0
+                self.touched[number] = stream
             if 0 < stream.repeat_us <= now_us:
                 stream.expire()
-                self.touched[stream.number] = stream
+                self.touched[number] = stream
         if now_us >= self.probe_us:
             self.probe_us = now_us + PROBE_TIMEOUTS * scheduler.timeout_us
             for stream in self.streams.values():
@@ -180,7 +184,7 @@ class Network:
     def deadline_us(self) -> int | None:
         if not self.streams:
             return None
-        return min([self.probe_us, *(s.repeat_us for s in self.unacknowledged.values())])
+        return min([self.probe_us, *self.due_us.values()])
 
     def collect(self) -> list[Json]:
         """The messages that leave now. Those for this node are delivered."""
@@ -192,11 +196,11 @@ class Network:
                 if len(data) > 1 and stream.node not in self.texts:
                     self.texts[stream.node] = preview(data)
                     self.told.add(stream.node)
-            self.unacknowledged.pop(number, None)
+            self.due_us.pop(number, None)
             if stream.is_over():
                 self.streams.pop(number, None)
-            elif stream.outgoing:
-                self.unacknowledged[number] = stream
+            elif due_us := stream.due_us():
+                self.due_us[number] = due_us
         if not self.frames and not self.datagrams:
             return []
         messages, self.datagrams = self.datagrams, []

@@ -24,6 +24,8 @@ def word_of(command: str) -> str:
 
 
 def whole_number(value: Any, what: str, advice: str) -> int:
+    if type(value) is int and value >= 0:
+        return value
     try:
         number = operator.index(value)
     except TypeError:
@@ -31,6 +33,16 @@ def whole_number(value: Any, what: str, advice: str) -> int:
     if number < 0:
         problems.mistake(f"{what} is {number}. {advice}")
     return number
+
+
+def elements_of(log: Any) -> list[Any]:
+    try:
+        if not isinstance(log, (dict, str)):
+            return list(log)
+    except Exception:  # such as a class that has an index, but no end
+        pass
+    problems.mistake(f"the log in state() is {log!r:.80}. Return a list of its entries, "
+                     "in order.")
 
 
 def common_length(a: list[Any], b: list[Any]) -> int:
@@ -52,7 +64,7 @@ class Observer:
         self.elements: list[Any] = []  # the Raft's own, of which `log` was made
         self.raw_role, self.raw_vote, self.raw_term = "follower", 0, 0
         self.stale_role = self.stale_vote = False
-        self.has_seen_command = False
+        self.has_seen_command = self.has_campaigned = False
 
     def names_of_nodes(self) -> dict[str, int]:
         names = dict.fromkeys(["None", "-1", "0", "", "False", "null"], 0)
@@ -69,7 +81,7 @@ class Observer:
     def role_of(self, value: Any) -> str:
         """From a text, a member of an Enum, a class, or an object of one."""
         if isinstance(value, enum.Enum):
-            name = value.name
+            name = value._name_
         elif isinstance(value, str):
             name = value
         else:
@@ -114,29 +126,31 @@ class Observer:
         self.has_seen_command = True
         return {"term": term, "command": found[1]}
 
-    def read_log(self, elements: list[Any], answer: Json) -> None:
+    def read_log(self, elements: list[Any], may_compact: bool, answer: Json) -> None:
         same = common_length(self.elements, elements)
         # An element that was changed in place still equals itself.
-        if self.applied < same and any(self.entry_of(elements[i]) != self.log[i]
-                                       for i in {self.applied, same - 1}):
-            same = 0
+        if self.applied < same and not isinstance(elements[same - 1], tuple):
+            for i in {self.applied, same - 1}:
+                if self.entry_of(elements[i]) != self.log[i]:
+                    same = 0
         if same == len(elements) == len(self.log):
             return
         tail = [self.entry_of(element) for element in elements[same:]]
         first = same + common_length(self.log[same:], tail)
         if first == 0 and self.applied > 1:
-            self.check_compaction(tail)
+            self.check_compaction(tail, may_compact)
         if first < len(self.log):
             answer["truncate"] = first + 1
         self.log[same:], self.elements = tail, elements
         if first < len(self.log):
             answer["append"] = self.log[first:]
 
-    def check_compaction(self, new: list[Json]) -> None:
+    def check_compaction(self, new: list[Json], may_compact: bool) -> None:
         """Dropping a committed prefix must not be taken for the loss of it."""
+        may_be_all = may_compact and not new
         for dropped in range(1, self.applied + 1):
             rest = self.log[dropped:]
-            if new[:len(rest)] == rest and (rest or dropped >= 5 and not new):
+            if new[:len(rest)] == rest and (rest or may_be_all and dropped >= 5):
                 problems.mistake(
                     f"the log in state() has lost its first {dropped} entries, as by a "
                     "snapshot. The kit needs the whole log: in start(), turn compaction "
@@ -148,11 +162,14 @@ class Observer:
         role = FOLLOWER'. While one is, the old role or vote does not count in the new
         term, and a vote that changes waits for its term. But a node that `answers` the
         one it has voted for may well have done so again."""
+        if not scheduler.unfinished:
+            self.raw_role, self.raw_vote, self.raw_term = role, vote, term
+            self.stale_role = self.stale_vote = False
+            return role, vote
         if term > self.raw_term:
             self.stale_role = self.stale_vote = True
-        self.stale_role &= role == self.raw_role == "leader" and scheduler.unfinished > 0
-        self.stale_vote &= vote == self.raw_vote and scheduler.unfinished > 0
-        self.stale_vote &= not answers
+        self.stale_role &= role == self.raw_role == "leader"
+        self.stale_vote &= vote == self.raw_vote and not answers
         self.raw_role, self.raw_vote, self.raw_term = role, vote, term
         if len(self.node.nodes) == 1:
             return role, vote
@@ -160,7 +177,7 @@ class Observer:
             role = "follower"
         if self.stale_vote:
             vote = 0
-        if scheduler.unfinished and term == self.term and self.vote:
+        if term == self.term and self.vote:
             vote = self.vote
         return role, vote
 
@@ -175,7 +192,8 @@ class Observer:
         return (self.role_of(state[0]), state[1], self.vote_of(state[2])) != (
             self.raw_role, self.raw_term, self.raw_vote)
 
-    def report(self, state: Any, told: set[int], answer: Json) -> None:
+    def update(self, state: Any, told: set[int], answer: Json) -> None:
+        """Takes what state() has returned, and puts changes of the log in the answer."""
         if not isinstance(state, (tuple, list)) or len(state) != 5:
             problems.mistake(f"state() returned {state!r:.80}. Write: {STATE}")
         role, vote = self.role_of(state[0]), self.vote_of(state[2])
@@ -184,17 +202,17 @@ class Observer:
         commit = whole_number(state[4], "the last value of state()",
                               "It is the number of committed entries, and so begins at "
                               "0. If your indexes begin at 0, add 1.")
-        if isinstance(state[3], (dict, str)) or not hasattr(state[3], "__iter__") \
-                and not hasattr(state[3], "__getitem__"):
-            problems.mistake(f"the log in state() is {state[3]!r:.80}. Return a list of "
-                             "its entries, in order.")
-        self.read_log(list(state[3]), answer)
+        # A follower that answers, and commits nothing, has no reason for a snapshot.
+        may_compact = role == "leader" or commit > self.commit or not told
+        self.read_log(elements_of(state[3]), may_compact, answer)
         if self.term <= 1 and self.node.first_start:
             self.check_first(role, term, state[2], vote, commit)
         self.role, vote = self.hide_half_changes(role, term, vote, vote in told)
         self.vote = self.vote_given(self.role, term, vote)
         self.term, self.commit = term, min(commit, len(self.log))
-        answer.update(role=self.role, term=term, commit=self.commit)
+
+    def report(self, answer: Json) -> None:
+        answer.update(role=self.role, term=self.term, commit=self.commit)
         if self.node.shows_vote:
             answer["vote"] = self.vote
         if self.commit > self.applied:
@@ -206,8 +224,11 @@ class Observer:
         if term == 0 and commit > 0 and not self.log:
             problems.mistake(f"state() says that {commit} entries are committed in an "
                              f"empty log. Subtract {commit} from its last value.")
-        if (role == "candidate" and term == 1 and vote != self.node.me
-                and not scheduler.unfinished and (vote or str(name) == "0")):
+        if role != "candidate" or term != 1 or self.has_campaigned:
+            return
+        # A later vote for another node is the Raft's own fault.
+        self.has_campaigned = vote == self.node.me or not scheduler.unfinished
+        if self.has_campaigned and vote != self.node.me and (vote or str(name) == "0"):
             problems.mistake(
                 f"node {self.node.me} campaigns, and its vote in state() is "
                 f"{name!r:.80}. raftsim numbers nodes from 1. Define node_id(self, node) "

@@ -14,8 +14,11 @@ class Pipe:
     def __init__(self) -> None:
         self.input, self.output = 0, 1
         self.owes_answer = False
-        self.encode = json.JSONEncoder(separators=(",", ":"), check_circular=False).encode
-        self.decode = json.JSONDecoder().raw_decode
+        # json.dumps() makes this anew for each call.
+        parts: Any = json.encoder
+        self.encode = parts.c_make_encoder(None, None, parts.encode_basestring_ascii,
+                                           None, ":", ",", False, False, True)
+        self.decode = getattr(json.JSONDecoder(), "scan_once")
 
     def open(self) -> None:
         """Takes standard input and output away from the Raft."""
@@ -31,7 +34,7 @@ class Pipe:
             if not parts[-1]:
                 _exit(0)
             parts.append(read(self.input, 65536))
-        event: Json = self.decode(b"".join(parts).decode())[0]
+        event: Json = self.decode(b"".join(parts).decode(), 0)[0]
         if event["input"] == "stop":
             self.answer({})
             _exit(0)
@@ -39,7 +42,7 @@ class Pipe:
         return event
 
     def answer(self, answer: Json) -> None:
-        line = (self.encode(answer) + "\n").encode()
+        line = ("".join(self.encode(answer, 0)) + "\n").encode()
         self.owes_answer = False
         try:
             while line:

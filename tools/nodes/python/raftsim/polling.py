@@ -7,31 +7,28 @@ from collections.abc import Iterable
 from select import POLLERR, POLLHUP, POLLIN, POLLNVAL, POLLOUT, POLLPRI
 from typing import Any
 
-from .descriptors import FIRST, error, number_of, table
+from .descriptors import FIRST, Descriptor, error, number_of, table
 from .patching import replace
 from .scheduler import scheduler
 
 
-def events_of(number: int, wanted: int) -> int:
-    """Nothing ever comes from a real descriptor, such as standard input."""
-    descriptor = table.open.get(number)
-    if descriptor is None:
-        return POLLNVAL if number >= FIRST else wanted & POLLOUT
-    return ((POLLIN if wanted & POLLIN and descriptor.readable() else 0)
-            | (POLLOUT if wanted & POLLOUT and descriptor.writable() else 0)
-            | (POLLERR | POLLHUP if descriptor.failed() else 0))
-
-
 def wait(wanted: dict[int, int], seconds: float | None) -> list[tuple[int, int]]:
+    """Nothing ever comes from a real descriptor, such as standard input."""
+    watched: list[tuple[int, int, Descriptor]] = []
     found: list[tuple[int, int]] = []
+    for number, mask in wanted.items():
+        if (descriptor := table.open.get(number)) is not None:
+            watched.append((number, mask | POLLERR | POLLHUP, descriptor))
+        elif number >= FIRST or mask & POLLOUT:
+            found.append((number, POLLNVAL if number >= FIRST else POLLOUT))
 
     def look() -> bool:
-        found[:] = [(number, events) for number, mask in wanted.items()
-                    if (events := events_of(number, mask))]
+        for number, mask, descriptor in watched:
+            if events := descriptor.events() & mask:
+                found.append((number, events))
         return bool(found)
 
-    signals = [d.signal() for number in wanted if (d := table.open.get(number))]
-    scheduler.wait(look, signals, seconds)
+    scheduler.wait(look, [each[2].signal() for each in watched], seconds)
     scheduler.poll()
     return found
 
@@ -50,7 +47,7 @@ class Poll:
 
     def poll(self, timeout: float | None = None) -> list[tuple[int, int]]:
         forever = timeout is None or timeout < 0
-        return wait(dict(self.wanted), None if forever else (timeout or 0) / 1000)
+        return wait(self.wanted, None if forever else (timeout or 0) / 1000)
 
 
 class Epoll(Poll):

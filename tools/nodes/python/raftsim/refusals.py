@@ -3,13 +3,15 @@
 This guards against accidents, not against a Raft that wants to get out.
 """
 
+import errno
 import os
 import signal
 import sys
+import traceback
 from typing import Any, NoReturn
 
 from . import problems
-from .patching import replace
+from .patching import is_library, replace
 from .pipe import pipe
 
 TRANSPORT = ("In your file, replace the functions that send and receive by ones that use "
@@ -18,7 +20,7 @@ TRANSPORT = ("In your file, replace the functions that send and receive by ones 
 PROCESSES = ("Start one node in start(), and not a launcher. If the node itself uses "
              "multiprocessing, write 'multiprocessing.Process = threading.Thread' and "
              "'multiprocessing.Queue = queue.Queue' before you import it.")
-STORAGE = "In start(), give your Raft a storage class that uses open() or shelve."
+STORAGE = "In start(), give your Raft a storage class that uses open() or sqlite3."
 LOOP = "Use the event loop of asyncio, or threads."
 
 # By the module that does the I/O, or the waiting, in C.
@@ -54,11 +56,11 @@ class Refuser:
 
 def audit(event: str, arguments: tuple[Any, ...]) -> None:
     if event in {"subprocess.Popen", "os.system", "os.exec", "os.posix_spawn"}:
-        refuse("A child process", PROCESSES)
+        child_process()
     elif event == "sqlite3.connect":
         name = os.fsdecode(arguments[0])
         if ":memory:" not in name and "mode=memory" not in name:
-            refuse("sqlite3 on a file", STORAGE)
+            refuse("sqlite3.Connection() on a file", "Use sqlite3.connect().")
     elif event == "socket.__new__":
         refuse("A real socket, as for TLS,", "Turn TLS off, and use the module socket.")
     elif event == "open" and isinstance(arguments[0], str) and arguments[1]:
@@ -67,6 +69,12 @@ def audit(event: str, arguments: tuple[Any, ...]) -> None:
 
 
 def child_process(*arguments: Any, **options: Any) -> NoReturn:
+    """Libraries run programs to learn about the machine, and do without them."""
+    for frame in reversed(traceback.extract_stack()):
+        if not is_library(frame.filename):
+            break
+        if frame.name == "<module>" or os.path.basename(frame.filename) == "platform.py":
+            raise FileNotFoundError(errno.ENOENT, "no program can be run under raftsim")
     refuse("A child process", PROCESSES)
 
 

@@ -60,6 +60,8 @@ class Scheduler:
         self.ahead_us = 0  # of raftsim's clock, by the sleeps that start-up skipped
         self.timeout_us = 0  # the Raft's shortest election timeout
         self.tick_us = 0  # shorter sleeps share a step of the simulator
+        self.slack_us = 0  # raftsim may call so late without making a timer late
+        self.has_run = True  # some task has, since the last answer
         self.main = self.current = Task(1, None)
         self.observer = Task(0, None)  # is current while no task runs
         self.n_tasks = 1
@@ -77,7 +79,7 @@ class Scheduler:
     def begin(self, seed: int, now_us: int, timeout_us: int,
               idle: Callable[[], None]) -> None:
         self.now_us, self.timeout_us, self.idle = now_us, timeout_us, idle
-        self.tick_us = max(1, timeout_us // 30)
+        self.tick_us = self.slack_us = max(1, timeout_us // 30)
         self.chance.seed(seed)
         self.switch_chance = self.chance.choice(SWITCH_CHANCES)
         self.pause_chance = self.chance.choice(PAUSE_CHANCES)
@@ -193,12 +195,12 @@ class Scheduler:
 
     def advance(self, to_us: int) -> bool:
         """Moves the clock to the next timer, and wakes its tasks; or else, returning
-        False, to `to_us`. A timer is late only if raftsim is more than a tick late."""
+        False, to `to_us`. The clock then catches up, timer by timer."""
         timer = self.next_timer()
         if timer is None or timer[0] > to_us:
             self.now_us = max(self.now_us, to_us)
             return False
-        self.now_us = max(self.now_us, timer[0], to_us - self.tick_us)
+        self.now_us = max(self.now_us, timer[0], to_us - self.slack_us)
         while self.timers and self.timers[0][0] <= self.now_us:
             self.wake(*heapq.heappop(self.timers)[2:4])
         return True
@@ -211,6 +213,7 @@ class Scheduler:
             assert self.idle is not None
             self.current = self.observer
             self.idle()
+        self.has_run = True
         if len(runnable) == 1:
             return runnable.pop()
         return runnable.pop(int(self.chance.random() * len(runnable)))

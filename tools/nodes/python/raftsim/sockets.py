@@ -4,6 +4,7 @@ import errno
 import os
 import socket
 from collections.abc import Callable, Iterable
+from select import POLLERR, POLLHUP, POLLIN, POLLOUT
 from socket import AF_INET, SOCK_DGRAM, SOCK_STREAM
 from typing import Any
 
@@ -110,19 +111,18 @@ class Socket(Descriptor):
 
     # --- readiness ------------------------------------------------------------------
 
-    def readable(self) -> bool:
-        stream = self.stream
-        if stream is not None:
-            return bool(stream.incoming or stream.at_end or stream.error)
-        return self.port is not None and bool(self.port.waiting)
-
     def writable(self) -> bool:
-        if self.stream is None:
-            return self.protocol == "udp"
-        return bool(self.stream.peer_number or self.stream.error)
+        return self.events() & POLLOUT != 0
 
-    def failed(self) -> bool:
-        return self.stream is not None and self.stream.error != 0
+    def events(self) -> int:
+        stream = self.stream
+        if stream is None:
+            return ((POLLIN if self.port is not None and self.port.waiting else 0)
+                    | (POLLOUT if self.protocol == "udp" else 0))
+        if stream.error:
+            return POLLIN | POLLOUT | POLLERR | POLLHUP
+        events = POLLOUT if stream.peer_number else 0
+        return events | POLLIN if stream.incoming or stream.at_end else events
 
     def signal(self) -> Signal:
         source = self.stream or self.port

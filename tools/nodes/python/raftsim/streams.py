@@ -2,7 +2,8 @@
 
 raftsim loses, repeats and reorders messages, so bytes are numbered, acknowledged and
 sent again. The opening and the end of a stream each take one number. There is no
-window: send() never blocks.
+window: send() never blocks. An acknowledgement waits a little for data that it can
+travel with, because a message of its own costs a step.
 """
 
 import errno
@@ -32,6 +33,16 @@ def encode(data: bytes | bytearray) -> str:
     return b2a_base64(data, newline=False).decode()
 
 
+def unit_us() -> int:
+    return scheduler.timeout_us // 10 + 1
+
+
+def on_grid(time_us: int, units: int) -> int:
+    """Up to so many units later. The timers of many streams then share a step."""
+    unit = unit_us()
+    return (time_us // unit + units) * unit
+
+
 class Stream:
     def __init__(self, node: int, number: int, port: int, peer_port: int) -> None:
         self.node, self.port, self.peer_port = node, port, peer_port
@@ -46,6 +57,7 @@ class Stream:
         self.early: dict[int, tuple[bytes, int]] = {}  # by number: data and flags
         self.at_end = self.peer_closed = False
         self.owes: int | None = None  # the flags of a frame that has to be sent
+        self.acknowledge_us = 0  # from when it waits for data no longer; 0: none waits
         self.heard_us = scheduler.now_us
         # Sending.
         self.outgoing = bytearray()  # from `acknowledged` on
@@ -70,6 +82,7 @@ class Stream:
 
     def take(self, peer_number: int, first: int, acknowledged: int, text: str,
              flags: int) -> None:
+        is_opened = not self.peer_number
         self.peer_number, self.heard_us = peer_number, scheduler.now_us
         if acknowledged > self.acknowledged or not self.sent:
             del self.outgoing[:acknowledged - self.acknowledged]
@@ -77,14 +90,21 @@ class Stream:
             self.repeat_us = self.repeats = 0
         if flags & MISSED and self.asked:
             self.sent, self.asked = self.acknowledged, False
-        if text:
+        if text and first == self.received and not flags and not self.early:
+            data = a2b_base64(text)
+            self.incoming += data
+            self.received += len(data)
+            self.acknowledge_us = self.acknowledge_us or scheduler.now_us + unit_us()
+        elif text:
             data = a2b_base64(text)
             if len(data) > len(self.early.get(first, (b"", 0))[0]):
                 self.early[first] = data, flags
             self.assemble()
-        if text or flags & ASKS:
-            self.owes = MISSED if not text and first > self.received else 0
-        self.changed.notify()
+            self.owes = 0
+        elif flags & ASKS:
+            self.owes = MISSED if first > self.received else 0
+        if text or is_opened:
+            self.changed.notify()
 
     def assemble(self) -> None:
         for first in sorted(self.early):
@@ -117,16 +137,21 @@ class Stream:
         else:
             if not self.is_over():
                 data = self.outgoing[self.sent - self.acknowledged:]
-            if data or self.owes is not None:
+            if data or self.owes is not None or self.acknowledge_us and self.is_over():
                 flags = self.owes or 0
                 if data and self.shut:
                     flags |= END | (CLOSED if self.closed else 0)
                 frame = ["tcp", self.peer_number, self.number, self.sent, self.received,
                          encode(data), flags]
                 self.sent, self.owes = self.sent + len(data), None
+                self.acknowledge_us = 0
         if self.outgoing and not self.repeat_us:
-            # On a grid, so that the repeats of many streams share a message.
-            unit_us = scheduler.timeout_us // 10 + 1
-            units = scheduler.now_us // unit_us + (3, 4, 6)[min(self.repeats, 2)]
-            self.repeat_us = units * unit_us
+            self.repeat_us = on_grid(scheduler.now_us, 4 if self.repeats < 2 else 6)
         return frame, data
+
+    def due_us(self) -> int:
+        """When it has something to send, at the latest; 0: never."""
+        if not self.acknowledge_us:
+            return self.repeat_us
+        latest_us = on_grid(self.acknowledge_us, 1)
+        return min(latest_us, self.repeat_us or latest_us)

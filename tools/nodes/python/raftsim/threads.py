@@ -41,7 +41,7 @@ class QuietLock:
         self.owner = scheduler.current
         return True
 
-    def release(self) -> None:
+    def release(self, *exception: object) -> None:
         if self.borrowed:
             self.borrowed -= 1
             return
@@ -54,14 +54,12 @@ class QuietLock:
     def locked(self) -> bool:
         return self.owner is not None
 
-    def __enter__(self) -> bool:
-        return self.acquire()
-
-    def __exit__(self, *exception: object) -> None:
-        self.release()
+    __enter__, __exit__ = acquire, release
 
     def _at_fork_reinit(self) -> None:
-        self.owner = None
+        """Modules hold their locks while a life is forked."""
+        while self.owner is not None:
+            self.release()
 
     def __reduce__(self) -> Any:
         raise TypeError("cannot pickle '_thread.lock' object")
@@ -77,26 +75,35 @@ class Lock(QuietLock):
             self.weight = INNER_LOCK_WEIGHT
 
     def acquire(self, blocking: bool = True, timeout: float = -1) -> bool:
-        task = scheduler.current
-        if blocking and self.weight:
-            if not task.locks_held:
+        task, weight = scheduler.current, self.weight
+        if blocking and weight:
+            if scheduler.pause_chance and not task.locks_held:
                 again = task.just_released is self
-                scheduler.offer_pause(self.weight * (AGAIN_WEIGHT if again else 1))
-            scheduler.offer_switch()
-        if not QuietLock.acquire(self, blocking, timeout):
+                scheduler.offer_pause(weight * AGAIN_WEIGHT if again else weight)
+            if scheduler.runnable:
+                scheduler.offer_switch()
+        if self.owner is None:
+            self.owner = task
+        elif not QuietLock.acquire(self, blocking, timeout):
             return False
-        if not self.borrowed:
+        if weight and not self.borrowed:
             task.locks_held += 1
             scheduler.unfinished += 1
         return True
 
-    def release(self) -> None:
-        if self.owner is not None and not self.borrowed:
-            self.owner.locks_held -= 1
-            if self.weight == 1:
-                self.owner.just_released = self
-            scheduler.unfinished -= 1
-        QuietLock.release(self)
+    def release(self, *exception: object) -> None:
+        owner = self.owner
+        if owner is None or self.borrowed or not self.weight:
+            return QuietLock.release(self)
+        owner.locks_held -= 1
+        scheduler.unfinished -= 1
+        if self.weight == 1:
+            owner.just_released = self
+        self.owner = None
+        if self.released:
+            self.released.notify()
+
+    __enter__, __exit__ = acquire, release
 
     def _is_owned(self) -> bool:
         return self.owner is not None
@@ -114,13 +121,15 @@ class RLock(Lock):
             return True
         return Lock.acquire(self, blocking, timeout)
 
-    def release(self) -> None:
-        if not self._is_owned():
+    def release(self, *exception: object) -> None:
+        if self.owner is not scheduler.current and not self.borrowed:
             raise RuntimeError("cannot release un-acquired lock")
         if self.depth and not self.borrowed:
             self.depth -= 1
         else:
             Lock.release(self)
+
+    __enter__, __exit__ = acquire, release
 
     def _is_owned(self) -> bool:
         return self.owner is scheduler.current or self.borrowed > 0

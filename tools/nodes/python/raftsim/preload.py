@@ -1,0 +1,73 @@
+"""Imports, once for all lives, the libraries that start() would import in each.
+
+Importing Flask takes longer than most runs. The user's files are only searched, and not
+run: they may read their node's settings when they are imported.
+"""
+
+import os
+import re
+import sys
+from contextlib import suppress
+from io import FileIO
+from os import access, listdir
+
+from .busy import compile_file
+from .patching import is_library
+
+# Their imports are the same for all nodes. Another package may be the Raft itself.
+PACKAGES = {"aiohttp", "fastapi", "flask", "httpx", "msgpack", "pydantic", "requests",
+            "rpyc", "urllib3", "uvicorn", "werkzeug", "yaml"}
+WITH_EFFECTS = {"antigravity", "curses", "idlelib", "readline", "this", "tkinter",
+                "turtle"}
+
+# A folder with more is not just a Raft.
+MAX_FILES = 200
+
+IMPORT = re.compile(r"^[ \t]*(?:from +([\w.]+) +)?import +\(?([\w., ]*)", re.MULTILINE)
+SCRIPT = re.compile(r"""run_script\(\s*["']([^"']+)""")
+
+
+def sources_at(stem: str) -> list[str]:
+    """The files of a module or a package."""
+    if access(stem + ".py", os.R_OK):
+        return [stem + ".py"]
+    try:
+        names = {name.removesuffix(".py") for name in listdir(stem)}
+    except OSError:
+        return []
+    return [path for name in sorted(names) if name.isidentifier()
+            for path in sources_at(os.path.join(stem, name))]
+
+
+def imports_in(source: str) -> list[tuple[str, list[str]]]:
+    """Each module, and the names that are taken from it."""
+    found: list[tuple[str, list[str]]] = []
+    for module, listed in IMPORT.findall(source):
+        names = [part.split()[0] for part in listed.split(",") if part.strip()]
+        found += [(module, names)] if module else [(name, []) for name in names]
+    return found
+
+
+def preload(glue: str) -> None:
+    known = (sys.stdlib_module_names | PACKAGES) - WITH_EFFECTS
+    roots = [folder for folder in sys.path if not is_library(folder + os.sep)]
+    paths, seen = [glue], {""}
+    for path in paths:
+        source = ""
+        with suppress(OSError), FileIO(path) as file:
+            source = file.readall().decode(errors="replace")
+        for script in SCRIPT.findall(source) if path == glue else ():
+            paths.append(os.path.abspath(os.path.join(os.path.dirname(glue), script)))
+            roots.append(os.path.dirname(paths[-1]))
+            with suppress(OSError, SyntaxError, ValueError):
+                compile_file(paths[-1])
+        for module, names in imports_in(source):
+            top = module.partition(".")[0]
+            if top in known:
+                if not any(access(f"{root}/{top}.py", os.F_OK) for root in roots):
+                    with suppress(Exception):
+                        __import__(module, fromlist=names)
+            elif top not in seen and top != __package__ and len(paths) < MAX_FILES:
+                seen.add(top)
+                for root in roots:
+                    paths += sources_at(os.path.join(root, top))[:MAX_FILES]
