@@ -23,7 +23,7 @@ static struct rec_record *add(struct sim_recorder *rec, enum rec_kind kind,
     struct rec_record *record = &rec->records[rec->n_records];
     *record = (struct rec_record){
         .kind = kind,
-        .node = node,
+        .node = (uint8_t)node,
         .before = rec->latest[node],
         .stored = rec->stored[node],
         .step = rec->step,

@@ -46,38 +46,44 @@ struct rec_rare {
 };
 
 struct rec_record {
-    enum rec_kind kind;
-    uint32_t node;   /* SIM_NONE: an EVENT */
+    enum rec_kind kind : 8;
+    enum sim_input_kind input : 8; /* STEP */
+    uint8_t node;                  /* SIM_NONE: an EVENT */
+    bool by_write : 1;             /* CRASH */
+    /* STEP: */
+    bool lease : 1;         /* READ */
+    bool accepted : 1;      /* what is asked for was */
+    bool put_off : 1;       /* it was rejected with SIM_LATER */
+    bool answered : 1;      /* READ: it was, or was rejected */
+    bool in_session : 1;    /* PROPOSAL */
+    bool is_unreported : 1; /* it has not been told yet that its latest hard
+                               state is durable */
+
     uint32_t before; /* the last START, CRASH or STEP of the node before this
                         record; REC_NONE */
     uint32_t stored; /* the last START or DURABLE of the node before it */
+    sim_tip tip;
     uint64_t step;
     uint64_t time_us;
     const struct sim_node_options *options; /* of the node in this life; NULL:
                                                nothing is known */
     struct rec_rare *rare; /* its own, or the recorder's, which is all zero */
     struct sim_view view;
-    struct sim_hard_state disk; /* DURABLE; START: what it begins with */
-    sim_tip tip;
-    bool by_write; /* CRASH */
     /* STEP: */
-    bool lease;         /* READ */
-    bool accepted;      /* what is asked for was */
-    bool put_off;       /* it was rejected with SIM_LATER */
-    bool answered;      /* READ: it was, or was rejected */
-    bool in_session;    /* PROPOSAL */
-    bool is_unreported; /* it has not been told yet that its latest hard state
-                           is durable */
-    enum sim_input_kind input;
     uint32_t received;       /* the message that is the input, or REC_NONE */
-    uint32_t n_applied;      /* entries, */
-    uint64_t applied_from;   /* from this one on */
-    uint64_t tag;            /* what is asked for; 0: nothing */
-    uint64_t accepted_index; /* where it was accepted */
-    uint64_t local_us;       /* the node's clock */
-    uint64_t deadline_us;    /* its timer after it; SIM_NEVER */
+    uint32_t n_applied;      /* entries */
     uint32_t ready, n_ready; /* tags of reads that may be answered, in
                                 struct sim_recorder's `tags` */
+    uint64_t tag;            /* what is asked for; 0: nothing */
+    uint64_t local_us;       /* the node's clock */
+    uint64_t deadline_us;    /* its timer after it; SIM_NEVER */
+    union {
+        struct sim_hard_state disk;  /* DURABLE; START: what it begins with */
+        struct {                     /* STEP: */
+            uint64_t applied_from;   /* the first entry that it applied */
+            uint64_t accepted_index; /* where the request was accepted */
+        };
+    };
 };
 
 /* What is known of a node in its latest life. */
@@ -104,8 +110,8 @@ struct rec_message {
     uint64_t left_us;   /* SIM_NEVER: it did not */
     uint64_t left_step; /* the last step by then */
     uint32_t left;      /* records by then */
-    uint64_t lost_us;
     enum rec_fate fate;
+    uint64_t lost_us;
     struct sim_message message;
 };
 

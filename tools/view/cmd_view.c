@@ -19,7 +19,9 @@ static const struct option_row options[] = {
      .offset = offsetof(struct view, max_bytes),
      .preset = "19MiB", /* more is no fun to mail or to open */
      .help = "Show only the part of a long run around its failure, or else its "
-             "end, so that the page is no larger than this, such as 5MiB."},
+             "end, so that the page is no larger than this, such as 5MiB. A "
+             "page has about 250,000 steps at most, or one for each 80 bytes "
+             "of SIZE if that is more."},
     {.group = run_request_rows,
      .offset = offsetof(struct view, subject.request)},
     {0},

@@ -64,6 +64,18 @@ static uint64_t focus_of(const struct sim_why_story *story, uint64_t end_us)
                : end_us;
 }
 
+/* A page of more steps is slow in a browser, and takes more memory to make than
+ * the run itself. A large --max-size allows for more. */
+#define USUAL_STEPS UINT64_C(250000)
+#define BYTES_OF_STEP 80u
+
+/* Keeps so many thousandths of the time before the focus and after it. */
+static void narrow(struct camera *camera, uint64_t focus_us, uint64_t share)
+{
+    camera->from_us = focus_us - (focus_us - camera->from_us) / 1000 * share;
+    camera->to_us = focus_us + (camera->to_us - focus_us) / 1000 * share;
+}
+
 /* The page loses the same share before the focus and after it. */
 static void look(struct runner_guest *base,
                  const struct sim_simulation *simulation,
@@ -76,20 +88,22 @@ static void look(struct runner_guest *base,
     if (story != NULL) {
         sim_simulation_put_evidence(simulation, story, &camera->evidence, NULL);
     }
+    uint64_t steps = sim_simulation_whereabouts(simulation).step;
+    uint64_t most = camera->limit / BYTES_OF_STEP;
+    most = most > USUAL_STEPS ? most : USUAL_STEPS;
+    if (steps > most) {
+        narrow(camera, focus_us, most * 1000 / steps + 1);
+    }
     for (;;) {
         sim_json_rewind(&camera->records);
         sim_simulation_put_part(simulation, camera->from_us, camera->to_us,
                                 &camera->records, NULL);
         size_t size = page_size(camera->records.text, camera->records.size);
-        uint64_t before_us = focus_us - camera->from_us;
-        uint64_t after_us = camera->to_us - focus_us;
-        if (size <= camera->limit || before_us + after_us < 1000) {
+        if (size <= camera->limit || camera->to_us - camera->from_us < 1000) {
             return;
         }
         /* Somewhat less than the share that would fit. */
-        uint64_t share = camera->limit * 900 / size;
-        camera->from_us = focus_us - before_us / 1000 * share;
-        camera->to_us = focus_us + after_us / 1000 * share;
+        narrow(camera, focus_us, camera->limit * 900 / size);
     }
 }
 
@@ -161,10 +175,10 @@ static void tell(const struct camera *camera, const char *path, size_t size)
     if (camera->from_us > 0 || camera->to_us < camera->whole_us) {
         fprintf(stderr,
                 "It shows only %s to %s, because a page of all %s "
-                "would be larger than %" PRIu64 " MiB.\n",
+                "would be too large; see --max-size.\n",
                 sim_seconds_cut(camera->from_us, 3).text,
                 sim_seconds_cut(camera->to_us, 3).text,
-                sim_seconds_cut(camera->whole_us, 3).text, camera->limit >> 20);
+                sim_seconds_cut(camera->whole_us, 3).text);
     }
 }
 
