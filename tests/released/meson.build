@@ -18,3 +18,7 @@ test('released_failures', find_program('failures.sh'),
   suite: 'released',
   timeout: 300,
 )
+
+test('released_options', find_program('options.py'), args: raftsim,
+  suite: 'released',
+)

@@ -16,6 +16,7 @@
 
 #include "tools/cli/arguments.h"
 
+#define OPTIONS_MAX_ABBREVIATIONS 2u
 #define OPTIONS_MAX 48u
 
 struct option_row;
@@ -50,6 +51,9 @@ enum option_reach {
 struct option_row {
     const char *name;  /* "seed" */
     char letter;       /* 's'; 0: none */
+    /* Abbreviations that a release took, and that a later option would make
+     * ambiguous. */
+    const char *abbreviations[OPTIONS_MAX_ABBREVIATIONS];
     const char *value; /* "N"; NULL: it is a flag */
     const struct option_type *type;
     size_t offset;      /* of the field, in the struct that the rows describe */

@@ -68,6 +68,7 @@ static const struct option_row run_request_rows[] = {
              "'raftsim help nodes' (default: 'builtin'; for a saved failure, "
              "the one that failed)."},
     {.name = "rules",
+     .abbreviations = {"r", "ru"},
      .type = &option_flag,
      .offset = offsetof(struct run_request, rules),
      .reach = REACH_REPEATS,
