@@ -238,6 +238,21 @@ If it ends at some time of its own, that is what is wrong with it.
   $ run x.json --node "sh $follower" --allow 'contract.program_crashed: Other' >out
   [3]
 
+Values do not count, and neither do words if there is a place.
+
+  $ for text in 'panic: term 7 as leader in a/raft.go:12 in f' 'KeyError in raft.py:3 in f' 'bad index 12' \
+  >     'Error: no [a] at 10.0.0.1:80' 'thread x panicked at src/log.rs:8:5' 12; do
+  >     DOES="[ \$n -lt 2 ] || { echo '{\"crashed\": \"$text\"}'; read -r x; }" \
+  >         raftsim run x.json --node "sh $follower" --json | pick -o '"check":"[^"]*"'
+  > done
+  "check":"contract.program_crashed: panic in raft.go:12"
+  "check":"contract.program_crashed: KeyError in raft.py:3"
+  "check":"contract.program_crashed: bad index"
+  "check":"contract.program_crashed: Error"
+  "check":"contract.program_crashed: thread x panicked in log.rs:8"
+  "check":"contract.program_crashed: error"
+  [3]
+
 Earlier revisions saved every crash under one name.
 
   $ sed -i 's/contract.program_crashed: Bad in f/contract.step_refused_input/' f/x-1.json

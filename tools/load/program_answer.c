@@ -45,7 +45,8 @@ const struct help_line program_answer_keys[] = {
              "synced."},
     {"deadline_us", "When to send timer, by the clock of now_us. There is one "
                     "deadline, which stays until another answer replaces it."},
-    {"crashed", "Alone: the Raft has crashed. The text tells crashes apart."},
+    {"crashed", "Alone: the Raft has crashed. Its words before the first colon "
+                "or value tell crashes apart, with the last FILE:LINE in it."},
     {"error", "Alone: it cannot be run, and the Raft is not at fault. raftsim "
               "prints the text and ends with exit code 2."},
     {"declare", "What the program has and needs. It counts only in the answer "

@@ -1,5 +1,6 @@
 #include "tools/load/program_child.h"
 
+#include <ctype.h>
 #include <inttypes.h>
 #include <poll.h>
 #include <stdarg.h>
@@ -25,6 +26,9 @@
 #define HINT_US UINT64_C(2000000)
 
 #define FLUSH "it must end each answer with a newline, and flush its output"
+
+/* In the text of an error. */
+#define VALUE_STARTS "0123456789'\"[{(="
 
 /* More than two runs of a usual cluster need. */
 #define MAX_RESTING 32u
@@ -132,21 +136,57 @@ static char *read_answer(struct program_child *child)
 
 /* --- what went wrong ------------------------------------------------------ */
 
-/* "KeyError in on_vote": the values in an error differ from run to run. */
-static void note_crash(struct program_child *child)
+/* The last "raft.go:120" in a text, without its folder; or NULL. */
+static const char *last_place(const char *text, size_t *size)
 {
-    const char *words = child->words + strspn(child->words, " \t");
-    size_t size = strcspn(words, ":0123456789'\"");
-    if (strncmp(words, "panic: ", 7) == 0) {
-        size = strcspn(words, "[0123456789'\"");
+    const char *found = NULL;
+    for (const char *dot = text; (dot = strchr(dot, '.')) != NULL; dot++) {
+        size_t ending = strspn(dot + 1, "abcdefghijklmnopqrstuvwxyz");
+        const char *colon = dot + 1 + ending;
+        if (ending == 0 || *colon != ':' || !isdigit((unsigned char)colon[1])) {
+            continue;
+        }
+        for (found = dot; found > text && strchr(" /([\"'", found[-1]) == NULL;
+             found--) {
+        }
+        *size = (size_t)(colon + 1 - found) + strspn(colon + 1, "0123456789");
+    }
+    return found;
+}
+
+/* What tells a crash from others: "KeyError in raft.py:120". The values in an
+ * error differ from run to run, and may be words too. So only its beginning
+ * counts, and its place. */
+static void note_crash(struct program_child *child, const char *words,
+                       const char *function)
+{
+    size_t n_place = 0;
+    words += strspn(words, " \t");
+    const char *place = last_place(words, &n_place);
+    size_t size = strcspn(words, ":" VALUE_STARTS);
+    if (place == NULL && strncmp(words, "panic: ", 7) == 0) {
+        size = strcspn(words, VALUE_STARTS);
+    }
+    if (place != NULL && size > (size_t)(place - words)) {
+        for (size = (size_t)(place - words); size > 0 && words[size - 1] != ' ';
+             size--) {
+        }
+        if (size >= 4 && (strncmp(words + size - 4, " in ", 4) == 0 ||
+                          strncmp(words + size - 4, " at ", 4) == 0)) {
+            size -= 4;
+        }
     }
     while (size > 0 && words[size - 1] == ' ') {
         size--;
     }
     struct sim_text text =
         sim_text_in(child->end.crash, sizeof child->end.crash);
-    sim_text_add(&text, "%.*s%s%s", (int)size, words,
-                 child->place[0] != '\0' ? " in " : "", child->place);
+    sim_text_add(&text, "%.*s%s", (int)size, words, size == 0 ? "error" : "");
+    if (place != NULL) {
+        sim_text_add(&text, " in %.*s", (int)n_place, place);
+    } else if (function[0] != '\0') {
+        sim_text_add(&text, " in %s", function);
+    }
     terminal_make_plain(child->end.crash, TERMINAL_ONE_LINE);
 }
 
@@ -171,7 +211,7 @@ static bool fail_by_end(struct program_child *child)
     }
     end_line(child);
     if (child->words_tell) {
-        note_crash(child);
+        note_crash(child, child->words, child->place);
     }
     return program_child_fail(child, "%s%s%s", words,
                               child->words[0] == '\0' ? "" : ": ",
@@ -187,10 +227,7 @@ bool program_child_give_up(struct program_child *child)
 
 void program_child_crashed(struct program_child *child, const char *crash)
 {
-    struct sim_text text =
-        sim_text_in(child->end.crash, sizeof child->end.crash);
-    sim_text_put(&text, crash[0] != '\0' ? crash : "no reason given");
-    terminal_make_plain(child->end.crash, TERMINAL_ONE_LINE);
+    note_crash(child, crash, "");
     pass_on_errors(child);
     program_child_fail(child, "crashed: %s", crash);
 }
