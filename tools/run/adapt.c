@@ -303,6 +303,9 @@ static void limit_values(cJSON *workload, uint64_t most)
 {
     cJSON *size = member(workload, "value_bytes");
     uint64_t bytes;
+    if (size == NULL && sim_key_find("workload.value_bytes")->usual > most) {
+        cJSON_AddNumberToObject(workload, "value_bytes", (double)most);
+    }
     FOR_EACH_DRAW(each, size)
     {
         if (cJSON_IsNumber(each) && each->valuedouble > (double)most) {

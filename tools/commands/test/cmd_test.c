@@ -17,6 +17,8 @@
 #include "tools/commands/test/test.h"
 #include "tools/failure/artifact.h"
 #include "tools/jobs/plan_options.h"
+#include "tools/load/launch.h"
+#include "tools/load/node.h"
 #include "tools/process/jobs_option.h"
 
 #define USUAL_TIME_US UINT64_C(60000000)
@@ -199,6 +201,14 @@ static enum exit_code go(struct test *test, const char *program)
                                    : EXIT_BAD_INPUT;
 }
 
+/* The first build of a kit can take longer than the whole test. */
+static bool is_built(const char *node)
+{
+    enum launch_kind kind =
+        node_is_builtin(node) ? LAUNCH_NONE : launch_kind_of(node);
+    return kind == LAUNCH_KIT || kind == LAUNCH_FOLDER;
+}
+
 static enum exit_code cmd_test(const struct command_line *line)
 {
     struct test *test = line->values;
@@ -210,6 +220,9 @@ static enum exit_code cmd_test(const struct command_line *line)
         check(test, line)
             ? run_request_load(&test->request, NULL, NULL, line, &test->type)
             : EXIT_BAD_INPUT;
+    if (code == EXIT_AS_EXPECTED && is_built(test->request.node)) {
+        progress_bar_start(&test->bar);
+    }
     if (code == EXIT_AS_EXPECTED) {
         code = go(test, line->program);
     }
