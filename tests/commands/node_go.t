@@ -47,7 +47,40 @@ Rafts in Go, which 'raftsim build-go' and --node FOLDER build. See tools/nodes/g
   tick
   AS EXPECTED
 
-## A panic is a finding with its place
+## Short sleeps cost few steps, and keep their pace
+
+  $ build $rafts/odd -o odd
+  $ run idle.json --node './odd counts' | pick '^counted' | uniq
+  counted 500ms
+  $ raftsim run idle.json --node './odd counts' --max-steps 300 2>&1 | tail -n 1
+  AS EXPECTED
+
+## Encode and Decode agree with package gob
+
+  $ build $rafts/odd -o odd
+  $ run idle.json --node './odd gobs' | tail -n 1
+  AS EXPECTED
+
+## Commands are no longer than the Raft allows
+
+  $ build $rafts/odd -o odd
+  $ scenario '"nodes": 1, "workload": {"rate": "20/s"}, "expect": {"progress_within": "never"}' >asks.json
+  $ run asks.json --portable --node './odd gobs 84' | pick '^digits' | sort -u
+  digits 70
+  digits 72
+  $ refused raftsim run asks.json --node './odd gobs 83'
+  raftsim: --node './odd gobs 83': Options.MaxCommandLength is 83, but a command needs 84 digits. With hex.DecodeString it takes half as many bytes
+
+## Clients that repeat their commands do not bury a slow Raft
+
+The leader cannot commit, so four clients repeat their commands for a second.
+
+  $ scenario '"nodes": 3, "workload": {"clients": 4, "timeout": "5ms"}, "expect": {"progress_within": "never"},
+  >     "faults": [{"at": "0s", "expire_timer": 1}, {"at": "100ms", "pause": [2, 3]}]' >buried.json
+  $ run buried.json --node $rafts/raft --trace - | pick -o '\] 1 writes #[0-9]+: entry [0-9]+' | sed -n '$s/.*: //p'
+  entry [34][0-9] (re)
+
+## A panic or an exit is a finding with its place
 
   $ build $rafts/odd -o odd
   $ run idle.json --node './odd panics' | unwrap | pick -o 'crashed: panic: .{1,60} in main.go:[0-9]+' | sed 's/[0-9]*$/N/' | uniq
@@ -56,6 +89,19 @@ Rafts in Go, which 'raftsim build-go' and --node FOLDER build. See tools/nodes/g
   $ run idle.json --node './odd unlocks' | unwrap | pick -o 'crashed: panic: .{1,60} in main.go' | uniq
   crashed: panic: sync: unlock of unlocked mutex in main.go
   [3]
+  $ run idle.json --node './odd exits' | unwrap | pick -o 'crashed: exit: .{1,60} in main.go' | uniq
+  crashed: exit: code 1 in main.go
+  [3]
+
+One place is one cause, whatever the state in its text. That of an assertion is its caller.
+
+  $ raftsim run idle.json --node './odd asserts' --seeds 1..6 --json 2>/dev/null >out
+  [3]
+  $ pick -o 'panic: as [a-z]+ in main.go:[0-9]+ in main.[a-z]+' <out | sed 's/:[0-9]\+/:N/' | sort -u
+  panic: as follower in main.go:N in main.glob
+  panic: as leader in main.go:N in main.glob
+  $ pick -o '"check":"[^"]*"' <out | sort -u | sed 's/:[0-9]\+/:N/'
+  "check":"contract.program_crashed: panic in main.go:N"
 
 ## What cannot be simulated is refused by name, and is no finding
 
@@ -92,6 +138,16 @@ Without raftsim, whose patience a loaded machine could exhaust first.
   raft.go
   raftsim.go
 
+## A module that is not downloaded is taken from GOPATH
+
+  $ mkdir -p mine libraries/src/example.invalid/logger && cp $rafts/raft/*.go mine
+  $ printf 'module example.invalid/mine\ngo 1.19\nrequire example.invalid/logger v1.0.0\n' >mine/go.mod
+  $ echo 'package raft; import _ "example.invalid/logger"' >mine/log.go
+  $ echo 'package logger' >libraries/src/example.invalid/logger/logger.go
+  $ GOPATH=$PWD/libraries run idle.json --node ./mine | pick '^raftsim:|EXPECTED'
+  raftsim: its modules are not downloaded, so it was built with the libraries in GOPATH and /usr/share/gocode
+  AS EXPECTED
+
 ## What cannot be built is explained
 
   $ mkdir empty plain newer missing
@@ -107,7 +163,7 @@ Without raftsim, whose patience a loaded machine could exhaust first.
   raftsim: the package in plain does not import "raftsim". Add a file that calls raftsim.Run: see 'raftsim help build-go'
   raftsim: newer/go.mod needs Go 1.99, but the Go on the PATH is GO; install a newer one
   $ refused build missing | tail -n 1
-  raftsim builds without cgo, and downloads nothing. If a module is missing, run 'go mod download' first.
+  raftsim builds without cgo, and downloads nothing. If a module is missing, run 'go mod download' first, or put its source into GOPATH.
   $ mkdir bin && ln -s "$(command -v dirname)" bin
   $ PATH=$PWD/bin "$(command -v raftsim)" build-go plain
   raftsim: Go is not on the PATH; install Go 1.19 or newer (golang-go in Debian)

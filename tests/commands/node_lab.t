@@ -50,9 +50,8 @@ A Raft with the interface of the MIT 6.5840 labs: tools/nodes/go/LAB.md.
   $ first_cause race
   [1] UNSAFE: durable_before_acknowledged
   [1]
-  $ first_cause old-snapshot
-  [1] UNSAFE: state_machine_safety
-  [1]
+  $ raftsim run ../scenarios/hashicorp/snapshot-late.json --node './lab old-snapshot' | tail -n 1
+  AS EXPECTED
 
 ## Figure 8 is found, replayed, shrunk, explained and shown
 
@@ -71,18 +70,35 @@ A Raft with the interface of the MIT 6.5840 labs: tools/nodes/go/LAB.md.
 ## Harmless habits are not blamed
 
   $ built
-  $ passes crashes './lab leader-as-vote'
+  $ passes crashes './lab leader-as-vote,old-term'
   AS EXPECTED
-  $ passes elections './lab old-term'
+  $ passes elections './lab old-term,no-own-vote,loyal'
   AS EXPECTED
-  $ passes snapshots './lab no-op'
+  $ passes snapshots './lab no-op,leads-late'
+  AS EXPECTED
+  $ scenario '"nodes": 3, "workload": {"rate": "20/s"}' >calm.json
+  $ raftsim run calm.json --node './lab early-cut' | tail -n 1
+  AS EXPECTED
+
+Node 1's request of term 1 arrives when node 3 has term 2 from node 2's entries, and no vote.
+
+  $ scenario '"nodes": 5, "workload": {"clients": 0}, "faults": [
+  >     {"at": "0s", "link": {"from": 1, "to": "rest", "delay": "120ms"}, "for": "10ms"},
+  >     {"at": "0s", "expire_timer": 1}, {"at": "1ms", "crash": 1}, {"at": "1ms", "isolate": 3, "for": "40ms"},
+  >     {"at": "2ms", "expire_timer": 2}, {"at": "3ms", "expire_timer": 2}]' >stale.json
+  $ raftsim run stale.json --node './lab stale-grant' --trace - | pick -o '3 -> 1 vote_response:.*|AS EXPECTED'
+  3 -> 1 vote_response: Elect reply, term 2, granted
   AS EXPECTED
 
 ## Before modules: labrpc is in a GOPATH, or beside the Raft
 
-Also a Raft with pre-votes, and a tester in its package from which it borrows.
+Also a Raft with pre-votes that a number marks, and a tester in its package from which it borrows. Its
+Make has options, and sends on applyCh.
 
   $ copy src; rm src/go.mod
+  $ sed -i 's/^\tTrial  *bool/\tType int/; s/end()), trial}/end()), map[bool]int{true: 1}[trial]}/
+  >     s/ballot.Trial/ballot.Type == 1/' src/raft/election.go
+  $ sed -i 's/applyCh chan ApplyMsg) \*Raft {/applyCh chan ApplyMsg, _ ...int) *Raft { applyCh <- ApplyMsg{}/' src/raft/raft.go
   $ sed -i 's|6.5840/labrpc|labrpc|; s/^\tnobody .*/\tnobody = -one/' src/raft/raft.go
   $ sed -i 's/^var variant = .*/var variant, _ = "pre-vote", os.Args/' src/raft/variants.go
   $ cat >src/raft/config.go <<'END'
@@ -93,13 +109,31 @@ Also a Raft with pre-votes, and a tester in its package from which it borrows.
   > END
   $ passes elections src/raft
   AS EXPECTED
-  $ sed -i 's|"labrpc"|"../labrpc"|' src/raft/*.go
-  $ passes elections .
+  $ pick '^(vote|granted|note)' <errors
+  vote durable.Choice
+  granted Elect: Refused
+
+It is also found deeper in a repository, and with a library from GOPATH.
+
+  $ sed -i 's|"labrpc"|"../labrpc"; _ "example.invalid/logger"|' src/raft/*.go
+  $ mkdir -p repository/2018 libraries/src/example.invalid/logger; mv src repository/2018
+  $ echo 'package logger' >libraries/src/example.invalid/logger/logger.go
+  $ GOPATH=$PWD/libraries passes elections ./repository
   AS EXPECTED
+  $ tail -n 1 errors
+  raftsim: its modules are not downloaded, so it was built with the libraries in GOPATH and /usr/share/gocode
+  $ cp -r repository/2018 repository/2019
+  $ refused raftsim build-go repository | sed "s|$(pwd -P)/||"
+  raftsim: repository has several solutions of the lab; give one of these folders:
+    repository/2018/src/raft
+    repository/2019/src/raft
 
 ## In 2021 the service installs a snapshot, with CondInstallSnapshot
 
-  $ copy src
+Here each package is a module.
+
+  $ copy src; rm src/go.mod; echo 'module labrpc' >src/labrpc/go.mod; echo 'module raft' >src/raft/go.mod
+  $ sed -i 's|6.5840/labrpc|labrpc|' src/raft/raft.go
   $ sed -i '/^func (r \*Raft) Replace/,$d' src/raft/replication.go
   $ sed -i 's/^\tgo r.deliver(applyCh)/&; r.service = applyCh/; s/^\tdurable$/&; service chan ApplyMsg/' src/raft/raft.go
   $ cat >>src/raft/replication.go <<'END'

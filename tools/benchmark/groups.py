@@ -182,10 +182,16 @@ def _implementations(bench):
         adapter = os.path.join(bench.build, "tools", "nodes", name + ".so")
         if os.path.exists(adapter):
             kinds[title] = (adapter, 20)
-    kit = os.path.join(bench.source, "tools", "nodes", "hashicorp.kit")
-    built = subprocess.run([kit], capture_output=True, text=True, check=False)
-    if built.returncode == 0:
-        kinds["hashicorp/raft, a program in Go"] = (built.stdout.strip(), 5)
+    nodes = os.path.join(bench.source, "tools", "nodes")
+    small = os.path.join(bench.source, "tests", "nodes", "go", "raft")
+    for title, script, folders in (
+        ("hashicorp/raft, in the Go kit", "hashicorp.kit", []),
+        ("a Raft with goroutines and a file, in the Go kit", "go.kit", [small]),
+    ):
+        command = [os.path.join(nodes, script), *folders]
+        built = subprocess.run(command, capture_output=True, text=True, check=False)
+        if built.returncode == 0:
+            kinds[title] = (built.stdout.strip(), 5)
     program = shlex.join([sys.executable, template])
     threaded = os.path.join(bench.source, "tests", "python", "threaded.py")
     kit = shlex.join([sys.executable, threaded])

@@ -4,13 +4,17 @@
 package main
 
 import (
+	"bytes"
+	"encoding/gob"
 	"fmt"
 	"io/fs"
+	"log"
 	"net"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"raftsim"
+	"reflect"
 	"sync"
 	"syscall"
 	"time"
@@ -52,9 +56,49 @@ func files(n *raftsim.Node) {
 	}))
 }
 
+func assert(holds bool, state string) {
+	if !holds {
+		panic("as " + state)
+	}
+}
+
+// counts measures half a second in short sleeps.
+func counts(n *raftsim.Node) {
+	go func() {
+		began := time.Now()
+		for i := 0; i < 500; i++ {
+			time.Sleep(time.Millisecond)
+		}
+		fmt.Println("counted", time.Since(began).Round(50*time.Millisecond))
+	}()
+}
+
+// gobs holds Encode and Decode against package gob, with values that bring new types.
+func gobs(*raftsim.Node) {
+	type inner struct{ N int }
+	type outer struct{ Any []interface{} }
+	gob.Register(inner{})
+	for _, list := range [][]interface{}{{"a"}, {1, "b"}, {inner{1}}, nil, {"c", inner{2}}, {inner{3}}, {2}} {
+		var plain bytes.Buffer
+		var back outer
+		must(gob.NewEncoder(&plain).Encode(outer{list}))
+		b, err := raftsim.Encode(outer{list})
+		must(err)
+		must(raftsim.Decode(b, &back))
+		assert(bytes.Equal(b, plain.Bytes()) && reflect.DeepEqual(back.Any, list), fmt.Sprint(list))
+		assert(raftsim.Decode(b[:len(b)-1], &back) != nil && raftsim.Decode(nil, &back) != nil, "cut")
+	}
+}
+
 var deeds = map[string]func(n *raftsim.Node){
-	"files":    files,
-	"panics":   func(*raftsim.Node) { time.AfterFunc(time.Second/10, func() { _ = os.Args[7] }) },
+	"files":  files,
+	"panics": func(*raftsim.Node) { time.AfterFunc(time.Second/10, func() { _ = os.Args[7] }) },
+	"asserts": func(n *raftsim.Node) {
+		time.AfterFunc(time.Second/10, func() { assert(false, []string{"leader", "follower"}[n.Seed%2]) })
+	},
+	"exits":    func(*raftsim.Node) { time.AfterFunc(time.Second/10, func() { log.Fatal("no more") }) },
+	"counts":   counts,
+	"gobs":     gobs,
 	"unlocks":  func(*raftsim.Node) { time.AfterFunc(time.Second/10, func() { mutex.Unlock() }) },
 	"locks":    func(*raftsim.Node) { mutex.Lock() },
 	"waits":    func(*raftsim.Node) { select {} },
@@ -86,7 +130,11 @@ var deeds = map[string]func(n *raftsim.Node){
 }
 
 func main() {
-	raftsim.Run(raftsim.Options{}, func(n *raftsim.Node) raftsim.Raft {
+	var options raftsim.Options
+	if len(os.Args) > 2 {
+		fmt.Sscan(os.Args[2], &options.MaxCommandLength)
+	}
+	raftsim.Run(options, func(n *raftsim.Node) raftsim.Raft {
 		deeds[os.Args[1]](n)
 		return raftsim.Raft{
 			State: func() raftsim.State {
@@ -94,7 +142,7 @@ func main() {
 				defer mutex.Unlock()
 				return raftsim.State{}
 			},
-			Propose: func(string) bool { return false },
+			Propose: func(command string) bool { fmt.Println("digits", len(command)); return false },
 		}
 	})
 }

@@ -44,7 +44,9 @@ func (r *Raft) watchLeader() {
 func (r *Raft) campaign(trial bool) {
 	ballot := Ballot{r.Epoch + 1, r.me, r.end(), r.epochAt(r.end()), trial}
 	if !trial {
-		r.Epoch, r.Choice, r.role = ballot.Epoch, r.me, candidate
+		if r.Epoch, r.Choice, r.role = ballot.Epoch, r.me, candidate; countsItself {
+			r.Choice = nobody
+		}
 		r.save()
 	}
 	epoch, role, votes := r.Epoch, r.role, 1
@@ -81,14 +83,13 @@ func (r *Raft) Elect(ballot *Ballot, verdict *Verdict) {
 	defer r.mu.Unlock()
 	top := r.epochAt(r.end())
 	behind := ballot.TopEpoch < top || ballot.TopEpoch == top && ballot.Size < r.end()
-	if ballot.Trial {
-		content := r.role == leader || time.Since(r.heard) < patience
+	if content := r.role == leader || time.Since(r.heard) < patience; ballot.Trial || staysLoyal && content {
 		*verdict = Verdict{r.Epoch, behind || content || ballot.Epoch <= r.Epoch}
 		return
 	}
 	verdict.Epoch = r.meet(ballot.Epoch)
-	taken := r.Choice != nobody && r.Choice != ballot.From
-	if verdict.Refused = behind || taken || ballot.Epoch < r.Epoch; verdict.Refused {
+	taken := r.Choice != nobody && r.Choice != ballot.From || r.role != follower
+	if verdict.Refused = behind || taken || ballot.Epoch < r.Epoch && !grantsStale; verdict.Refused {
 		return
 	}
 	r.Choice = ballot.From

@@ -94,7 +94,7 @@ func Make(peers []*labrpc.ClientEnd, me int, disk *Persister, applyCh chan Apply
 func (r *Raft) GetState() (int, bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	return r.Epoch, r.role == leader
+	return r.Epoch, r.role == leader && (!leadsLate || r.epochAt(r.settled) == r.Epoch)
 }
 
 // Start appends a command if this server leads.
@@ -191,6 +191,9 @@ func (r *Raft) deliver(applyCh chan<- ApplyMsg) {
 			r.delivered++
 			what := r.Tail[r.delivered-r.Cut-1].What
 			message = ApplyMsg{CommandValid: what != nil, Command: what, CommandIndex: r.delivered}
+			if cutsEarly && r.role == follower && r.delivered == 1 {
+				r.compact(r.delivered, r.epochAt(r.delivered), r.image)
+			}
 		}
 		r.mu.Unlock()
 		applyCh <- message

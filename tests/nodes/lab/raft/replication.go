@@ -189,7 +189,7 @@ func (r *Raft) Replace(image *Image, receipt *Receipt) {
 	if !r.follow(image.Epoch, image.From, receipt) {
 		return
 	}
-	if image.Cut > r.settled || installsOld && image.Cut > r.Cut {
+	if image.Cut > r.settled || installsOld && image.Cut >= r.Cut {
 		r.compact(image.Cut, image.CutEpoch, image.Bytes)
 		if installsOld {
 			r.settled, r.delivered = 0, 0

@@ -1,24 +1,41 @@
 package raft
 
-import "os"
+import (
+	"os"
+	"strings"
+)
 
-// The program's argument plants a defect, or chooses another way to be right.
+// The program's argument plants a defect, or lists other ways to be right.
 var variant = os.Args[len(os.Args)-1]
+
+func has(word string) bool { return strings.Contains(variant, word) }
 
 // Defects.
 var (
-	forgetsVote   = variant == "forgotten-vote" // a vote is not saved before the reply
-	commitsOld    = variant == "figure-8"       // replicas of earlier terms are counted
-	halfSuffices  = variant == "even-majority"  // 2 of 4 commit
-	checksTooSoon = variant == "race"           // a leader unlocks between check and request
-	installsOld   = variant == "old-snapshot"   // a late snapshot replaces a newer state
-	dropsSnapshot = variant == "lost-snapshot"  // the state is saved without the snapshot
+	forgetsVote   = has("forgotten-vote") // a vote is not saved before the reply
+	commitsOld    = has("figure-8")       // replicas of earlier terms are counted
+	halfSuffices  = has("even-majority")  // 2 of 4 commit
+	checksTooSoon = has("race")           // a leader unlocks between check and request
+	installsOld   = has("old-snapshot")   // a late snapshot replaces a newer state
+	dropsSnapshot = has("lost-snapshot")  // the state is saved without the snapshot
 )
 
 // Habits that are harmless.
 var (
-	votesForLeader = variant == "leader-as-vote" // the term's leader replaces the vote
-	repliesOldTerm = variant == "old-term"       // a reply has the term from before the call
-	asksFirst      = variant == "pre-vote"       // dissertation, 9.6
-	beginsTerm     = variant == "no-op"          // a leader begins with an empty entry
+	votesForLeader = has("leader-as-vote") // the term's leader replaces the vote
+	repliesOldTerm = has("old-term")       // a reply has the term from before the call
+	asksFirst      = has("pre-vote")       // dissertation, 9.6
+	beginsTerm     = has("no-op")          // a leader begins with an empty entry
+	leadsLate      = has("leads-late")     // GetState waits until that entry is committed
+	countsItself   = has("no-own-vote")    // a candidate does not store its vote
+	staysLoyal     = has("loyal")          // a follower that hears its leader ignores candidates and their terms
+	grantsStale    = has("stale-grant")    // a request of an old term can get the vote of this one
+	cutsEarly      = has("early-cut")      // a follower drops entry 1 just before it delivers it
 )
+
+// Many solutions open a file for their messages, and some insist on a new one.
+func init() {
+	if _, err := os.OpenFile("raft.log", os.O_CREATE|os.O_EXCL, 0o600); err != nil {
+		panic(err)
+	}
+}

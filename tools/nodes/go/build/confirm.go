@@ -72,10 +72,18 @@ func compareProbes(program string) error {
 	return err
 }
 
+func (t *toolchain) mark() string {
+	return filepath.Join(t.cache, "confirmed-"+describe([]string{filepath.Join(t.sources, "probe")}, time.Now()))
+}
+
+func (t *toolchain) isConfirmed() bool {
+	_, err := os.Stat(t.mark())
+	return err == nil
+}
+
 // confirm makes sure, once for each Go, that a run depends on its seed only.
 func (t *toolchain) confirm() error {
-	mark := filepath.Join(t.cache, "confirmed-"+describe([]string{filepath.Join(t.sources, "probe")}, time.Now()))
-	if _, err := os.Stat(mark); err == nil {
+	if t.isConfirmed() {
 		return nil
 	}
 	fmt.Fprintf(os.Stderr, "raftsim: building and checking the simulated runtime for %s; "+
@@ -89,5 +97,5 @@ func (t *toolchain) confirm() error {
 	if err != nil {
 		return t.refuse(err)
 	}
-	return replace(mark, nil, 0o666)
+	return replace(t.mark(), nil, 0o666)
 }

@@ -41,12 +41,13 @@ var edits = []edit{
 		new: "@ pid, _, _ := syscall.RawSyscall(syscall.SYS_GETPID, 0, 0, 0); return int(pid);"},
 
 	// Package raftsim is initialized before the program's packages, can replace
-	// main, and hears of a panic.
+	// main, and hears of a panic or an exit.
 	{file: "runtime/proc.go", old: "main_init_done = make(chan bool)", new: "@; simInit()"},
 	{file: "runtime/proc.go", old: "fn := main_main", new: "fn := simMain(main_main)"},
 	{file: "runtime/panic.go", old: "func preprintpanics(p *_panic) {", new: "@ simPanic(p.arg);"},
 	{file: "runtime/panic.go", old: "func sync_fatal(s string) {", new: "@ simPanic(s);"},
 	{file: "runtime/panic.go", old: "func internal_sync_fatal(s string) {", new: "@ simPanic(s);", since: 24},
+	{file: "runtime/runtime.go", old: "func syscall_Exit(code int) {", new: "@ simExit(code);"},
 
 	// The seed decides which goroutine runs next, and where it gives way.
 	{file: "runtime/proc.go", old: "const randomizeScheduler = raceenabled", new: "const randomizeScheduler = true"},

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"time"
 )
@@ -20,9 +21,12 @@ type job struct {
 	dir    string
 	fields []string
 
-	files      map[string][]byte // laid over the real ones, by absolute path
+	files      map[string][]byte // laid over the real ones, by absolute path; nil hides one
 	env, flags []string          // more for "go build"
 	target     string
+
+	root, module string // the folder and name of its module, if that needs others
+	inGopath     bool   // see moveToGopath
 
 	home   string // in the cache
 	output string
@@ -58,6 +62,10 @@ func (j *job) writeOverlay() (string, error) {
 	}
 	paths := map[string]string{}
 	for path, content := range all {
+		if content == nil { // hidden
+			paths[path] = ""
+			continue
+		}
 		paths[path] = filepath.Join(j.tool.cache, fmt.Sprint(digest(content), "-", filepath.Base(path)))
 		if _, err := os.Stat(paths[path]); err != nil {
 			if err := replace(paths[path], content, 0o666); err != nil {
@@ -104,10 +112,31 @@ func findModule(dir string) string {
 	}
 }
 
+// moduleName returns "" if the text of a go.mod has none.
+func moduleName(text []byte) string {
+	if name := regexp.MustCompile(`(?m)^module\s+"?([^\s"]+)`).FindSubmatch(text); name != nil {
+		return string(name[1])
+	}
+	return ""
+}
+
+// moveToGopath begins the job anew, in a link that has its module's name.
+func (j *job) moveToGopath() error {
+	link := filepath.Join(j.home, "src", filepath.Clean("/"+j.module))
+	below, _ := filepath.Rel(j.root, j.dir)
+	os.RemoveAll(filepath.Join(j.home, "src"))
+	if err := os.MkdirAll(filepath.Dir(link), 0o777); err != nil {
+		return err
+	}
+	err := os.Symlink(j.root, link)
+	j.dir, j.inGopath = filepath.Join(link, below), true
+	j.files, j.env, j.flags, j.target = map[string][]byte{}, nil, nil, "."
+	return err
+}
+
 // checkVersion refuses a module for a newer Go. Before 1.21, Go would build it
 // with one variable for all turns of a loop, and so plant defects in it.
-func (j *job) checkVersion(module string) error {
-	text, err := os.ReadFile(module)
+func (j *job) checkVersion(module string, text []byte) error {
 	for _, line := range strings.Split(string(text), "\n") {
 		minor := 0
 		if fmt.Sscanf(line, "go 1.%d", &minor); minor > j.tool.minor && minor >= 22 {
@@ -115,7 +144,7 @@ func (j *job) checkVersion(module string) error {
 				module, minor, j.tool.version)
 		}
 	}
-	return err
+	return nil
 }
 
 // withoutModule finds imports in each folder "src" above, in GOPATH and among
@@ -137,10 +166,13 @@ func (j *job) withoutModule() {
 // prepare sets the job up for a package that calls raftsim.Run.
 func (j *job) prepare() error {
 	// raftsim's own packages may lie in any folder, also in a module.
-	if module := findModule(j.dir); module == "" || filepath.Dir(j.dir) == j.tool.sources {
+	module := findModule(j.dir)
+	if text, _ := os.ReadFile(module); module == "" || j.inGopath || filepath.Dir(j.dir) == j.tool.sources {
 		j.withoutModule()
-	} else if err := j.checkVersion(module); err != nil {
+	} else if err := j.checkVersion(module, text); err != nil {
 		return err
+	} else if bytes.Contains(text, []byte("require")) {
+		j.root, j.module = filepath.Dir(module), moduleName(text)
 	}
 	all, err := j.list()
 	if err != nil {
@@ -179,7 +211,7 @@ func (j *job) compile() error {
 	_, err := j.goCommand("build", "-o", j.output)
 	if err != nil {
 		return fmt.Errorf("%w\nraftsim builds without cgo, and downloads nothing. "+
-			"If a module is missing, run 'go mod download' first.", err)
+			"If a module is missing, run 'go mod download' first, or put its source into GOPATH.", err)
 	}
 	return nil
 }

@@ -20,32 +20,70 @@ import (
 // overlay makes one module of each of their layouts, and takes the tester out.
 type lab struct {
 	*job
-	raft     []*source // the solution's package
-	folder   string    // of that
-	root     string    // of the module
-	module   string
-	labrpc   string // its folder
-	external bool   // a package of another module is imported
-	visited  map[string]bool
-	minor    int // of the Go that its go.mod asks for
+	raft      []*source // the solution's package
+	folder    string    // of that
+	top, name string    // of the module
+	labrpc    string    // its folder
+	external  bool      // a package of another module is imported
+	visited   map[string]bool
+	minor     int // of the Go that its go.mod asks for
 }
 
-// findLab returns nil unless the folder, or the usual one below it, has the lab's
-// function Make.
-func (j *job) findLab() *lab {
+// labDepth is how far below the given folder a solution is looked for.
+const labDepth = 5
+
+// findLab returns the solution in the folder or below it, or nil. Of several, one
+// in the lab's own place is taken, and else one that is nearer than all others.
+func (j *job) findLab() (*lab, error) {
+	own, _ := parseFolder(j.dir)
+	for _, s := range own {
+		if s.importOf("raftsim") != "" {
+			return nil, nil
+		}
+	}
 	for _, below := range []string{"", "raft1", "raft", "src/raft1", "src/raft"} {
-		l := &lab{job: j, folder: filepath.Join(j.dir, below), visited: map[string]bool{}}
-		l.raft, _ = parseFolder(l.folder)
-		for _, s := range l.raft {
-			if s.importOf("raftsim") != "" {
-				return nil
+		if l := j.labIn(filepath.Join(j.dir, below)); l != nil {
+			return l, nil
+		}
+	}
+	var found []string
+	for depth, folders := 0, []string{j.dir}; depth < labDepth && found == nil; depth++ {
+		folders = subfolders(folders)
+		for _, folder := range folders {
+			if strings.Contains(strings.ToLower(filepath.Base(folder)), "raft") && j.labIn(folder) != nil {
+				found = append(found, folder)
 			}
 		}
-		for _, s := range l.raft {
-			if spelled := s.importOf("labrpc"); spelled != "" && s.declaresMake() {
-				l.locate(spelled)
-				return l
+	}
+	if len(found) > 1 {
+		return nil, fmt.Errorf("%s has several solutions of the lab; give one of these folders:\n  %s",
+			j.dir, strings.Join(found, "\n  "))
+	} else if found == nil {
+		return nil, nil
+	}
+	return j.labIn(found[0]), nil
+}
+
+func subfolders(folders []string) (below []string) {
+	for _, folder := range folders {
+		entries, _ := os.ReadDir(folder)
+		for _, entry := range entries {
+			if entry.IsDir() && !strings.HasPrefix(entry.Name(), ".") {
+				below = append(below, filepath.Join(folder, entry.Name()))
 			}
+		}
+	}
+	return below
+}
+
+// labIn returns nil unless the folder has the lab's function Make.
+func (j *job) labIn(folder string) *lab {
+	l := &lab{job: j, folder: folder, visited: map[string]bool{}}
+	l.raft, _ = parseFolder(folder)
+	for _, s := range l.raft {
+		if spelled := s.importOf("labrpc"); spelled != "" && s.declaresMake() {
+			l.locate(spelled)
+			return l
 		}
 	}
 	return nil
@@ -53,7 +91,15 @@ func (j *job) findLab() *lab {
 
 func (s *source) declaresMake() bool {
 	found := s.Scope.Lookup("Make")
-	return found != nil && found.Kind == ast.Fun && found.Decl.(*ast.FuncDecl).Type.Params.NumFields() == 4
+	if found == nil || found.Kind != ast.Fun {
+		return false
+	}
+	parameters := found.Decl.(*ast.FuncDecl).Type.Params
+	if parameters.NumFields() == 5 { // with options, which the tester leaves out
+		_, optional := parameters.List[len(parameters.List)-1].Type.(*ast.Ellipsis)
+		return optional
+	}
+	return parameters.NumFields() == 4
 }
 
 func isFolder(name string) bool {
@@ -64,29 +110,28 @@ func isFolder(name string) bool {
 // locate finds the module by the way in which labrpc is imported: as "labrpc",
 // as "../labrpc", or with the module's name before it.
 func (l *lab) locate(spelled string) {
-	l.root, l.module = filepath.Dir(l.folder), path.Dir(spelled)
-	for dir := l.root; dir != "/"; dir = filepath.Dir(dir) {
+	l.top, l.name = filepath.Dir(l.folder), path.Dir(spelled)
+	for dir := l.top; dir != "/"; dir = filepath.Dir(dir) {
 		if isFolder(filepath.Join(dir, "labrpc")) {
-			l.root = dir
+			l.top = dir
 			break
 		}
 	}
-	l.labrpc = filepath.Join(l.root, "labrpc")
-	if strings.HasPrefix(l.module, ".") {
-		l.module = "6.824"
+	l.labrpc = filepath.Join(l.top, "labrpc")
+	if strings.HasPrefix(l.name, ".") {
+		l.name = "6.824"
 	} else if file := findModule(l.folder); file != "" {
 		text, _ := os.ReadFile(file)
-		name := regexp.MustCompile(`(?m)^module\s+"?([^\s"]+)`).FindSubmatch(text)
-		if name != nil && strings.HasPrefix(spelled, string(name[1])+"/") {
-			l.root, l.module = filepath.Dir(file), string(name[1])
-			l.labrpc = filepath.Join(l.root, spelled[len(l.module):])
+		if name := moduleName(text); strings.HasPrefix(spelled, name+"/") {
+			l.top, l.name = filepath.Dir(file), name
+			l.labrpc = filepath.Join(l.top, spelled[len(l.name):])
 		}
 	}
 }
 
 func (l *lab) pathOf(folder string) string {
-	below, _ := filepath.Rel(l.root, folder)
-	return path.Join(l.module, below)
+	below, _ := filepath.Rel(l.top, folder)
+	return path.Join(l.name, below)
 }
 
 // folderOf returns "" for an import that is not of the lab's tree.
@@ -96,12 +141,12 @@ func (l *lab) folderOf(from *source, spelled string) string {
 		return l.labrpc
 	case strings.HasPrefix(spelled, "."):
 		return filepath.Join(filepath.Dir(from.path), spelled)
-	case strings.HasPrefix(spelled, l.module+"/"):
-		return filepath.Join(l.root, spelled[len(l.module):])
+	case strings.HasPrefix(spelled, l.name+"/"):
+		return filepath.Join(l.top, spelled[len(l.name):])
 	case isFolder(filepath.Join(l.tool.root, "src", spelled)):
 		return ""
-	case isFolder(filepath.Join(l.root, spelled)):
-		return filepath.Join(l.root, spelled)
+	case isFolder(filepath.Join(l.top, spelled)):
+		return filepath.Join(l.top, spelled)
 	}
 	l.external = true
 	return ""
@@ -162,7 +207,7 @@ func (l *lab) replaceLabrpc(sources []*source) []*source {
 // writeModule leaves out the requirements, which are the tester's, unless the
 // solution has some of its own.
 func (l *lab) writeModule() error {
-	file := filepath.Join(l.root, "go.mod")
+	file := filepath.Join(l.top, "go.mod")
 	text, _ := os.ReadFile(findModule(l.folder))
 	version := regexp.MustCompile(`(?m)^go 1\.(\d+)`).FindSubmatch(text)
 	if version != nil {
@@ -182,8 +227,19 @@ func (l *lab) writeModule() error {
 	} else if minor > l.tool.minor {
 		minor = l.tool.minor
 	}
-	if !l.external || text == nil {
-		l.files[file] = []byte(fmt.Sprintf("module %s\n\ngo 1.%d\n", l.module, minor))
+	if l.inGopath {
+		l.withoutModule()
+		return nil
+	} else if l.external {
+		l.root, l.module = l.top, l.name
+	}
+	for folder := range l.visited { // some make a module of each package
+		if _, err := os.Stat(filepath.Join(folder, "go.mod")); err == nil && folder != l.top {
+			l.files[filepath.Join(folder, "go.mod")] = nil
+		}
+	}
+	if !l.external || findModule(l.folder) != file {
+		l.files[file] = []byte(fmt.Sprintf("module %s\n\ngo 1.%d\n", l.name, minor))
 		l.flags = append(l.flags, "-mod=mod") // not what is in vendor/
 	}
 	l.env = append(l.env, "GOWORK=off")
@@ -200,6 +256,10 @@ import (
 func main() { lab.Main(solution.Make) }
 `
 
+// The program has so many bytes for the result of its survey, which is then written
+// into its file. To link it again would take as long as the first time.
+const layoutRoom = 1 << 14
+
 func (l *lab) build() error {
 	if _, err := parseFolder(l.folder); err != nil {
 		return err
@@ -214,6 +274,8 @@ func (l *lab) build() error {
 	}
 	l.dir, l.target = l.folder, filepath.Join(l.folder, "raftsim-main", "main.go")
 	l.files[l.target] = []byte(fmt.Sprintf(labMain, l.pathOf(l.folder)))
+	room := strings.Repeat("_", layoutRoom)
+	l.flags = append(l.flags, "-ldflags=-X=raftsim/lab.surveyed="+room)
 	if err := l.compile(); err != nil && l.minor > l.tool.minor {
 		return fmt.Errorf("%w\nIts go.mod asks for Go 1.%d, but the Go on the PATH is %s; try a newer one.",
 			err, l.minor, l.tool.version)
@@ -224,8 +286,13 @@ func (l *lab) build() error {
 	if err != nil {
 		return err
 	}
-	l.flags = append(l.flags, "-ldflags=-X=raftsim/lab.surveyed="+layout)
-	return l.compile()
+	program, err := os.ReadFile(l.output)
+	if err != nil {
+		return err
+	} else if len(layout) >= layoutRoom {
+		return errors.New("the Raft has too many kinds of calls")
+	}
+	return replace(l.output, bytes.ReplaceAll(program, []byte(room), []byte(layout+room[len(layout):])), 0o777)
 }
 
 // survey runs the program by itself, tells what it has found, and returns that.
@@ -235,6 +302,7 @@ func (l *lab) survey() (layout string, err error) {
 	limit, cancel := context.WithTimeout(context.Background(), 2*time.Minute)
 	defer cancel()
 	output, failure := exec.CommandContext(limit, l.output, append([]string{"-raftsim-alone"}, l.fields...)...).Output()
+	folder, _ := filepath.EvalSymlinks(l.folder)
 	var report bytes.Buffer
 	for _, line := range strings.Split(string(output), "\n") {
 		var ending struct{ Crashed, Error string }
@@ -252,10 +320,10 @@ func (l *lab) survey() (layout string, err error) {
 		}
 	}
 	if layout == "" {
-		return "", fmt.Errorf("the Raft in %s does not start: %v", l.folder, failure)
+		return "", fmt.Errorf("the Raft in %s does not start: %v", folder, failure)
 	} else if failure != nil {
 		fmt.Fprintf(&report, "  note: not all fields were found, because the Raft failed in a trial run: %v\n", failure)
 	}
-	fmt.Fprintf(os.Stderr, "raftsim: %s has the interface of the MIT 6.5840 labs. Its fields:\n%s", l.folder, &report)
+	fmt.Fprintf(os.Stderr, "raftsim: %s has the interface of the MIT 6.5840 labs. Its fields:\n%s", folder, &report)
 	return layout, nil
 }

@@ -7,6 +7,7 @@
 package main
 
 import (
+	"errors"
 	"flag"
 	"fmt"
 	"os"
@@ -16,13 +17,38 @@ import (
 	"time"
 )
 
+// The first build with a Go takes some minutes on a loaded machine.
+const lockPatience = 15 * time.Minute
+
 type words []string
 
 func (w *words) String() string        { return strings.Join(*w, " ") }
 func (w *words) Set(word string) error { *w = append(*w, word); return nil }
 
+// build falls back on the libraries that are installed as source, if those that a
+// module needs are not downloaded.
 func (j *job) build() error {
-	if l := j.findLab(); l != nil {
+	first := j.attempt()
+	if j.root == "" || !errors.As(first, new(goError)) {
+		return first
+	}
+	if err := j.moveToGopath(); err != nil {
+		return err
+	}
+	err := j.attempt()
+	if errors.As(err, new(goError)) {
+		return first
+	} else if err == nil {
+		fmt.Fprintf(os.Stderr, "raftsim: its modules are not downloaded, so it was built with the "+
+			"libraries in GOPATH and %s\n", debianLibraries)
+	}
+	return err
+}
+
+func (j *job) attempt() error {
+	if l, err := j.findLab(); err != nil {
+		return err
+	} else if l != nil {
 		return l.build()
 	}
 	if err := j.prepare(); err != nil {
@@ -40,7 +66,13 @@ func lock(folder string) error {
 	if err != nil {
 		return err
 	}
-	return syscall.Flock(fd, syscall.LOCK_EX)
+	for began := time.Now(); time.Since(began) < lockPatience; time.Sleep(20 * time.Millisecond) {
+		if err := syscall.Flock(fd, syscall.LOCK_EX|syscall.LOCK_NB); err != syscall.EWOULDBLOCK {
+			return err
+		}
+	}
+	return fmt.Errorf("another build has held %s for %v; end it, or set XDG_CACHE_HOME to another folder",
+		folder, lockPatience)
 }
 
 // replace writes a file so that a reader sees the old one or the new one.
@@ -55,6 +87,9 @@ func replace(path string, content []byte, mode os.FileMode) error {
 
 // update builds the program in the cache, unless its sources are as they were.
 func (j *job) update() error {
+	if j.tool.isConfirmed() && j.isFresh() { // workers must not wait for another build
+		return nil
+	}
 	if err := lock(j.tool.cache); err != nil {
 		return err
 	}

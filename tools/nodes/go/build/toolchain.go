@@ -31,6 +31,9 @@ func digest(parts ...interface{}) string {
 	return fmt.Sprintf("%.8x", sha256.Sum256([]byte(fmt.Sprintf("%q", parts))))
 }
 
+// A goError is a failure of Go itself.
+type goError struct{ error }
+
 // goCommand runs Go so that it neither downloads anything nor changes go.mod.
 func goCommand(dir string, env []string, arguments ...string) ([]byte, error) {
 	command := exec.Command("go", arguments...)
@@ -42,7 +45,7 @@ func goCommand(dir string, env []string, arguments ...string) ([]byte, error) {
 	command.Stderr = &complaint
 	output, err := command.Output()
 	if err != nil {
-		return nil, fmt.Errorf("go %s: %v\n%s", arguments[0], err, bytes.TrimSpace(complaint.Bytes()))
+		return nil, goError{fmt.Errorf("go %s: %v\n%s", arguments[0], err, bytes.TrimSpace(complaint.Bytes()))}
 	}
 	return output, nil
 }

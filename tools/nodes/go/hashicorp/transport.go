@@ -2,7 +2,6 @@ package main
 
 import (
 	"bytes"
-	"encoding/json"
 	"errors"
 	"io"
 	"raftsim"
@@ -24,14 +23,14 @@ type install struct {
 }
 
 func (t *transport) call(to raft.ServerID, m *raftsim.Message, args, reply interface{}) error {
-	m.Body, _ = json.Marshal(args)
+	m.Body, _ = raftsim.Encode(args)
 	got := t.node.Call(number(string(to)), m, 0)
 	if got == nil {
 		return raftsim.ErrNoReply
 	} else if got.Body == nil {
 		return errors.New(got.Text)
 	}
-	return json.Unmarshal(got.Body, reply)
+	return raftsim.Decode(got.Body, reply)
 }
 
 func (t *transport) AppendEntries(to raft.ServerID, _ raft.ServerAddress,
@@ -83,10 +82,10 @@ func unpack(m *raftsim.Message) (rpc raft.RPC) {
 		rpc.Command = new(raft.TimeoutNowRequest)
 	case "install_request":
 		var request install
-		must(json.Unmarshal(m.Body, &request))
+		must(raftsim.Decode(m.Body, &request))
 		return raft.RPC{Command: request.InstallSnapshotRequest, Reader: bytes.NewReader(request.Data)}
 	}
-	must(json.Unmarshal(m.Body, rpc.Command))
+	must(raftsim.Decode(m.Body, rpc.Command))
 	return rpc
 }
 
@@ -112,6 +111,6 @@ func (t *transport) serve(_ int, m *raftsim.Message) *raftsim.Message {
 	case *raft.InstallSnapshotResponse:
 		reply = raftsim.Message{Kind: "install_response", Term: r.Term, Granted: r.Success, Match: m.LastIndex}
 	}
-	reply.Body, _ = json.Marshal(response.Response)
+	reply.Body, _ = raftsim.Encode(response.Response)
 	return &reply
 }

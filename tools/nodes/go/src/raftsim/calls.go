@@ -1,8 +1,6 @@
 package raftsim
 
 import (
-	"bytes"
-	"encoding/gob"
 	"errors"
 	"reflect"
 	"strings"
@@ -51,7 +49,7 @@ func (n *Node) call(p *packet, timeout time.Duration) *Message {
 		c.waiting = map[uint64]*call{}
 	}
 	// A reply must not fit a call of another life.
-	p.Call, p.CalledAt = uint64(n.Life)*1e9+c.count, n.clock.now/1000
+	p.Call, p.CalledAt = uint64(n.Life)*1e9+c.count, int(n.clock.now/1000)
 	waiting := &call{over: n.clock.alarm(timeout)}
 	c.waiting[p.Call] = waiting
 	n.send(p)
@@ -70,7 +68,7 @@ func (n *Node) send(p *packet) {
 	} else if p.To < 1 || p.To > n.Nodes {
 		Fail("a message is sent to node %d, but the nodes are 1 to %d", p.To, n.Nodes)
 	} else {
-		n.step.answer.Send = append(n.step.answer.Send, p)
+		n.step.answer.send = append(n.step.answer.send, p)
 	}
 }
 
@@ -80,7 +78,7 @@ func (n *Node) receive(from int, p *packet) {
 	case p.Segments != nil || p.Datagram != nil:
 		n.kernel.network.receive(from, p)
 	case p.IsReply && p.Call/1e9 == uint64(n.Life):
-		trip := time.Duration(n.clock.now - p.CalledAt*1000)
+		trip := time.Duration(n.clock.now - int64(p.CalledAt)*1000)
 		if longest := longestTrip * n.ElectionMin; trip > longest {
 			trip = longest
 		}
@@ -137,7 +135,9 @@ func (n *Node) serveInvoke(request *Message) *Message {
 	if n.calls.exported.IsValid() {
 		method = n.calls.exported.MethodByName(request.Label)
 	}
-	if !method.IsValid() || method.Type().NumIn() != 2 || method.Type().In(1).Kind() != reflect.Ptr {
+	if !method.IsValid() && n.step.starting {
+		return nil
+	} else if !method.IsValid() || method.Type().NumIn() != 2 || method.Type().In(1).Kind() != reflect.Ptr {
 		Fail("no value with a method %s(args, *reply) was given to Export", request.Label)
 	}
 	args, reply := reflect.New(method.Type().In(0)), reflect.New(method.Type().In(1).Elem())
@@ -162,15 +162,15 @@ func (n *Node) describe(method string, args, reply interface{}) *Message {
 }
 
 func encode(value interface{}) []byte {
-	var b bytes.Buffer
-	if err := gob.NewEncoder(&b).Encode(value); err != nil {
+	b, err := Encode(value)
+	if err != nil {
 		Fail("a %T cannot be sent: %v", value, err)
 	}
-	return b.Bytes()
+	return b
 }
 
 func decode(body []byte, value interface{}) {
-	if err := gob.NewDecoder(bytes.NewReader(body)).Decode(value); err != nil {
+	if err := Decode(body, value); err != nil {
 		Fail("a %T cannot be received: %v", value, err)
 	}
 }

@@ -18,6 +18,9 @@ type clock struct {
 	now, wall int64
 	timer     int64 // the runtime's next one, when it last settled
 	alarms    []*alarm
+
+	idle   int   // steps in a row in which only timers ran, and nothing came of them
+	putOff int64 // the runtime's timers wait until then
 }
 
 // An alarm is a timer of this package. The runtime's timers stay in its heap when
@@ -67,6 +70,51 @@ func (c *clock) next() int64 {
 		}
 	}
 	return next
+}
+
+// deadline is when the next step is wanted, or never.
+//
+// Many Rafts poll with sleeps of a millisecond, and nearly all steps would be theirs.
+// So the timers of an idle node are put off, by up to a sixteenth of the election
+// timeout, and then run in one step. To other nodes, that is a late message.
+func (c *clock) deadline(isIdle bool) int64 {
+	wait := grain()
+	if !isIdle {
+		c.idle = 0
+	} else if c.idle < 2 {
+		c.idle++
+	}
+	if c.idle > 0 { // by chance, or timeouts that differ would end together
+		wait <<= 2*c.idle - 1
+		wait += the.turns.chance.Int63n(wait + 1)
+	}
+	if c.putOff = c.now + wait; c.timer >= c.putOff {
+		return c.next()
+	}
+	late := *c
+	late.timer = c.putOff
+	return late.next()
+}
+
+// grain is the shortest sleep: a real one takes about a millisecond, too.
+func grain() int64 { return int64(the.ElectionMin/256) + 1 }
+
+// advance moves the clock, and runs the timers that were put off at their times,
+// because a Raft may count them. Later ones are overdue, as after a pause.
+func (c *clock) advance(now int64) {
+	for {
+		next := c.timer
+		if next < c.now+grain() {
+			next = c.now + grain()
+		}
+		if next >= now || next >= c.putOff {
+			break
+		}
+		c.set(next)
+		c.settle()
+	}
+	c.set(now)
+	c.settle()
 }
 
 // collect frees memory between steps, where it cannot change the order of

@@ -52,6 +52,25 @@ func (fs *files) mount(n *Node) {
 	}
 }
 
+func (fs *files) store(changes ...Change) {
+	if !fs.node.options.ScratchFiles {
+		fs.node.Store(changes...)
+	}
+}
+
+// forget takes back what was stored before the options were known.
+func (fs *files) forget() {
+	for _, key := range fs.node.Keys(fileKey) {
+		fs.node.Store(Delete(key))
+	}
+}
+
+func (fs *files) sync() {
+	if !fs.node.options.ScratchFiles {
+		fs.node.Sync()
+	}
+}
+
 func (fs *files) add(name string, isFolder bool) *file {
 	if parent := path.Dir(name); name != "/" && fs.byPath[parent] == nil {
 		fs.add(parent, true)
@@ -106,16 +125,16 @@ func (f *file) whole() Change {
 
 func (fs *files) truncate(f *file, size int) {
 	if f.resize(size); f.path != "" {
-		fs.node.Store(f.whole())
+		fs.store(f.whole())
 	}
 }
 
 func (fs *files) write(f *file, offset int, b []byte) {
 	f.put(offset, b)
 	if f.stored += len(b); f.path != "" && f.stored > 4*len(f.data) {
-		fs.node.Store(f.whole())
+		fs.store(f.whole())
 	} else if f.path != "" {
-		fs.node.Store(Add(f.key(), oneWrite(offset, b)))
+		fs.store(Add(f.key(), oneWrite(offset, b)))
 	}
 }
 
@@ -155,7 +174,7 @@ func (fs *files) call(trap uintptr, a [6]uintptr) (uintptr, errno) {
 	case trap == syscall.SYS_MKDIRAT && f != nil:
 		return 0, syscall.EEXIST
 	case trap == syscall.SYS_MKDIRAT:
-		fs.node.Store(fs.add(name, true).whole())
+		fs.store(fs.add(name, true).whole())
 	case f == nil:
 		return 0, syscall.ENOENT
 	case trap == sysStat:
@@ -201,7 +220,7 @@ func (fs *files) remove(f *file, asFolder bool) errno {
 	case asFolder && len(fs.below(f.path)) > 0:
 		return syscall.ENOTEMPTY
 	}
-	fs.node.Store(Delete(f.key()))
+	fs.store(Delete(f.key()))
 	delete(fs.byPath, f.path)
 	f.path = ""
 	return 0
@@ -219,7 +238,7 @@ func (fs *files) rename(from, to string) {
 		f.path, fs.byPath[target] = target, f
 		changes = append(changes, f.whole())
 	}
-	fs.node.Store(changes...)
+	fs.store(changes...)
 }
 
 func (o *openFile) call(trap uintptr, a [6]uintptr) (uintptr, errno) {
@@ -251,7 +270,7 @@ func (o *openFile) call(trap uintptr, a [6]uintptr) (uintptr, errno) {
 	case syscall.SYS_FTRUNCATE:
 		o.fs.truncate(o.file, int(a[1]))
 	case syscall.SYS_FSYNC, syscall.SYS_FDATASYNC:
-		o.fs.node.Sync()
+		o.fs.sync()
 	case syscall.SYS_GETDENTS64:
 		return o.list(memory(a[1], a[2]))
 	}
@@ -267,7 +286,7 @@ func (o *openFile) write(offset *int, b []byte) (uintptr, errno) {
 	}
 	o.fs.write(o.file, *offset, b)
 	if *offset += len(b); o.flags&syscall.O_DSYNC != 0 {
-		o.fs.node.Sync()
+		o.fs.sync()
 	}
 	return uintptr(len(b)), 0
 }

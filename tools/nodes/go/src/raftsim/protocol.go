@@ -3,10 +3,18 @@ package raftsim
 import (
 	"bytes"
 	"encoding/json"
-	"os"
 	"strings"
 	"syscall"
 	"unsafe"
+)
+
+const (
+	usualCommands   = 200
+	usualValueBytes = 64
+
+	// A command has a header of 32 bytes and a key of up to 8, and then at most two
+	// values: four digits for each byte of a value.
+	commandDigits = 80
 )
 
 type input struct {
@@ -14,8 +22,8 @@ type input struct {
 	Now   int64 `json:"now_us"`
 	ID    uint64
 
-	From     int
-	Message  *packet
+	from     int
+	packet   *packet
 	Command  string
 	Sync     uint64
 	Lease    bool
@@ -56,8 +64,9 @@ type answer struct {
 	Refused  []refusal   `json:"refused,omitempty"`
 	Store    [][]Change  `json:"store,omitempty"`
 	Sync     uint64      `json:"sync,omitempty"`
-	Send     []*packet   `json:"send,omitempty"`
 	Deadline int64       `json:"deadline_us,omitempty"`
+
+	send []*packet
 }
 
 type applied struct {
@@ -69,19 +78,6 @@ type applied struct {
 type refusal struct {
 	ID     uint64 `json:"id"`
 	Leader int    `json:"leader,omitempty"`
-}
-
-// A packet is a message on raftsim's network.
-type packet struct {
-	To int `json:"to"`
-	Message
-
-	Call     uint64    `json:"call,omitempty"` // its number, also in the reply
-	CalledAt int64     `json:"at,omitempty"`   // by the caller's clock
-	IsReply  bool      `json:"reply,omitempty"`
-	Invokes  bool      `json:"invokes,omitempty"` // the method in Label
-	Segments []segment `json:"segments,omitempty"`
-	Datagram *datagram `json:"datagram,omitempty"`
 }
 
 // known returns a command as raftsim gave it, or "" for one of the Raft's own.
@@ -109,11 +105,22 @@ func (o *Options) declaration() map[string]interface{} {
 		}
 	}
 	declared := map[string]interface{}{
-		"features":      o.Features,
-		"assumes":       append([]string{"ticks", "late_messages"}, o.Assumes...),
-		"shows":         shows,
-		"storage":       "files",
-		"takes_initial": o.TakesInitial,
+		"features":        o.Features,
+		"assumes":         append([]string{"ticks", "late_messages"}, o.Assumes...),
+		"shows":           shows,
+		"storage":         "files",
+		"takes_initial":   o.TakesInitial,
+		"max_commands":    usualCommands,
+		"max_value_bytes": usualValueBytes,
+	}
+	if o.MaxCommands != 0 {
+		declared["max_commands"] = o.MaxCommands
+	}
+	if o.MaxCommandLength >= commandDigits+4 {
+		declared["max_value_bytes"] = (o.MaxCommandLength - commandDigits) / 4
+	} else if o.MaxCommandLength != 0 {
+		Fail("Options.MaxCommandLength is %d, but a command needs %d digits. "+
+			"With hex.DecodeString it takes half as many bytes", o.MaxCommandLength, commandDigits+4)
 	}
 	if o.Name != "" {
 		declared["name"] = o.Name
@@ -139,6 +146,8 @@ type pipe struct {
 	out  uintptr
 	line []byte
 	text bytes.Buffer
+	sent []byte
+	wire wire
 }
 
 // open moves the answers out of the way of what the program prints.
@@ -148,6 +157,9 @@ func (p *pipe) open() {
 	p.line = make([]byte, 1<<14)
 }
 
+// exit ends the process. os.Exit would count as a crash of the Raft.
+func exit(code uintptr) { syscall.RawSyscall6(syscall.SYS_EXIT_GROUP, code, 0, 0, 0, 0, 0) }
+
 // transfer reads or writes some bytes. The process ends with raftsim's end of the
 // pipe.
 func transfer(trap, fd uintptr, b []byte) int {
@@ -156,7 +168,7 @@ func transfer(trap, fd uintptr, b []byte) int {
 		if err == 0 && n > 0 {
 			return int(n)
 		} else if err != syscall.EINTR {
-			os.Exit(0)
+			exit(0)
 		}
 	}
 }
@@ -171,7 +183,7 @@ func (p *pipe) read() *input {
 		size += transfer(syscall.SYS_READ, 0, p.line[size:])
 	}
 	in := new(input)
-	if err := json.Unmarshal(p.line[:size], in); err != nil {
+	if err := in.parse(p.line[:size]); err != nil {
 		Fail("this program is a node for 'raftsim --node', and cannot read its input: %v", err)
 	}
 	return in
@@ -183,10 +195,19 @@ func (p *pipe) write(b []byte) {
 	}
 }
 
-func (p *pipe) send(value interface{}) {
+// send writes one line: the value's keys, and the packets if there are any.
+func (p *pipe) send(value interface{}, packets ...*packet) {
 	p.text.Reset()
 	if err := json.NewEncoder(&p.text).Encode(value); err != nil {
 		Fail("%v", err)
 	}
-	p.write(p.text.Bytes())
+	if len(packets) == 0 {
+		p.write(p.text.Bytes())
+		return
+	}
+	p.sent = append(append(p.sent[:0], bytes.TrimSuffix(p.text.Bytes(), []byte("}\n"))...), `,"send":[`...)
+	for _, each := range packets {
+		p.sent = append(p.wire.appendPacket(p.sent, each), ',')
+	}
+	p.write(append(p.sent[:len(p.sent)-1], "]}\n"...))
 }

@@ -28,6 +28,14 @@ type Options struct {
 	TakesInitial bool     // the Raft can be started from Node.Initial
 	MinNodes     int      // the smallest cluster that it supports
 
+	// Limits for the runs of 'raftsim test'.
+	MaxCommands      int // about so many in a run (default: 200)
+	MaxCommandLength int // digits of one, from 84 (default: 336)
+
+	// ScratchFiles keeps files off the simulated disk, so that each life begins
+	// without any. It is for a Raft that has another store, and logs to files.
+	ScratchFiles bool
+
 	// NodeOfPort tells which node has a TCP or UDP port (default: port % 100).
 	NodeOfPort func(port int) int
 
@@ -98,22 +106,22 @@ type Members struct {
 // Message is the Raft's own message in Body, and what raftsim may know of it.
 // The protocol of programs says which fields belong to which Kind.
 type Message struct {
-	Kind  string `json:"kind"`            // empty: "other"
-	Label string `json:"label,omitempty"` // its name in the Raft
-	Text  string `json:"text,omitempty"`  // for the trace
+	Kind  string // empty: "other"
+	Label string // its name in the Raft
+	Text  string // for the trace
 
-	Term      uint64 `json:"term"`
-	LastTerm  uint64 `json:"last_term"`
-	LastIndex uint64 `json:"last_index"`
-	PrevTerm  uint64 `json:"prev_term"`
-	PrevIndex uint64 `json:"prev_index"`
-	Entries   int    `json:"entries"` // how many
-	Commit    uint64 `json:"commit"`
-	Granted   bool   `json:"granted"`
-	Match     uint64 `json:"match"`
-	Transfer  bool   `json:"transfer,omitempty"`
+	Term      uint64
+	LastTerm  uint64
+	LastIndex uint64
+	PrevTerm  uint64
+	PrevIndex uint64
+	Entries   int // how many
+	Commit    uint64
+	Granted   bool
+	Match     uint64
+	Transfer  bool
 
-	Body []byte `json:"body,omitempty"`
+	Body []byte
 }
 
 // Node is this node in this life, with the settings of the scenario.

@@ -23,11 +23,11 @@ func setClock(now, wall int64)
 //go:linkname setSeed
 func setSeed(seed uint64)
 
-// setHooks names what is called before a lock, a select or a Gosched, and at a
-// panic that is not recovered; and where the runtime reports an endless step.
+// setHooks names what is called before a lock, a select or a Gosched, at a
+// panic that is not recovered, and at an exit; and where the runtime reports an endless step.
 //
 //go:linkname setHooks
-func setHooks(turn func(atLock bool, held int), panics func(value interface{}), answers int)
+func setHooks(turn func(atLock bool, held int), panics func(value interface{}), exits func(code int), answers int)
 
 // replaceMain tells whether main has not begun yet, so that f runs instead.
 //

@@ -2,14 +2,21 @@ package raftsim
 
 import "reflect"
 
-// So many committed entries at the end of the log are compared in each step, and
-// more only if the first of them differs.
-const comparedEntries = 16
+const (
+	// A step must not cost as much as the log is long. So it compares so many entries
+	// at the end, and goes back as far as they differ. Only a wrong Raft changes an
+	// entry and keeps the later ones; for that, each step compares so many others.
+	comparedEntries = 32
+
+	// From so many uncommitted entries on, a command is not logged again.
+	longBacklog = 32
+)
 
 // shown is what raftsim knows of the Raft.
 type shown struct {
 	state State
 	log   []Entry // after state.Snapshot
+	turn  int     // in log: the end of the others that are compared next
 }
 
 func (e *Entry) equals(other *Entry) bool {
@@ -46,7 +53,7 @@ func (s *shown) update(now State, hides []string, a *answer) {
 		Fail("State needs the function Entry")
 	}
 
-	first, same := now.Snapshot.Index+1, s.unchanged(before.Commit)
+	first, same := now.Snapshot.Index+1, s.unchanged()
 	if same < len(s.log) || a.Snapshot != nil {
 		a.Truncate = first + uint64(same)
 	}
@@ -60,21 +67,43 @@ func (s *shown) update(now State, hides []string, a *answer) {
 }
 
 // unchanged counts the entries at the start of s.log that the Raft still has.
-func (s *shown) unchanged(commit uint64) int {
-	base := s.state.Snapshot.Index
+func (s *shown) unchanged() int {
 	same := len(s.log)
-	if length := int(s.state.Last - base); length < same {
+	if length := int(s.state.Last - s.state.Snapshot.Index); length < same {
 		same = length
 	}
-	checkFrom := same
-	if commit != 0 && int(commit)-int(base) < checkFrom {
-		checkFrom = int(commit) - int(base)
-	}
-	checkFrom -= comparedEntries
-	for i := same - 1; i >= 0 && (i >= checkFrom || same == i+1); i-- {
-		if entry := s.state.Entry(base + uint64(i) + 1); !entry.equals(&s.log[i]) {
-			same = i
+	compare := func(end int) {
+		for i := end - 1; i >= 0 && (i >= end-comparedEntries || same == i+1); i-- {
+			if entry := s.state.Entry(s.state.Snapshot.Index + uint64(i) + 1); !entry.equals(&s.log[i]) {
+				same = i
+			}
 		}
 	}
+	compare(same)
+	if s.turn -= comparedEntries; s.turn <= 0 || s.turn > same {
+		s.turn = same - comparedEntries
+	}
+	compare(s.turn)
 	return same
+}
+
+// isStuck tells whether a command waits in a leader's long backlog already. Clients
+// repeat a command that takes long. If each repetition were logged, a Raft that
+// commits more slowly than they come would never catch up, and its run never end.
+func (s *shown) isStuck(command string) bool {
+	done := s.state.Commit
+	if s.state.Applied > done {
+		done = s.state.Applied
+	}
+	backlog := int(s.state.Last) - int(done)
+	if !s.state.Leads || done == 0 || backlog < longBacklog || backlog > len(s.log) ||
+		s.log[len(s.log)-1].Term != s.state.Term { // it needs an entry of its term to commit
+		return false
+	}
+	for i := len(s.log) - 1; i >= len(s.log)-backlog; i-- {
+		if s.log[i].Command == command {
+			return true
+		}
+	}
+	return false
 }

@@ -8,6 +8,7 @@ import (
 	"path"
 	"runtime"
 	"runtime/debug"
+	"strings"
 	"syscall"
 	"time"
 	"unsafe"
@@ -44,10 +45,10 @@ func init() {
 	in, limit := &input{Node: 1, Nodes: 1, Life: 1, ElectionMin: 150000}, never
 	if len(os.Args) < 2 || os.Args[1] != "-raftsim-alone" {
 		in, limit = n.step.pipe.read(), boot+int64(startLimit)
-		tick := [2]syscall.Timeval{{Sec: tickSeconds}, {Sec: tickSeconds}}
-		const virtual = 1
-		syscall.RawSyscall6(syscall.SYS_SETITIMER, virtual, uintptr(unsafe.Pointer(&tick)), 0, 0, 0, 0)
 	}
+	tick := [2]syscall.Timeval{{Sec: tickSeconds}, {Sec: tickSeconds}}
+	const virtual = 1
+	syscall.RawSyscall6(syscall.SYS_SETITIMER, virtual, uintptr(unsafe.Pointer(&tick)), 0, 0, 0, 0)
 	n.take(in)
 
 	debug.SetGCPercent(-1)
@@ -60,7 +61,7 @@ func init() {
 	n.clock.set(boot)
 	n.turns.seed(n.Seed)
 	n.kernel.boot(n)
-	setHooks(turn, crash, int(n.step.pipe.out))
+	setHooks(turn, panicked, exited, int(n.step.pipe.out))
 	watching := make(chan struct{})
 	go func() { close(watching); n.watch(limit) }()
 	<-watching
@@ -84,11 +85,15 @@ func (n *Node) take(in *input) {
 // watch wakes only if the main goroutine is blocked too. Before Run, that means
 // that time has to pass.
 func (n *Node) watch(limit int64) {
+	complaint := "the program is blocked, and has not called raftsim.Run"
+	if limit == never {
+		complaint = "all its goroutines are blocked"
+	}
 	for {
 		if n.clock.settle(); !n.step.starting {
 			Fail("State is blocked. It must read the Raft's fields without taking a lock")
 		}
-		n.skip(limit, "the program is blocked, and has not called raftsim.Run")
+		n.skip(limit, complaint)
 	}
 }
 
@@ -109,6 +114,9 @@ func (n *Node) run(options Options, start func(*Node) Raft) {
 		s.pipe.read()
 		Fail("this program needs a newer raftsim")
 	}
+	if options.ScratchFiles {
+		n.kernel.files.forget()
+	}
 	go func() { n.raft = start(n); s.starting = false }()
 	for n.clock.settle(); s.starting; n.clock.settle() {
 		n.skip(boot+int64(startLimit), "the function that was given to raftsim.Run does not return. "+
@@ -116,9 +124,9 @@ func (n *Node) run(options Options, start func(*Node) Raft) {
 	}
 	n.checkRaft()
 	s.offset = n.clock.now - s.start.Now*1000
-	n.observe()
+	n.observe(false)
 	for {
-		s.pipe.send(&s.answer)
+		s.pipe.send(&s.answer, s.answer.send...)
 		s.answer = answer{}
 		n.clock.collect()
 		n.handle(s.pipe.read())
@@ -153,8 +161,7 @@ func (n *Node) handle(in *input) {
 	if in.Input != "timer" {
 		t.arrive(now)
 	}
-	n.clock.set(now)
-	n.clock.settle()
+	n.clock.advance(now)
 
 	var taken *bool
 	if in.Input != "timer" {
@@ -164,7 +171,7 @@ func (n *Node) handle(in *input) {
 	}
 	t.resume(&n.clock)
 	t.open = false
-	n.observe()
+	n.observe(in.Input == "timer")
 
 	if taken == nil {
 		return
@@ -185,7 +192,7 @@ func (n *Node) deliver(in *input) *bool {
 	var request func() bool
 	switch in.Input {
 	case "message":
-		n.receive(in.From, in.Message)
+		n.receive(in.from, in.packet)
 	case "synced":
 		n.disk.synced(in.Sync)
 	case "snapshot":
@@ -195,7 +202,7 @@ func (n *Node) deliver(in *input) *bool {
 	case "read":
 		go n.read(in)
 	case "command":
-		request = func() bool { return n.raft.Propose(in.Command) }
+		request = func() bool { return n.step.shown.isStuck(in.Command) || n.raft.Propose(in.Command) }
 	case "change":
 		request = func() bool { return n.raft.Change(in.Members) }
 	case "transfer":
@@ -235,10 +242,10 @@ func (n *Node) state() State {
 }
 
 // observe completes the answer.
-func (n *Node) observe() {
+func (n *Node) observe(isTimer bool) {
 	s := &n.step
-	state := n.state()
-	if n.turns.delayed != nil && isHalfChanged(&s.shown.state, &state) {
+	before, state := s.shown.state, n.state()
+	if n.turns.delayed != nil && isHalfChanged(&before, &state) {
 		n.clock.ring(n.turns.delayed)
 		n.clock.settle()
 		state = n.state()
@@ -248,12 +255,18 @@ func (n *Node) observe() {
 	s.observing = false
 
 	n.kernel.network.flush()
-	// A real sleep takes about a millisecond, however short it is meant to be.
-	if soonest := n.clock.now + int64(n.ElectionMin/256); n.clock.timer < soonest {
-		n.clock.timer = soonest
+	a := &s.answer
+	for _, p := range a.send {
+		// An adapter may know only the term of the request. A Raft that hears its
+		// leader may refuse without taking that term (dissertation, 4.2.3).
+		if p.IsReply && !p.Granted && p.Term > state.Term {
+			p.Term = state.Term
+		}
 	}
-	if next := n.clock.next(); next != never {
-		s.answer.Deadline = (next - s.offset + 999) / 1000
+	isIdle := isTimer && len(a.send)+len(a.Store)+len(a.Append)+len(a.Apply) == 0 &&
+		state.Term == before.Term && state.Commit == before.Commit && state.Applied == before.Applied
+	if next := n.clock.deadline(isIdle); next != never {
+		a.Deadline = (next - s.offset + 999) / 1000
 	}
 }
 
@@ -261,20 +274,39 @@ func (n *Node) observe() {
 func (s *step) end(key, text string) {
 	the.turns.open = false
 	s.pipe.send(map[string]string{key: text})
-	os.Exit(2)
+	exit(2)
 }
 
-// crash reports a panic with the innermost place in the program's own code.
-func crash(value interface{}) {
+func panicked(value interface{}) {
 	the.turns.open = false
 	fmt.Fprintf(os.Stderr, "panic: %v\n\n%s", value, debug.Stack())
-	text := fmt.Sprintf("panic: %.200v", value)
+	crash(fmt.Sprintf("panic: %.100s", fmt.Sprint(value)))
+}
+
+// exited is called by os.Exit, and so by log.Fatal.
+func exited(code int) {
+	if the.turns.open = false; !the.step.starting || the.Life > 1 { // or raftsim quotes its last words
+		crash(fmt.Sprint("exit: code ", code))
+	}
+}
+
+// isAssertion tells by its name whether a function only fails for its caller.
+func isAssertion(function string) bool {
+	name := strings.ToLower(function[strings.LastIndex(function, ".")+1:])
+	return strings.Contains(name, "assert") || strings.Contains(name, "panic") ||
+		strings.Contains(name, "fatal") || name == "must"
+}
+
+// crash adds the innermost place in the program's own code, by which raftsim tells
+// crashes apart.
+func crash(text string) {
 	calls := make([]uintptr, 64)
 	frames := runtime.CallersFrames(calls[:runtime.Callers(0, calls)])
 	for more := true; more; {
 		var frame runtime.Frame
-		if frame, more = frames.Next(); !isStandard(frame.Function) {
-			text += fmt.Sprintf(" in %s:%d in %s", path.Base(frame.File), frame.Line, path.Base(frame.Function))
+		if frame, more = frames.Next(); !isStandard(frame.Function) && !isAssertion(frame.Function) {
+			text += fmt.Sprintf(" in %s:%d in %s", path.Base(frame.File), frame.Line,
+				frame.Function[strings.LastIndex(frame.Function, "/")+1:])
 			break
 		}
 	}

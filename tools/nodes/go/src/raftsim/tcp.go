@@ -31,15 +31,15 @@ type name struct {
 // A segment carries the bytes of one direction from Offset on. The opening and
 // the end of a direction count as one byte each.
 type segment struct {
-	Number uint64 `json:"n"`
-	Port   int    `json:"port,omitempty"` // from the end that dialed
-	Life   int    `json:"life"`           // of the sender
-	Offset int    `json:"offset"`
-	Data   []byte `json:"data,omitempty"`
-	Ends   bool   `json:"ends,omitempty"`
-	Ack    int    `json:"ack"`
-	Again  bool   `json:"again,omitempty"`
-	Reset  bool   `json:"reset,omitempty"`
+	Number uint64
+	Port   int // from the end that dialed
+	Life   int // of the sender
+	Offset int
+	Data   []byte
+	Ends   bool
+	Ack    int
+	Again  bool
+	Reset  bool
 }
 
 type connection struct {

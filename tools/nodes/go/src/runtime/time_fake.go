@@ -21,6 +21,7 @@ var sim struct {
 
 	turn    func(atLock bool, held int)
 	panics  func(value any)
+	exits   func(code int)
 	main    func()
 	inMain  bool
 	answers uintptr // the descriptor
@@ -65,6 +66,12 @@ func SimHeld(change int) { sim.held += change }
 func simPanic(value any) {
 	if sim.panics != nil {
 		sim.panics(value)
+	}
+}
+
+func simExit(code int) {
+	if sim.exits != nil {
+		sim.exits(code)
 	}
 }
 
@@ -118,11 +125,12 @@ func simSetSeed(seed uint64) {
 	mp := getg().m
 	mp.p.ptr().schedtick = 0
 	simSeed(mp, seed)
+	startingStackSize = 16 << 10 // growing the stack of each new goroutine is slow
 }
 
 //go:linkname simSetHooks raftsim.setHooks
-func simSetHooks(turn func(bool, int), panics func(any), answers int) {
-	sim.turn, sim.panics, sim.answers = turn, panics, uintptr(answers)
+func simSetHooks(turn func(bool, int), panics func(any), exits func(int), answers int) {
+	sim.turn, sim.panics, sim.exits, sim.answers = turn, panics, exits, uintptr(answers)
 }
 
 //go:linkname simReplaceMain raftsim.replaceMain

@@ -3,6 +3,7 @@ package lab
 import (
 	"fmt"
 	"reflect"
+	"strings"
 	"time"
 
 	"raftsim"
@@ -38,12 +39,17 @@ type method struct {
 func shapeOf(name string, args reflect.Value) string {
 	if args = inside(args); args.Kind() == reflect.Struct {
 		for i := 0; i < args.NumField(); i++ {
-			if field := args.Field(i); field.Kind() == reflect.Bool {
-				name += fmt.Sprint(" ", field.Bool())
+			field := args.Field(i)
+			if value, is := scalar(field); is && (field.Kind() == reflect.Bool || namesKind(args.Type().Field(i).Name)) {
+				name += fmt.Sprint(" ", value)
 			}
 		}
 	}
 	return name
+}
+
+func namesKind(field string) bool {
+	return strings.HasSuffix(field, "Type") || strings.HasSuffix(field, "Kind")
 }
 
 // request describes a call for raftsim. What is not certain has the kind "other",

@@ -2,7 +2,7 @@
 // of raftsim. It stands for the lab's network, tester and service.
 //
 // The lab does not fix the names of a solution's fields and RPCs. So the build
-// command first runs a survey, which finds them by what they do, and links its
+// command first runs a survey, which finds them by what they do, and puts its
 // result into the program.
 package lab
 
@@ -14,17 +14,18 @@ import (
 	"math/rand"
 	"os"
 	"reflect"
+	"strings"
 	"time"
 
 	"raftsim"
 )
 
-// surveyed is the layout, as JSON in base 64. The linker sets it.
+// surveyed is the layout, as JSON in base 64, filled up with "_". The build sets it.
 var surveyed string
 
 // Main is given the solution's function Make.
 func Main(create interface{}) {
-	if surveyed == "" {
+	if surveyed = strings.TrimRight(surveyed, "_"); surveyed == "" {
 		runSurvey(create, os.Args[2:])
 		return
 	}
@@ -38,9 +39,8 @@ func Main(create interface{}) {
 
 func (l *layout) options() raftsim.Options {
 	// The lab never asks for a cluster of one, in which no reply starts anything.
-	o := raftsim.Options{Name: "lab", ElectionTimeout: l.Timeout, Storage: "immediate", MinNodes: 3}
-	// Each command costs as much as the log is long, because all of it is saved.
-	o.More = map[string]interface{}{"max_commands": 200, "max_value_bytes": 64}
+	// Its servers restart within one process, so files are at most logs.
+	o := raftsim.Options{Name: "lab", ElectionTimeout: l.Timeout, Storage: "immediate", MinNodes: 3, ScratchFiles: true}
 	if l.Snapshot != nil {
 		o.Features = []string{"snapshots"}
 	}
@@ -55,7 +55,7 @@ func (l *layout) options() raftsim.Options {
 		o.Hides = append(o.Hides, "vote")
 	}
 	if l.Log == nil {
-		o.More["shows"] = []string{"role"}
+		o.More = map[string]interface{}{"shows": []string{"role"}}
 	}
 	return o
 }
@@ -69,7 +69,8 @@ type node struct {
 	chance  *rand.Rand
 
 	current uint64 // the term
-	led     uint64 // the last term in which it was seen to lead
+	led     uint64 // the last term in which it has sent entries or heartbeats
+	settled uint64 // the last term whose leader it has heard, or GetState has shown it to be
 	leads   bool
 	asked   time.Time // when a GetState began that has not returned
 	steps   int       // since then
@@ -99,8 +100,8 @@ func (n *node) begin(sim *raftsim.Node) raftsim.Raft {
 		n.terms[saved.index] = saved.term
 		n.service.restore(saved)
 	}
-	n.start(sim.ID, sim.Nodes, n.call)
 	go n.service.run()
+	n.start(sim.ID, sim.Nodes, n.call)
 	if term, _ := n.GetState(); n.term(term) != n.notes.VoteTerm || !n.hasVote() {
 		n.notes.VoteTerm, n.notes.Vote = 0, 0
 	}
@@ -184,13 +185,18 @@ func (n *node) store() {
 	n.sim.Store(changes...)
 }
 
+// withoutOwnVote marks a request for votes whose sender does not hold its own: its
+// campaign is over, or it counts that vote without storing it. The request then
+// promises nothing, but its reply does.
+const withoutOwnVote = "without its own vote"
+
 // call is labrpc's: a call without a reply fails, sometimes soon and sometimes
 // only after the next election.
 func (n *node) call(to int, method string, args, reply interface{}) bool {
 	m := n.request(method, args)
 	switch {
 	case m.Kind == "vote_request" && n.Vote != nil && n.Vote.number(n.raft) != uint64(n.sim.ID):
-		m.Kind = "other" // its campaign is over
+		m.Kind, m.Text = "other", withoutOwnVote
 	case m.Kind == "vote_request":
 		n.vote(m.Term, n.sim.ID)
 	case m.Kind == "append_request":
@@ -215,19 +221,26 @@ func (n *node) serve(from int, m *raftsim.Message) *raftsim.Message {
 	if given, found := markIn(m.Body); found {
 		n.terms[given.index] = given.term
 	}
+	before := n.current
+	if (m.Kind == "append_request" || m.Kind == "install_request") && m.Term > n.settled {
+		n.settled = m.Term
+	}
 	reply := n.handle(m.Label, m.Body)
 	r := &raftsim.Message{Label: m.Label + " reply", Body: encode(reply.Interface()), Term: m.Term}
 	known := n.Methods[m.Label]
-	switch m.Kind {
-	case "vote_request":
-		if r.Kind, r.Granted = "vote_response", known.Granted.yes(reply); r.Granted {
-			n.vote(m.Term, from)
+	switch {
+	case m.Kind == "vote_request" || m.Text == withoutOwnVote:
+		if before > r.Term { // a grant to a stale request uses up the vote of its own term
+			r.Term = before
 		}
-	case "append_request":
+		if r.Kind, r.Granted = "vote_response", known.Granted.yes(reply); r.Granted {
+			n.vote(r.Term, from)
+		}
+	case m.Kind == "append_request":
 		if r.Kind, r.Granted = "append_response", known.Granted.yes(reply); r.Granted {
 			r.Match = n.promised(m, known.Match, reply)
 		}
-	case "install_request":
+	case m.Kind == "install_request":
 		r.Kind = "install_response"
 	}
 	// The term in the reply itself may be the one from before the call.
@@ -283,14 +296,22 @@ func (n *node) state() raftsim.State {
 	if !n.asked.IsZero() {
 		n.reach(log.entry(log.last).Term)
 	}
-	if n.leads && n.notes.VoteTerm < n.current {
+	// Some say that they lead only when their first entry is committed.
+	if n.leads {
+		n.settled = n.current
+	}
+	leads := n.leads || n.led == n.current && n.settled < n.current && log.entry(log.last).Term == n.current
+	if leads && n.notes.VoteTerm < n.current {
 		n.vote(n.current, n.sim.ID)
 	}
+	upcoming := n.service.upcoming
 	n.service.report(&log)
 	term, known := n.terms[log.snapshot]
 	if !known && log.snapshot == n.notes.Snapshot.Index {
 		term = n.notes.Snapshot.Term
-	} else if !known { // it has dropped other entries than it was told to
+	} else if !known && log.snapshot == upcoming.index { // it has dropped more than it was told to
+		term = upcoming.term
+	} else if !known {
 		term = log.dummyTerm()
 	}
 	n.notes.Snapshot = raftsim.Position{Index: log.snapshot, Term: term}
@@ -305,7 +326,7 @@ func (n *node) state() raftsim.State {
 	if n.commit < n.service.applied.index {
 		n.commit = n.service.applied.index
 	}
-	state := raftsim.State{Leads: n.leads, Term: n.current, Commit: n.commit,
+	state := raftsim.State{Leads: leads, Term: n.current, Commit: n.commit,
 		Snapshot: n.notes.Snapshot, Last: log.last, Entry: log.entry}
 	if n.notes.VoteTerm == n.current {
 		state.Vote = n.notes.Vote

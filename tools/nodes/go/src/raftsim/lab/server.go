@@ -7,6 +7,8 @@ import (
 	"reflect"
 	"strings"
 	"unsafe"
+
+	"raftsim"
 )
 
 // ClientEnd takes the place of labrpc's.
@@ -42,12 +44,14 @@ type server struct {
 	create  reflect.Value // Make
 	disk    reflect.Value // *Persister
 	applyCh reflect.Value
+	made    chan bool // closed when Make has returned, which may send on applyCh
 }
 
 func newServer(create interface{}) *server {
 	t := reflect.TypeOf(create)
 	return &server{
 		create:  reflect.ValueOf(create),
+		made:    make(chan bool),
 		disk:    reflect.New(t.In(2).Elem()),
 		applyCh: reflect.MakeChan(reflect.ChanOf(reflect.BothDir, t.In(3).Elem()), 0),
 	}
@@ -65,6 +69,13 @@ func (s *server) start(id, servers int, call func(to int, method string, args, r
 	made := s.create.Call([]reflect.Value{reflect.ValueOf(peers), reflect.ValueOf(id - 1), s.disk, s.applyCh})
 	s.api = made[0].Interface().(api)
 	s.raft = reflect.ValueOf(s.api)
+	close(s.made)
+}
+
+// whenMade is the Raft, for a goroutine that has begun before it.
+func (s *server) whenMade() api {
+	<-s.made
+	return s.api
 }
 
 // saved returns the persister's slices of bytes. Its methods differ between the
@@ -80,7 +91,7 @@ func (s *server) saved() (fields []*[]byte) {
 
 // handle gives a request to the Raft's method, and returns its reply.
 func (s *server) handle(method string, request []byte) reflect.Value {
-	handler := s.raft.MethodByName(method)
+	handler := reflect.ValueOf(s.whenMade()).MethodByName(method)
 	if !handler.IsValid() || handler.Type().NumIn() != 2 {
 		panic("a call names " + method + ", which is not an RPC handler of the Raft")
 	}
@@ -93,15 +104,15 @@ func (s *server) handle(method string, request []byte) reflect.Value {
 // Requests and replies travel as gobs, as in labrpc: unexported fields are lost,
 // and a zero does not overwrite what a reply held before.
 func encode(value interface{}) []byte {
-	var gobs bytes.Buffer
-	if err := gob.NewEncoder(&gobs).Encode(value); err != nil {
+	gobs, err := raftsim.Encode(value)
+	if err != nil {
 		panic(err)
 	}
-	return gobs.Bytes()
+	return gobs
 }
 
 func decode(gobs []byte, value interface{}) {
-	if err := gob.NewDecoder(bytes.NewReader(gobs)).Decode(value); err != nil {
+	if err := raftsim.Decode(gobs, value); err != nil {
 		panic(err)
 	}
 }

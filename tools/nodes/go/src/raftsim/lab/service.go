@@ -20,6 +20,7 @@ type service struct {
 	restored int
 	pending  []event // of this step
 	applied  mark    // what raftsim knows
+	upcoming mark    // the entry after that, if it was seen to hold a command
 }
 
 type event struct {
@@ -71,7 +72,7 @@ func (s *service) take(d delivery) {
 func (s *service) install(d delivery) {
 	if s.Asks {
 		s.stuck = "; the service is in CondInstallSnapshot(), and does not read applyCh meanwhile"
-		agrees := s.api.(installer).CondInstallSnapshot(d.term, d.index, d.snapshot)
+		agrees := s.whenMade().(installer).CondInstallSnapshot(d.term, d.index, d.snapshot)
 		if s.stuck = ""; !agrees {
 			return
 		}
@@ -102,7 +103,7 @@ func (s *service) snapshot() {
 		s.terms[s.applied.index] = s.applied.term
 	}
 	s.stuck = "; the service is in Snapshot(), and does not read applyCh meanwhile"
-	s.api.(snapshotter).Snapshot(s.number, s.applied.bytes())
+	s.whenMade().(snapshotter).Snapshot(s.number, s.applied.bytes())
 	s.stuck = ""
 }
 
@@ -114,7 +115,7 @@ func (s *service) isHidden(log *log, index uint64) bool {
 	}
 	_, given := s.terms[log.snapshot]
 	saved, _ := s.savedMark()
-	return !given && index > saved.index && index <= log.snapshot
+	return !given && index != s.upcoming.index && index > saved.index && index <= log.snapshot
 }
 
 // report tells raftsim what was delivered in this step.
@@ -133,4 +134,7 @@ func (s *service) report(log *log) {
 		s.sim.Applied(index, e.command)
 	}
 	s.pending = s.pending[:0]
+	if next := s.applied.index + 1; log.entry(next).Command != "" {
+		s.upcoming = mark{index: next, term: log.entry(next).Term}
+	}
 }

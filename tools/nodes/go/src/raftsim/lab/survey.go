@@ -127,10 +127,10 @@ func (s *survey) begin(create interface{}) {
 		m := m
 		time.Sleep(1234567 * time.Nanosecond) // many seed their timeouts by the clock
 		m.heard = time.Now()
+		go s.serve(m)
 		m.start(m.id, surveySize, func(to int, name string, args, reply interface{}) bool {
 			return s.call(m, s.members[to-1], name, args, reply)
 		})
-		go s.serve(m)
 		if m.id == 1 {
 			walk(m.raft, func(at place, _ reflect.Value) { s.lengths[at.Name] = at.length(m.raft) })
 			if first, _ = m.GetState(); first < 0 {

@@ -23,7 +23,7 @@ func (s *survey) call(from, to *member, name string, args, reply interface{}) bo
 	sent := reflect.New(reflect.TypeOf(args)) // the sender may use args again
 	decode(x.body, sent.Interface())
 	shape := shapeOf(name, sent)
-	if s.leader == nil && s.refresh(from) && s.all(func(m *member) bool { return !m.leads })() {
+	if s.leader == nil && !hasSlice(sent) && s.refresh(from) && s.all(func(m *member) bool { return !m.leads })() {
 		s.campaigns[shape] = true
 	}
 	if from.asked.IsZero() && (s.leader == nil || s.campaigns[shape]) {
@@ -43,6 +43,12 @@ func (s *survey) call(from, to *member, name string, args, reply interface{}) bo
 	time.Sleep(time.Millisecond)
 	decode(answer, reply)
 	return true
+}
+
+// hasSlice is true of a request that can carry entries, so it is not for votes.
+func hasSlice(args reflect.Value) (has bool) {
+	walk(args, func(_ place, v reflect.Value) { has = has || v.Kind() == reflect.Slice })
+	return has
 }
 
 func (s *survey) studyRequest(x *exchange, shape string, args reflect.Value) {

@@ -1,0 +1,188 @@
+package raftsim
+
+import (
+	"bytes"
+	"encoding/base64"
+	"encoding/binary"
+	"encoding/json"
+	"strconv"
+)
+
+// Nearly all lines carry packets, and encoding/json would take a third of a step
+// for them. raftsim passes a message on as it was sent. So a message has the keys
+// that raftsim reads, and under the last one the whole packet for its receiver.
+const packetKey = `,"packet":"`
+
+// A packet is a message on raftsim's network.
+type packet struct {
+	To int
+	Message
+
+	Call     uint64 // its number, also in the reply
+	CalledAt int    // in microseconds of the caller's clock
+	IsReply  bool
+	Invokes  bool // the method in Label
+	Segments []segment
+	Datagram *datagram
+}
+
+// wire writes or reads the fields that it is shown, so one list serves both.
+type wire struct {
+	b     []byte
+	reads bool
+}
+
+func (w *wire) counts(fields ...*uint64) {
+	for _, field := range fields {
+		if w.reads {
+			value, size := binary.Uvarint(w.b)
+			*field, w.b = value, w.b[size:]
+		} else {
+			w.b = binary.AppendUvarint(w.b, *field)
+		}
+	}
+}
+
+func (w *wire) numbers(fields ...*int) {
+	for _, field := range fields {
+		value := uint64(*field)
+		w.counts(&value)
+		*field = int(value)
+	}
+}
+
+func (w *wire) flags(fields ...*bool) {
+	var bits uint64
+	for i, field := range fields {
+		if *field {
+			bits |= 1 << i
+		}
+	}
+	w.counts(&bits)
+	for i, field := range fields {
+		*field = bits>>i&1 != 0
+	}
+}
+
+func (w *wire) bytes(field *[]byte) {
+	size := len(*field)
+	if w.numbers(&size); !w.reads {
+		w.b = append(w.b, *field...)
+	} else if size > 0 {
+		*field, w.b = w.b[:size:size], w.b[size:]
+	}
+}
+
+func (w *wire) texts(fields ...*string) {
+	for _, field := range fields {
+		value := []byte(*field)
+		if w.bytes(&value); w.reads {
+			*field = string(value)
+		}
+	}
+}
+
+func (w *wire) packet(p *packet) {
+	segments, hasDatagram := len(p.Segments), p.Datagram != nil
+	w.texts(&p.Kind, &p.Label, &p.Text)
+	w.counts(&p.Term, &p.LastTerm, &p.LastIndex, &p.PrevTerm, &p.PrevIndex, &p.Commit, &p.Match, &p.Call)
+	w.numbers(&p.Entries, &p.CalledAt, &segments)
+	w.flags(&p.Granted, &p.Transfer, &p.IsReply, &p.Invokes, &hasDatagram)
+	w.bytes(&p.Body)
+	if w.reads && segments > 0 {
+		p.Segments = make([]segment, segments)
+	}
+	for i := range p.Segments {
+		s := &p.Segments[i]
+		w.counts(&s.Number)
+		w.numbers(&s.Port, &s.Life, &s.Offset, &s.Ack)
+		w.flags(&s.Ends, &s.Again, &s.Reset)
+		w.bytes(&s.Data)
+	}
+	if w.reads && hasDatagram {
+		p.Datagram = new(datagram)
+	}
+	if d := p.Datagram; d != nil {
+		w.numbers(&d.From, &d.To)
+		w.bytes(&d.Data)
+	}
+}
+
+func appendNumber(line []byte, key string, value uint64) []byte {
+	return strconv.AppendUint(append(line, key...), value, 10)
+}
+
+func appendText(line []byte, key, text string) []byte {
+	for _, c := range []byte(text) {
+		if c < ' ' || c > '~' || c == '"' || c == '\\' {
+			quoted, _ := json.Marshal(text)
+			return append(append(line, key...), quoted...)
+		}
+	}
+	if text == "" {
+		return line
+	}
+	return append(append(append(append(line, key...), '"'), text...), '"')
+}
+
+// appendPacket adds a message of the protocol of programs.
+func (w *wire) appendPacket(line []byte, p *packet) []byte {
+	line = appendNumber(line, `{"to":`, uint64(p.To))
+	line = appendText(line, `,"kind":`, p.Kind)
+	line = appendText(line, `,"label":`, p.Label)
+	line = appendText(line, `,"text":`, p.Text)
+	line = appendNumber(line, `,"term":`, p.Term)
+	switch p.Kind {
+	case "append_request":
+		line = appendNumber(line, `,"prev_term":`, p.PrevTerm)
+		line = appendNumber(line, `,"prev_index":`, p.PrevIndex)
+		line = appendNumber(line, `,"entries":`, uint64(p.Entries))
+		line = appendNumber(line, `,"commit":`, p.Commit)
+	case "vote_request", "pre_vote_request", "install_request":
+		line = appendNumber(line, `,"last_term":`, p.LastTerm)
+		line = appendNumber(line, `,"last_index":`, p.LastIndex)
+		line = strconv.AppendBool(append(line, `,"transfer":`...), p.Transfer)
+	case "append_response", "install_response", "vote_response", "pre_vote_response":
+		line = strconv.AppendBool(append(line, `,"granted":`...), p.Granted)
+		line = appendNumber(line, `,"match":`, p.Match)
+	}
+	w.b = w.b[:0]
+	w.packet(p)
+	line = append(line, packetKey...)
+	start := len(line)
+	line = append(line, make([]byte, base64.RawStdEncoding.EncodedLen(len(w.b)))...)
+	base64.RawStdEncoding.Encode(line[start:], w.b)
+	return append(line, `"}`...)
+}
+
+// numberIn returns the number after the first such key.
+func numberIn(line []byte, key string) (value int64) {
+	_, rest, _ := bytes.Cut(line, []byte(key))
+	for i := 0; i < len(rest) && rest[i] >= '0' && rest[i] <= '9'; i++ {
+		value = value*10 + int64(rest[i]-'0')
+	}
+	return value
+}
+
+// parse reads the frequent inputs without encoding/json.
+func (in *input) parse(line []byte) error {
+	switch {
+	case bytes.HasPrefix(line, []byte(`{"input":"timer"`)):
+		in.Input = "timer"
+	case bytes.HasPrefix(line, []byte(`{"input":"synced"`)):
+		in.Input, in.Sync = "synced", uint64(numberIn(line, `"sync":`))
+	case bytes.HasPrefix(line, []byte(`{"input":"message"`)):
+		_, text, _ := bytes.Cut(line, []byte(packetKey))
+		text, _, _ = bytes.Cut(text, []byte(`"`))
+		w := wire{make([]byte, base64.RawStdEncoding.DecodedLen(len(text))), true}
+		if _, err := base64.RawStdEncoding.Decode(w.b, text); err != nil {
+			return err
+		}
+		in.Input, in.from, in.packet = "message", int(numberIn(line, `"from":`)), new(packet)
+		w.packet(in.packet)
+	default:
+		return json.Unmarshal(line, in)
+	}
+	in.Now = numberIn(line, `"now_us":`)
+	return nil
+}
