@@ -131,6 +131,13 @@ void why__add_missed(const struct sim_watch *watch,
                                   .time = question->time};
     size_t left_out = story->n_left_out;
     why__take_account(&account, question, 1);
+    if (max_lines > 0 && account.n + story->n_lines > max_lines) {
+        /* Faults that had ended would take the place of the stall itself. */
+        size_t all = account.n;
+        account.brief = true;
+        why__take_account(&account, question, 1);
+        left_out += all > account.n ? all - account.n : 0;
+    }
     for (size_t i = 0; i < story->n_lines; i++) {
         if (question->topic == SIM_TOPIC_FEW_ELECTIONS &&
             !story->lines[i].breach &&

@@ -23,6 +23,19 @@ const char *const why__cause_words[SIM_CAUSE_KIND_COUNT] = {
     [SIM_CAUSE_REFUSED_START] =
         "; node {node} refused to start from its corrupted disk",
 
+    [SIM_CAUSE_EXCHANGE] =
+        "; an exchange repeats without effect from {from} to {until}: node "
+        "{node} gets {0} {message} messages from node {other}",
+    [SIM_CAUSE_EXCHANGE_EMPTY] = ", all without entries",
+    [SIM_CAUSE_EXCHANGE_ENTRIES] = ", the last with entries from {0} on",
+    [SIM_CAUSE_EXCHANGE_ACCEPTED] = ", and accepts {0}",
+    [SIM_CAUSE_EXCHANGE_DECLINED] = ", and declines {0}",
+    [SIM_CAUSE_EXCHANGE_INCOMPLETE] =
+        ", and answers {0} without installing a snapshot",
+    [SIM_CAUSE_EXCHANGE_UNANSWERED] = ", and answers none",
+    [SIM_CAUSE_EXCHANGE_STATE] =
+        "; the log of node {node} {log} (commit index {2})",
+
     [SIM_CAUSE_NO_MAJORITY] = "; no majority of the voters was working and "
                               "connected from {from} to {until}",
     [SIM_CAUSE_NO_FULL_VOTER] = "; no server that can lead was connected to a "

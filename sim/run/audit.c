@@ -79,6 +79,7 @@ static void go_on(struct sim_audit *audit)
         trial = &audit__trials[++audit->trial];
     }
     audit->goes_on = trial->state != NULL;
+    audit->due_us = cluster->now_us;
     audit->began_us = cluster->now_us;
     audit->attempt_us = cluster->now_us;
     audit->attempts = 0;
@@ -104,7 +105,9 @@ static void fail(struct sim_audit *audit, const struct trial *trial)
     audit->missed =
         (struct sim_question){.topic = trial->topic,
                               .time = {audit->began_us, cluster->now_us},
-                              .count = 1};
+                              .count = 1,
+                              .stalls = true,
+                              .waited_us = audit->began_us - audit->due_us};
     sim_checker_unserved(cluster->checker, trial->check, words);
 }
 

@@ -32,9 +32,10 @@ struct sim_audit {
 
     /* The present trial, */
     size_t trial;
-    uint32_t node; /* that it is about */
-    uint64_t began_us, deadline_us;
-    struct sim_turn turn; /* looked at when the deadline was set */
+    uint32_t node;                  /* that it is about */
+    uint64_t due_us;                /* when it first began, */
+    uint64_t began_us, deadline_us; /* and its present time */
+    struct sim_turn turn;           /* looked at when the deadline was set */
     uint32_t attempts;
     uint64_t elections; /* when the audit began, */
     uint64_t seen;      /* and when the deadline was set */

@@ -100,7 +100,8 @@ void sim_last_requests_deadline(struct sim_last_requests *last, uint64_t number)
     last->missed = (struct sim_question){
         .topic = reads ? SIM_TOPIC_FEW_READS : SIM_TOPIC_FEW_COMMITS,
         .time = {last->asked_us, cluster->now_us},
-        .count = 1};
+        .count = 1,
+        .stalls = true};
     sim_checker_set_time(cluster->checker, cluster->step, cluster->now_us);
     sim_checker_unserved(cluster->checker, SIM_CHECK_CLIENTS_NOT_SERVED, text);
 }

@@ -85,7 +85,7 @@ question_of_progress(const struct sim_simulation *simulation)
         &simulation->progress.missed, &simulation->served.missed,
         &simulation->audit.last_requests.missed, &simulation->audit.missed};
     for (size_t i = 0; i < sizeof all / sizeof all[0]; i++) {
-        if (all[i]->time.until_us > 0 && simulation->result.violated &&
+        if (all[i]->stalls && simulation->result.violated &&
             simulation->result.violation.property == SIM_PROGRESS) {
             return all[i];
         }
@@ -108,6 +108,11 @@ void sim_simulation_diagnose(const struct sim_simulation *simulation,
     if (simulation->cluster->recorder != NULL) {
         sim_stall_diagnose(&simulation->watch, question, diagnosis);
     }
+}
+
+uint64_t sim_simulation_step_of_breach(const struct sim_simulation *simulation)
+{
+    return simulation->step_of_breach;
 }
 
 bool sim_simulation_tell_obstacle(const struct sim_simulation *simulation,

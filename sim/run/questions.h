@@ -11,4 +11,7 @@ void sim_simulation_diagnose(const struct sim_simulation *simulation,
                              uint32_t number, struct sim_question *question,
                              struct sim_diagnosis *diagnosis);
 
+/* The step that broke the result's `rule`; 0: none did. */
+uint64_t sim_simulation_step_of_breach(const struct sim_simulation *simulation);
+
 #endif

@@ -61,13 +61,13 @@ static bool take_state(struct sim_served *served)
 }
 
 static void fail(struct sim_served *served, enum sim_check check,
-                 enum sim_topic topic, const char *text)
+                 enum sim_topic topic, uint64_t from_us, const char *text)
 {
     struct sim_cluster *cluster = served->cluster;
-    served->missed =
-        (struct sim_question){.topic = topic,
-                              .time = {served->since_us, cluster->now_us},
-                              .count = 1};
+    served->missed = (struct sim_question){.topic = topic,
+                                           .time = {from_us, cluster->now_us},
+                                           .count = 1,
+                                           .stalls = true};
     sim_checker_set_time(cluster->checker, cluster->step, cluster->now_us);
     sim_checker_unserved(cluster->checker, check, text);
 }
@@ -94,7 +94,7 @@ static void look_at_elections(struct sim_served *served)
                  elections, sim_seconds(from_us).text,
                  sim_seconds(served->since_us).text);
         fail(served, SIM_CHECK_LEADERS_DO_NOT_STAY, SIM_TOPIC_MANY_ELECTIONS,
-             text);
+             served->since_us, text);
     }
 }
 
@@ -122,7 +122,10 @@ static void look_at_clients(struct sim_served *served)
         bool reads = unserved.request == SIM_REQUEST_READ ||
                      unserved.request == SIM_REQUEST_READ_LEASE;
         fail(served, SIM_CHECK_CLIENTS_NOT_SERVED,
-             reads ? SIM_TOPIC_FEW_READS : SIM_TOPIC_FEW_COMMITS, text);
+             reads ? SIM_TOPIC_FEW_READS : SIM_TOPIC_FEW_COMMITS,
+             unserved.since_us > served->since_us ? unserved.since_us
+                                                  : served->since_us,
+             text);
     }
 }
 

@@ -13,6 +13,8 @@ struct stall {
     const struct sim_recorder *rec; /* NULL: only waits are judged */
     struct sim_diagnosis *diagnosis;
     uint64_t until_us; /* the end of the time that the question is about */
+    bool stalls;       /* as in the question */
+    struct sim_set exchangers; /* of the exchange that was named, if any */
 };
 
 /* --- stall.c -------------------------------------------------------------- */
@@ -130,6 +132,11 @@ bool stall__snapshots(struct stall *stall, uint32_t node, uint64_t until_us);
 
 void stall__no_message(struct stall *stall,
                        const struct sim_question *question);
+
+/* --- exchange.c ----------------------------------------------------------- */
+
+/* The request that one node sent to another again and again, without effect. */
+bool stall__exchange(struct stall *stall, const struct sim_question *question);
 
 /* --- elections.c, leadership.c -------------------------------------------- */
 

@@ -46,7 +46,7 @@ void stall__straggler(struct stall *stall, uint32_t node,
     }
     const struct rec_record *r =
         rec__last_before(stall->rec, node, time.until_us);
-    if (r != NULL) {
+    if (r != NULL && !sim_set_has(&stall->exchangers, node)) {
         stall__add(stall, SIM_CAUSE_LOG_END,
                    (struct sim_cause){
                        .node = node,

@@ -151,7 +151,9 @@ bool stall__no_majority(struct stall *stall, struct sim_interval time)
 {
     struct sim_extent lack = sim_timeline_extent(
         stall->timeline, time, SIM_NONE, SIM_STATE_NO_MAJORITY);
-    if (lack.us == 0 || lack.us < sim_length_us(time) / 3) {
+    /* An exchange shows why nodes that all work do not follow each other. */
+    if (lack.us == 0 || lack.us < sim_length_us(time) / 3 ||
+        !sim_set_is_empty(&stall->exchangers)) {
         return false;
     }
     size_t number = sim_timeline_find(stall->timeline, lack.longest.from_us);

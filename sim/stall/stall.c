@@ -38,6 +38,9 @@ bool stall__add_faults(struct stall *stall, enum sim_cause_kind kind,
     if (!sim_epoch_has_faults(epoch, &nodes)) {
         return false;
     }
+    if (stall->stalls && kind == SIM_CAUSE_FAULTS) {
+        kind = SIM_CAUSE_FAULTS_MEANWHILE; /* they are no reason */
+    }
     for (size_t i = 0; i < stall->diagnosis->count; i++) {
         const struct sim_cause *told = &stall->diagnosis->causes[i];
         if (told->kind == kind &&
@@ -202,11 +205,15 @@ void sim_stall_diagnose(const struct sim_watch *watch,
     struct sim_interval time = question->time;
     uint32_t node = question->node;
     stall.until_us = time.until_us;
+    stall.stalls = question->stalls;
     if ((stall__at_end(&stall, time)->of[node].states & SIM_STATE_REFUSING) !=
         0) {
         stall__add(&stall, SIM_CAUSE_REFUSED_START,
                    (struct sim_cause){.node = node});
         return;
+    }
+    if (question->stalls) {
+        stall__exchange(&stall, question);
     }
     switch (question->topic) {
     case SIM_TOPIC_NONE:

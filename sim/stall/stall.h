@@ -47,6 +47,8 @@ struct sim_question {
     const struct sim_trigger *trigger;
     const struct sim_wait *wait;
     struct sim_wait_counts waits;
+    bool stalls; /* Progress was violated: no fault is an excuse in that time */
+    uint64_t waited_us; /* for the same thing, before `time` was granted anew */
 };
 
 /* The causes, in a run with a recorder; there may be none. They point into the

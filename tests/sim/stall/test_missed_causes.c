@@ -337,3 +337,31 @@ Test(missed_causes, a_node_that_led_has_campaigned)
     };
     EXPECT_TALES(tales);
 }
+
+Test(missed_causes, a_stall_is_named_by_the_exchange_that_repeats)
+{
+    static const struct tale tales[] = {
+        {.body = "'duration': '1s', 'expect': {'progress_within': '3s'}, "
+                 "'network': {'messages': [{'kind': 'pre_vote_response', "
+                 "'lost': true}]}",
+         .causes = {SIM_CAUSE_EXCHANGE, SIM_CAUSE_EXCHANGE_ACCEPTED,
+                    SIM_CAUSE_EXCHANGE_STATE, SIM_CAUSE_LOSSY_RULE},
+         .words =
+             "an exchange repeats without effect from # s to # s: node # "
+             "gets # pre_vote_request messages from node #, and accepts #; "
+             "the log of node # is empty (commit index 0)"},
+        /* Many faults, all over; a clock that stays wrong; and one follower
+         * that the leader does not hear any more. */
+        {.body = "'duration': '2s', 'expect': {'progress_within': '3s'}, "
+                 "'raft': {'by_node': [{'nodes': [2, 3], 'election_timeout': "
+                 "'1h'}]}, 'clocks': [{'nodes': 2, 'rate': '9%'}], 'network': "
+                 "{'messages': [{'from': 3, 'number': [9, 1000000], 'lost': "
+                 "true}]}, 'nemeses': [{'every': '50ms', 'crash': 3, 'for': "
+                 "'30ms', 'from': '500ms'}]",
+         .causes = {SIM_CAUSE_EXCHANGE, SIM_CAUSE_EXCHANGE_STATE},
+         .words = "node 3 gets # append_request messages from node 1, all "
+                  "without entries, and declines #",
+         .lines = {"at this time, the clock of 2", "is follower of term 1"}},
+    };
+    EXPECT_TALES(tales);
+}

@@ -1,0 +1,264 @@
+/* What the nodes of a stalled cluster do all the time: the request that one
+ * sends to another again and again, and that does not bring about what it is
+ * for. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/memory.h"
+#include "sim/stall/internal.h"
+
+/* Fewer may be one request and its duplicates. */
+#define FEWEST_REPETITIONS 4u
+
+/* What a request is for. Where several repeat, the later one here says more. */
+enum purpose {
+    FOR_COMMIT,   /* a heartbeat: the receiver's commit index rises */
+    FOR_PRE_VOTE, /* the sender leads */
+    FOR_VOTE,
+    FOR_READ,     /* the sender may answer a read */
+    FOR_HANDOVER, /* the receiver leads */
+    FOR_ENTRIES,  /* the receiver's log changes */
+    FOR_SNAPSHOT,
+    N_PURPOSES
+};
+
+/* Of each purpose; a handover has no answer. */
+static const enum sim_message_kind answers[N_PURPOSES] = {
+    [FOR_COMMIT] = SIM_MESSAGE_APPEND_RESPONSE,
+    [FOR_PRE_VOTE] = SIM_MESSAGE_PRE_VOTE_RESPONSE,
+    [FOR_VOTE] = SIM_MESSAGE_VOTE_RESPONSE,
+    [FOR_READ] = SIM_MESSAGE_READ_RESPONSE,
+    [FOR_ENTRIES] = SIM_MESSAGE_APPEND_RESPONSE,
+    [FOR_SNAPSHOT] = SIM_MESSAGE_INSTALL_RESPONSE,
+};
+
+/* The requests of one purpose from one node to another, since that purpose was
+ * last achieved. */
+struct series {
+    enum purpose purpose;
+    const struct rec_message *last;
+    struct sim_interval time;
+    uint64_t count, accepted, declined;
+    uint64_t offset; /* the furthest in a snapshot */
+};
+
+/* All that one node got. */
+struct receiver {
+    struct series from[SIM_MAX_NODES + 1][N_PURPOSES];
+    enum purpose asked[SIM_MAX_NODES + 1]; /* by the last append_request */
+};
+
+/* N_PURPOSES: it is no request, or it has nothing to bring about. */
+static enum purpose purpose_of(const struct sim_recorder *rec,
+                               const struct rec_message *got)
+{
+    const struct sim_view *sender = &rec__get(rec, got->made)->view;
+    const struct sim_view *receiver = &rec__get(rec, got->arrived)->view;
+    enum sim_message_kind kind = got->message.kind;
+    if (kind == SIM_MESSAGE_APPEND_REQUEST) {
+        return got->message.n_entries > 0                    ? FOR_ENTRIES
+               : receiver->commit_index < sender->last.index ? FOR_COMMIT
+                                                             : N_PURPOSES;
+    }
+    return kind == SIM_MESSAGE_PRE_VOTE_REQUEST  ? FOR_PRE_VOTE
+           : kind == SIM_MESSAGE_VOTE_REQUEST    ? FOR_VOTE
+           : kind == SIM_MESSAGE_READ_REQUEST    ? FOR_READ
+           : kind == SIM_MESSAGE_TIMEOUT_NOW     ? FOR_HANDOVER
+           : kind == SIM_MESSAGE_INSTALL_REQUEST ? FOR_SNAPSHOT
+                                                 : N_PURPOSES;
+}
+
+static void take_request(struct receiver *receiver,
+                         const struct rec_message *got, enum purpose purpose,
+                         uint64_t now_us)
+{
+    if (got->message.kind == SIM_MESSAGE_APPEND_REQUEST) {
+        receiver->asked[got->from] = purpose;
+    }
+    if (purpose < N_PURPOSES) {
+        struct series *series = &receiver->from[got->from][purpose];
+        if (got->message.offset > series->offset) {
+            /* A new part of a snapshot is progress. */
+            *series = (struct series){.offset = got->message.offset};
+        }
+        series->time.from_us =
+            series->count > 0 ? series->time.from_us : now_us;
+        series->time.until_us = now_us;
+        series->purpose = purpose;
+        series->last = got;
+        series->count++;
+    }
+}
+
+static void take_answer(struct receiver *receiver,
+                        const struct rec_message *sent)
+{
+    for (enum purpose purpose = 0; purpose < N_PURPOSES; purpose++) {
+        struct series *series = &receiver->from[sent->to][purpose];
+        if (purpose != FOR_HANDOVER && answers[purpose] == sent->message.kind &&
+            (sent->message.kind != SIM_MESSAGE_APPEND_RESPONSE ||
+             receiver->asked[sent->to] == purpose) &&
+            series->accepted + series->declined < series->count) {
+            series->accepted += sent->message.granted ? 1 : 0;
+            series->declined += sent->message.granted ? 0 : 1;
+        }
+    }
+}
+
+/* Forgets the series at `node` whose purpose the step achieves. */
+static void take_effects(const struct sim_recorder *rec, uint32_t at,
+                         uint32_t node, struct receiver *receiver)
+{
+    const struct rec_record *r = rec__get(rec, at);
+    bool leads = r->view.role == SIM_LEADER;
+    bool stores =
+        r->tip != rec__tip_before(rec, at) || r->rare->restored.index > 0;
+    const bool of_sender[N_PURPOSES] = {[FOR_PRE_VOTE] = leads,
+                                        [FOR_VOTE] = leads,
+                                        [FOR_READ] = r->n_ready > 0};
+    const bool of_receiver[N_PURPOSES] = {
+        [FOR_COMMIT] =
+            r->view.commit_index > rec__view_before(rec, at).commit_index,
+        [FOR_HANDOVER] = leads,
+        [FOR_ENTRIES] = stores,
+        [FOR_SNAPSHOT] = stores};
+    for (enum purpose purpose = 0; purpose < N_PURPOSES; purpose++) {
+        if (of_sender[purpose]) {
+            receiver->from[r->node][purpose] = (struct series){0};
+        }
+        for (uint32_t from = 1;
+             r->node == node && of_receiver[purpose] && from <= rec->n;
+             from++) {
+            receiver->from[from][purpose] = (struct series){0};
+        }
+    }
+}
+
+static void follow(const struct sim_recorder *rec, struct sim_interval time,
+                   uint32_t node, struct receiver *receiver)
+{
+    uint32_t first = rec__count_before(rec, time.from_us);
+    uint32_t end = rec__count_before(rec, time.until_us);
+    memset(receiver, 0, sizeof *receiver);
+    for (uint32_t at = first; at < end; at++) {
+        const struct rec_record *r = rec__get(rec, at);
+        if (r->kind != REC_STEP) {
+            continue;
+        }
+        const struct rec_message *got = rec__input(rec, at);
+        if (r->node == node && got != NULL) {
+            take_request(receiver, got, purpose_of(rec, got), r->time_us);
+        }
+        for (uint32_t i = r->node == node ? rec__sent_from(rec, at) : REC_NONE;
+             i < rec->n_messages && rec->messages[i].made == at; i++) {
+            take_answer(receiver, &rec->messages[i]);
+        }
+        take_effects(rec, at, node, receiver);
+    }
+}
+
+/* Whether it went on for long and until late, and keeps the cluster back: a
+ * node that asks for votes while another leads does not. Messages that were
+ * long under way only show a queue. */
+static bool matters(const struct stall *stall, const struct series *series,
+                    struct sim_interval time)
+{
+    bool campaigns =
+        series->purpose == FOR_PRE_VOTE || series->purpose == FOR_VOTE;
+    return series->count >= FEWEST_REPETITIONS &&
+           series->time.until_us - series->last->left_us <
+               sim_length_us(time) / 4 &&
+           sim_length_us(series->time) >= sim_length_us(time) / 4 &&
+           series->time.until_us > sim_middle_us(time) &&
+           !(campaigns && stall__at_end(stall, time)->leader != SIM_NONE);
+}
+
+/* Whether `a` says more than `b`: it is with the node in question, it is not
+ * accepted, it has the later purpose, its receiver is further behind. */
+static bool says_more(const struct stall *stall, uint32_t node,
+                      const struct series *a, const struct series *b)
+{
+    uint64_t ranks[2][5];
+    for (size_t i = 0; i < 2; i++) {
+        const struct series *series = i == 0 ? a : b;
+        const struct rec_message *last = series->last;
+        ranks[i][0] = last->to == node || last->from == node;
+        ranks[i][1] = 2 * series->accepted < series->count;
+        ranks[i][2] = series->purpose;
+        ranks[i][3] = ~rec__get(stall->rec, last->arrived)->view.last.index;
+        ranks[i][4] = series->count;
+    }
+    size_t i = 0;
+    while (i < 4 && ranks[0][i] == ranks[1][i]) {
+        i++;
+    }
+    return ranks[0][i] > ranks[1][i];
+}
+
+static void add_count(struct stall *stall, enum sim_cause_kind kind,
+                      uint64_t count)
+{
+    if (count > 0) {
+        stall__add(stall, kind, (struct sim_cause){.figures = {count}});
+    }
+}
+
+static void add_state(struct stall *stall, uint32_t record)
+{
+    const struct rec_record *r = rec__get(stall->rec, record);
+    stall__add(
+        stall, SIM_CAUSE_EXCHANGE_STATE,
+        (struct sim_cause){.node = r->node,
+                           .figures = {r->view.last.index, r->view.last.term,
+                                       r->view.commit_index}});
+    sim_set_add(&stall->exchangers, r->node);
+}
+
+static void add_series(struct stall *stall, const struct series *series)
+{
+    const struct rec_message *last = series->last;
+    stall__add(stall, SIM_CAUSE_EXCHANGE,
+               (struct sim_cause){.time = series->time,
+                                  .node = last->to,
+                                  .other = last->from,
+                                  .message = last->message.kind,
+                                  .figures = {series->count}});
+    add_count(stall, SIM_CAUSE_EXCHANGE_EMPTY, series->purpose == FOR_COMMIT);
+    add_count(stall, SIM_CAUSE_EXCHANGE_ENTRIES,
+              series->purpose == FOR_ENTRIES ? last->message.place.index + 1
+                                             : 0);
+    add_count(stall, SIM_CAUSE_EXCHANGE_ACCEPTED, series->accepted);
+    add_count(stall,
+              series->purpose == FOR_SNAPSHOT ? SIM_CAUSE_EXCHANGE_INCOMPLETE
+                                              : SIM_CAUSE_EXCHANGE_DECLINED,
+              series->declined);
+    add_count(stall, SIM_CAUSE_EXCHANGE_UNANSWERED,
+              series->purpose != FOR_HANDOVER &&
+                  series->accepted + series->declined == 0);
+    add_state(stall, last->made);
+    add_state(stall, last->arrived);
+}
+
+bool stall__exchange(struct stall *stall, const struct sim_question *question)
+{
+    struct receiver *receiver = sim_calloc(1, sizeof *receiver);
+    struct series best = {0};
+    for (uint32_t node = 1; node <= stall->rec->n; node++) {
+        follow(stall->rec, question->time, node, receiver);
+        for (uint32_t from = 1; from <= stall->rec->n; from++) {
+            for (enum purpose purpose = 0; purpose < N_PURPOSES; purpose++) {
+                const struct series *series = &receiver->from[from][purpose];
+                if (matters(stall, series, question->time) &&
+                    (best.count == 0 ||
+                     says_more(stall, question->node, series, &best))) {
+                    best = *series;
+                }
+            }
+        }
+    }
+    free(receiver);
+    if (best.count > 0) {
+        add_series(stall, &best);
+    }
+    return best.count > 0;
+}
