@@ -166,8 +166,8 @@ It is replayed with this node, or with another one.
 
 The failure is shrunk, from its file or from its seed.
 
-  $ raftsim shrink f/crash-1.json -o min.json 2>&1 | pick -o ' steps; some randomness is left; reproduce it with'
-  steps; some randomness is left; reproduce it with
+  $ raftsim shrink f/crash-1.json -o min.json 2>&1 | pick -o 'any seed reproduces it'
+  any seed reproduces it
   $ run min.json --node $dies >/dev/null
   [3]
   $ run min.json >/dev/null

@@ -53,6 +53,84 @@ In lease.json, a clock drifts by more than leases allow; seed 3 shows a stale re
   $ raftsim shrink lost.json --seed 2 --time 5s 2>/dev/null | pick -o '\{"messages": [^]]*\]'
   {"messages": [{"lost": true}]
 
+## A stall is cut down to what comes before it
+
+No snapshot arrives. Nothing else of this scenario matters.
+
+  $ scenario '"nodes": 7, "host": {"timer": {"exponential": "1ms"}},
+  >   "snapshots": {"every": 10, "restore": "5ms"},
+  >   "workload": {"clients": 4, "value_bytes": "1KiB"},
+  >   "network": {"drop": "2%", "messages": [{"kind": "install_request", "lost": true}]},
+  >   "nemeses": [{"every": "500ms", "pause": "a node", "for": "50ms"},
+  >     {"every": "400ms", "crash": "a follower", "for": "500ms", "raft": {"pre_vote": false}}],
+  >   "expect": {"progress_within": "200s"}' >stall.json
+  $ raftsim shrink stall.json --time 10m -o min.json 2>&1 | pick -o 'to [0-9]+ before .*'
+  to \d\d? before the stall, and [1-4] actions?; any seed reproduces it (re)
+  $ grep -v description min.json | grep -c -e host -e restore -e value_bytes -e drop -e pause
+  0
+  [1]
+  $ raftsim run --json min.json --seed 77 | members property
+  "property":"progress"
+  [1]
+
+## What is only slow does not take the place of a stall
+
+The first rule alone delays the election by some 20 seconds, which the scenario allows.
+
+  $ scenario '"expect": {"progress_within": "100s"}, "network": {"messages":
+  >   [{"kind": "vote_request", "number": [1, 80], "lost": true},
+  >    {"kind": "append_response", "lost": true}]}' >slow.json
+  $ raftsim shrink slow.json --time 10m 2>/dev/null | pick -o '"kind": "[a-z_]*"'
+  "kind": "append_response"
+
+## A broken promise is shrunk
+
+  $ scenario '"expect": {"keeps_promises": true}, "nodes": 5,
+  >   "network": {"messages": [{"kind": "timeout_now", "lost": true}]}' >promise.json
+  $ raftsim shrink promise.json --time 10m 2>/dev/null | pick -o '"nodes": .|"keeps_promises": true'
+  "nodes": 2
+  "keeps_promises": true
+
+## A script keeps the size of values that it needs
+
+A large entry takes too long on these links.
+
+  $ scenario '"network": {"bandwidth": "10KB/s"},
+  >   "workload": {"value_bytes": "60KB"}, "expect": {"progress_within": "2s"}' >large.json
+  $ raftsim shrink large.json --time 10m -o min.json 2>&1 | pick -o 'any seed reproduces it'
+  any seed reproduces it
+  $ grep -v description min.json | grep -c value_bytes
+  1
+
+## The result is never longer than what came in
+
+With the usual heartbeats the scenario would be simpler, but its run longer.
+
+  $ for wait in 10s 100s; do
+  >   scenario '"nodes": 2, "workload": {"clients": 0},
+  >     "raft": {"heartbeat_interval": "140ms", "pre_vote": false}, "disk": {"fsync": "1ms"},
+  >     "network": {"delay": "1ms", "messages": [{"kind": "timeout_now", "lost": true}]},
+  >     "expect": {"keeps_promises": true, "progress_within": "'$wait'"}' >short.json
+  >   raftsim shrink short.json --time 10m -o min.json 2>&1 |
+  >     awk '$1 == "from" { print ($5 + 0 > $2 + 0 ? "it begins later" : "it begins no later") }'
+  >   for file in short min; do raftsim run $file.json --json | members steps | sed -n '1s/.*://p' || :; done |
+  >     xargs | awk '{ print ($2 > $1 ? "it is longer" : "it is no longer") }'
+  > done
+  it begins no later
+  it is no longer
+  it begins no later
+  it is no longer
+
+## A script that needs no seed gets no more actions
+
+Otherwise a step would expire a timer.
+
+  $ scenario '"nodes": 5, "workload": {"clients": 0}, "network": {"delay": "1ms"},
+  >   "disk": {"fsync": "1ms"}, "raft": {"random_seed": 5},
+  >   "expect": {"elections_at_most": 0}' >script.json
+  $ raftsim shrink script.json --time 10m 2>&1 >/dev/null | pick -o 'and . actions?; .*'
+  and 0 actions; any seed reproduces it
+
 ## Only what failed by doing too much can be shrunk
 
   $ raftsim run lease.json --max-steps 50 --seed 3 --failures f >out
@@ -159,7 +237,9 @@ Randomness that is left for want of time is told with that reason.
   0
   [1]
   $ rm min.json
-  $ timeout --preserve-status -s INT 2 raftsim shrink lease.json --seed 3 -o min.json &>/dev/null
+  $ printf '#!/bin/sh\nsleep 1\n' >slow; chmod +x slow
+  $ timeout --preserve-status -s INT 2 raftsim shrink lease.json --seed 3 --control ./slow \
+  >   -o min.json &>/dev/null
   [130]
   $ [ ! -f min.json ] || raftsim check min.json >/dev/null
 

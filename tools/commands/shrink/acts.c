@@ -145,8 +145,9 @@ static void settle(cJSON *step, const cJSON *act)
     }
 }
 
+/* It comes no earlier than `*last_us`, the time of the one before. */
 static cJSON *step_of_act(const cJSON *from, const cJSON *act,
-                          const struct script_manner *manner)
+                          const struct script_manner *manner, uint64_t *last_us)
 {
     const char *list = cJSON_GetStringValue(get(act, "list"));
     const cJSON *source =
@@ -154,9 +155,10 @@ static cJSON *step_of_act(const cJSON *from, const cJSON *act,
     uint64_t time_us = number_of(act, "time_us");
     cJSON *step = cJSON_CreateObject();
     cJSON *what = cJSON_Duplicate(source, 1);
-    bool follows = !manner->early && get(source, "when") != NULL &&
-                   get(act, "for_us") != NULL;
-    put_time(step, "at", time_us + (follows ? 1 : 0));
+    bool follows =
+        *last_us > time_us || (!manner->early && get(source, "when") != NULL);
+    *last_us = time_us + (follows ? 1 : 0);
+    put_time(step, "at", *last_us);
     for (size_t i = 0; i < sizeof whens / sizeof *whens; i++) {
         drop(what, whens[i]);
     }
@@ -169,7 +171,8 @@ static cJSON *step_of_act(const cJSON *from, const cJSON *act,
     }
     cJSON_Delete(what);
     if (get(act, "for_us") != NULL) {
-        put_time(step, "for", number_of(act, "for_us"));
+        uint64_t for_us = number_of(act, "for_us"); /* it ends as it did */
+        put_time(step, "for", for_us - (follows && for_us > 1 ? 1 : 0));
     }
     /* The operator's request may be rejected: no failure by itself. */
     enum sim_effect effect = script_action(step)->effect;
@@ -211,9 +214,10 @@ static const cJSON *session_before(const cJSON *act)
 /* An operation may begin in the microsecond in which the one before was
  * answered, and after it; a step of the script comes first in its microsecond.
  * So each is put off by one microsecond more than the one before. */
-static cJSON *step_of_operation(const cJSON *act, bool sessions,
+static cJSON *step_of_operation(const cJSON *act, const cJSON *workload,
                                 uint64_t delay_us)
 {
+    bool sessions = !cJSON_IsFalse(get(workload, "sessions"));
     const cJSON *begun = session_before(act);
     const char *operation = cJSON_GetStringValue(get(act, "operation"));
     bool is_read = strncmp(operation, "read", 4) == 0;
@@ -222,7 +226,8 @@ static cJSON *step_of_operation(const cJSON *act, bool sessions,
     cJSON *what = cJSON_AddObjectToObject(step, is_read ? "read" : "propose");
     cJSON_AddNumberToObject(what, "to", (double)number_of(begun, "node"));
     cJSON_AddStringToObject(what, "key", cJSON_GetStringValue(get(act, "key")));
-    if (!is_read) {
+    /* Without a value, it gets one of the workload's size. */
+    if (!is_read && get(workload, "value_bytes") == NULL) {
         cJSON_AddStringToObject(what, "value",
                                 value_name(number_of(act, "value")).text);
     }
@@ -263,18 +268,36 @@ static bool was_expired(const cJSON *from, const cJSON *before,
     return get(source, "expire_timer") != NULL;
 }
 
+struct timed_step {
+    uint64_t at_us;
+    size_t place;
+    cJSON *step;
+};
+
+static int compare_steps(const void *left, const void *right)
+{
+    const struct timed_step *a = left;
+    const struct timed_step *b = right;
+    return a->at_us != b->at_us ? (a->at_us > b->at_us) - (a->at_us < b->at_us)
+                                : (a->place > b->place) - (a->place < b->place);
+}
+
+/* Not by cJSON_InsertItemInArray(), which in some releases inserts only at the
+ * head of a list. */
 void script_sort(struct cJSON *scenario)
 {
-    cJSON *steps = cJSON_DetachItemFromObjectCaseSensitive(scenario, "faults");
-    cJSON *sorted = cJSON_AddArrayToObject(scenario, "faults");
-    while (steps->child != NULL) {
-        cJSON *first = steps->child;
-        for (cJSON *each = first; each != NULL; each = each->next) {
-            first = time_of(each, "at") < time_of(first, "at") ? each : first;
-        }
-        cJSON_AddItemToArray(sorted, cJSON_DetachItemViaPointer(steps, first));
+    cJSON *steps = get(scenario, "faults");
+    size_t n = (size_t)cJSON_GetArraySize(steps);
+    struct timed_step *all = sim_calloc(n + 1, sizeof *all);
+    for (size_t i = 0; i < n; i++) {
+        cJSON *step = cJSON_DetachItemFromArray(steps, 0);
+        all[i] = (struct timed_step){time_of(step, "at"), i, step};
     }
-    cJSON_Delete(steps);
+    qsort(all, n, sizeof *all, compare_steps);
+    for (size_t i = 0; i < n; i++) {
+        cJSON_AddItemToArray(steps, all[i].step);
+    }
+    free(all);
 }
 
 struct cJSON *script_steps_of(const struct cJSON *from,
@@ -282,19 +305,21 @@ struct cJSON *script_steps_of(const struct cJSON *from,
                               const struct script_manner *manner)
 {
     cJSON *steps = cJSON_CreateArray();
-    const cJSON *sessions = get(get(from, "workload"), "sessions");
     const cJSON *act;
     uint64_t n_operations = 0;
+    uint64_t last_us = 0;
     cJSON_ArrayForEach(act, acts)
     {
         if (get(act, "list") != NULL) {
-            cJSON_AddItemToArray(steps, step_of_act(from, act, manner));
-        } else if (is_session(act)) {
-            continue; /* comes with what follows it */
+            cJSON_AddItemToArray(steps,
+                                 step_of_act(from, act, manner, &last_us));
         } else if (get(act, "operation") != NULL) {
-            cJSON_AddItemToArray(
-                steps, step_of_operation(act, !cJSON_IsFalse(sessions),
-                                         ++n_operations));
+            /* A session comes with what follows it. */
+            if (!is_session(act) && !manner->keeps_clients) {
+                cJSON_AddItemToArray(
+                    steps, step_of_operation(act, get(from, "workload"),
+                                             ++n_operations));
+            }
         } else if (manner->elections == SCRIPT_EXPIRES &&
                    !was_expired(from, act->prev, act)) {
             cJSON_AddItemToArray(steps, step_of_campaign(act));

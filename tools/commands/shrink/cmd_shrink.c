@@ -16,7 +16,6 @@
 #include "tools/cli/output.h"
 #include "tools/cli/shipped.h"
 #include "tools/cli/wall_clock.h"
-#include "tools/commands/shrink/script.h"
 #include "tools/commands/shrink/shrink.h"
 #include "tools/commands/shrink/words.h"
 #include "tools/failure/artifact.h"
@@ -30,11 +29,10 @@ struct shrinking {
     const char *output; /* NULL: standard output */
     uint64_t seed;      /* of the failure */
     uint64_t limit_us;
-    const char *control;       /* as typed; NULL: the usual one */
-    const char *file;          /* where the failure came from */
-    struct trial_result first; /* the failure as it was */
-    bool is_late;              /* the time ran out */
-    struct artifact artifact;  /* all zero: it was a scenario */
+    const char *control;      /* as typed; NULL: the usual one */
+    const char *file;         /* where the failure came from */
+    bool is_late;             /* the time ran out */
+    struct artifact artifact; /* all zero: it was a scenario */
     struct shrink shrink;
 };
 
@@ -81,15 +79,13 @@ static bool can_shrink(struct shrinking *shrinking, const char *path,
 }
 
 static void begin_with(struct shrinking *shrinking, const char *expanded,
-                       const struct failure *failure,
-                       const struct trial_result *found)
+                       const struct failure *failure)
 {
     struct shrink *shrink = &shrinking->shrink;
-    shrink->best = cJSON_Parse(expanded);
+    shrink->best.scenario = cJSON_Parse(expanded);
+    shrink->best.run.seed = shrinking->seed;
     shrink->trials.wanted = *failure;
-    shrink_expectations(shrink->best, &shrink->trials.wanted);
-    shrink->found = *found;
-    shrinking->first = *found;
+    shrink_expectations(shrink->best.scenario, &shrink->trials.wanted);
 }
 
 /* Whose Raft: as typed, or else `node`, which the file at `path` names. The
@@ -169,10 +165,9 @@ static enum exit_code find_failure(struct shrinking *shrinking,
         return EXIT_BAD_INPUT;
     }
     shrinking->seed = seed->given ? seed->value : scenario->seed;
-    struct trial_result found;
     struct failure failure;
     bool ended = trials_first(&shrinking->shrink.trials, scenario,
-                              shrinking->seed, &failure, &found);
+                              shrinking->seed, &failure);
     sim_scenario_free(scenario);
     if (!ended) {
         return tell_not_seen(shrinking, path);
@@ -181,7 +176,7 @@ static enum exit_code find_failure(struct shrinking *shrinking,
         return EXIT_BAD_INPUT;
     }
     char *expanded = sim_scenario_expand(text, size, shrinking->seed);
-    begin_with(shrinking, expanded, &failure, &found);
+    begin_with(shrinking, expanded, &failure);
     free(expanded);
     return EXIT_AS_EXPECTED;
 }
@@ -194,8 +189,6 @@ static enum exit_code take_artifact(struct shrinking *shrinking,
     if (!artifact_parse(path, text, artifact)) {
         return EXIT_BAD_INPUT;
     }
-    struct trial_result found = {
-        .found = true, .seed = artifact->seed, .steps = artifact->steps};
     shrinking->seed = artifact->seed;
     shrinking->file = artifact->file;
     enum exit_code code = choose_node(shrinking, artifact->node, path);
@@ -205,7 +198,7 @@ static enum exit_code take_artifact(struct shrinking *shrinking,
     if (!can_shrink(shrinking, path, &artifact->failure)) {
         return EXIT_BAD_INPUT;
     }
-    begin_with(shrinking, artifact->expanded.bytes, &artifact->failure, &found);
+    begin_with(shrinking, artifact->expanded.bytes, &artifact->failure);
     return EXIT_AS_EXPECTED;
 }
 
@@ -255,7 +248,7 @@ static bool check_output(const struct shrinking *shrinking, const char *path)
 
 static bool write_output(const struct shrinking *shrinking)
 {
-    char *text = json_print(shrinking->shrink.best);
+    char *text = json_print(shrinking->shrink.result.scenario);
     char *pretty = sim_json_pretty(text, strlen(text));
     bool good =
         to_stdout(shrinking)
@@ -282,22 +275,19 @@ static void tell_control(const struct shrink *shrink)
     }
 }
 
-static void tell(const struct shrinking *shrinking, bool certain)
+static void tell(const struct shrinking *shrinking)
 {
     const struct shrink *shrink = &shrinking->shrink;
+    const struct shrunk *result = &shrink->result;
     uint64_t us = wall_clock_us() - shrink->started_us;
     fprintf(stderr, "%s, seed %" PRIu64 ": %s\n  ", shrinking->file,
             shrinking->seed, shrink->trials.wanted.what);
-    if (shrinking->first.steps > 0) {
-        fprintf(stderr, "from %s to %" PRIu64,
-                sim_count(shrinking->first.steps, "step").text,
-                shrink->found.steps);
-    } else {
-        fputs(sim_count(shrink->found.steps, "step").text, stderr);
-    }
-    if (certain) {
-        fprintf(stderr, " and %s; any seed reproduces it\n",
-                sim_count(script_size(shrink->best), "action").text);
+    fprintf(stderr, "from %s to %" PRIu64 "%s and %s",
+            sim_count(shrink->first.steps, "step").text, result->run.steps,
+            result->run.stalls ? " before the stall," : "",
+            sim_count(shrunk_actions(result), "action").text);
+    if (result->form == SHRINK_CERTAIN) {
+        fputs("; any seed reproduces it\n", stderr);
     } else {
         fprintf(stderr,
                 "; some randomness is left%s; reproduce it with seed "
@@ -305,7 +295,7 @@ static void tell(const struct shrinking *shrinking, bool certain)
                 shrinking->is_late
                     ? ", because the time ran out (allow more with --time)"
                     : "",
-                shrink->found.seed);
+                result->run.seed);
     }
     tell_control(shrink);
     fprintf(stderr, "  %" PRIu64 " changes tried in %" PRIu64 " runs, %s\n",
@@ -326,18 +316,18 @@ static enum exit_code shrink_input(struct shrinking *shrinking,
     if (code != EXIT_AS_EXPECTED) {
         return code;
     }
-    bool certain = false;
-    if (!shrink_all(shrink, shrinking->artifact.recording, &certain)) {
+    if (!shrink_all(shrink, shrinking->artifact.recording,
+                    shrinking->artifact.steps)) {
         progress_bar_clear(&shrink->bar);
         return tell_not_seen(shrinking, path);
     }
     shrinking->is_late = wall_clock_us() >= shrink->trials.deadline_us;
     progress_bar_clear(&shrink->bar);
-    shrink_describe(shrink, shrinking->file, shrinking->seed, certain);
+    shrink_describe(shrink, shrinking->file, shrinking->seed);
     if (!write_output(shrinking)) {
         return EXIT_BAD_INPUT;
     }
-    tell(shrinking, certain);
+    tell(shrinking);
     return runner_is_interrupted() ? EXIT_INTERRUPTED : EXIT_AS_EXPECTED;
 }
 
@@ -349,7 +339,9 @@ static enum exit_code cmd_shrink(const struct command_line *line)
     char *path = shipped_find(line->operands[0]);
     enum exit_code code = shrink_input(shrinking, path);
     free(path);
-    cJSON_Delete(shrinking->shrink.best);
+    cJSON_Delete(shrinking->shrink.best.scenario);
+    cJSON_Delete(shrinking->shrink.checked.scenario);
+    cJSON_Delete(shrinking->shrink.result.scenario);
     control_clear(&shrinking->shrink.control);
     artifact_clear(&shrinking->artifact);
     return code;

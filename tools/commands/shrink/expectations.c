@@ -85,7 +85,7 @@ void shrink_expectations(struct cJSON *scenario, struct failure *failure)
     if (expect == NULL) {
         return;
     }
-    keep_named(expect, "/expect", places, "progress_within", "");
+    keep_named(expect, "/expect", places, "progress_within", "keeps_promises");
     keep_windows(expect, places);
     if (expect->child == NULL) {
         drop(scenario, "expect");

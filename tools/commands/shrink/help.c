@@ -15,15 +15,27 @@ static const struct help_line description[] = {
      "less always misses them. A run stopped at a limit did not fail, and "
      "cannot be shrunk; nor can a run that is not reproducible."},
     {NULL,
-     "At first the scenario stays random, and many seeds are tried for each "
-     "change. Then the smallest failing run is written out as a fixed script: "
-     "each fault at its time, each client command, each election, and a rule "
-     "for each message that was lost or took an unusual time. That script is "
-     "then reduced step by step, and its times are rounded."},
+     "The largest cuts come first: time, nodes, whole nemeses, clients and "
+     "features. At first the scenario stays random: each change gets several "
+     "seeds, more if its runs are short, and variants with more frequent "
+     "faults are searched for an earlier failure. Then the run is written out "
+     "as a script, with each fault and client command at its time, and "
+     "reduced. Last, elections and the fate of single messages are written out "
+     "too, and times are rounded. While the result has more than 300 steps or "
+     "12 actions, all this is repeated with more seeds."},
+    {NULL,
+     "The result never has more steps than the failure. It has more actions "
+     "(faults, requests and rules for messages) only where they take the place "
+     "of chance, and then at most 12."},
+    {NULL,
+     "The size of a stall is the number of steps before the wait for progress. "
+     "Changes are tried with a short wait, but stay only if the cluster stalls "
+     "for all of 'progress_within'. The result may then have a shorter one."},
     {NULL,
      "The result is a scenario without randomness: every seed shows the "
      "failure. Its description says what happens. Of 'expect', only what the "
-     "failure is about stays."},
+     "failure is about stays, beside 'progress_within' and, if it is needed, "
+     "'keeps_promises'."},
     {NULL,
      "With --control, each change also has to pass with a correct "
      "implementation. The result is then a regression test: it fails for as "
@@ -31,8 +43,7 @@ static const struct help_line description[] = {
      "of the output say whether it was checked."},
     {NULL,
      "If a run cannot be made deterministic, the result names the seed that "
-     "shows the failure, and the last lines of the output say so. The same "
-     "applies if the node crashes the whole process."},
+     "shows the failure, and the last lines of the output say so."},
     {NULL, "The same failure gives the same result with any number of jobs, "
            "unless the time runs out first."},
     {NULL, NULL},

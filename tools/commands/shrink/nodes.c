@@ -1,79 +1,55 @@
 #include "tools/commands/shrink/nodes.h"
 
-#include <cjson/cJSON.h>
-#include <stdbool.h>
-#include <stddef.h>
-#include <string.h>
+#include "tools/commands/shrink/edits.h"
+#include "tools/load/program.h"
 
-#include "sim/scenario/action_table.h"
-#include "tools/commands/shrink/tree.h"
-
-/* Beside those of the actions, the keys whose values name nodes. */
-static const char *const naming[] = {
-    "nodes", "node",           "from",    "to",         "by",       "ask",
-    "when",  "leader_elected", "writing", "configured", "restored", "restarted",
+struct range {
+    unsigned first, last;
 };
 
-static bool is_naming(const char *key)
+static bool names_node(const cJSON *value, const struct sim_key *key)
 {
-    for (size_t i = 0; i < sizeof naming / sizeof *naming; i++) {
-        if (strcmp(key, naming[i]) == 0) {
-            return true;
-        }
-    }
-    return sim_action_named(key) != SIM_ACTION_KIND_COUNT;
+    const struct sim_key_type *type =
+        key->type->item != NULL ? key->type->item : key->type;
+    return cJSON_IsNumber(value) && type->form == SIM_FORM_NODE;
 }
 
-/* Takes numbers above `n` out of a value that names nodes; false if nothing is
- * left of it. */
-static bool keep_value(cJSON *value, unsigned n)
+/* Takes the nodes out of a value; false if nothing is left of it. A list and a
+ * section can lose a part, anything else cannot. */
+/* NOLINTNEXTLINE(misc-no-recursion): JSON is nested. */
+static bool keep(cJSON *value, const struct sim_key *key, unsigned depth,
+                 struct range gone)
 {
-    if (cJSON_IsNumber(value)) {
-        return value->valuedouble <= n;
+    if (key->type == NULL ||
+        (!names_node(value, key) && value->child == NULL)) {
+        return true;
     }
-    if (cJSON_IsObject(value)) {
-        for (cJSON *each = value->child; each != NULL; each = each->next) {
-            if (is_naming(each->string) && !keep_value(each, n)) {
-                return false;
-            }
+    if (value->child == NULL) {
+        unsigned node = (unsigned)value->valueint;
+        if (node > gone.last) {
+            cJSON_SetNumberValue(value, node - (gone.last - gone.first + 1));
         }
-        return true;
+        return node < gone.first || node > gone.last;
     }
-    if (!cJSON_IsArray(value)) {
-        return true;
-    }
-    for (cJSON *each = value->child; each != NULL;) {
-        cJSON *next = each->next;
-        if (!keep_value(each, n)) {
+    bool is_whole =
+        cJSON_IsArray(value) ? key->type->form == SIM_FORM_RANGE : depth > 1;
+    bool are_nemeses = key->type == sim_key_find("nemeses")->type;
+    for (cJSON *each = value->child, *next; each != NULL; each = next) {
+        const struct sim_key below = edits_key_below(key, each);
+        next = each->next;
+        if (keep(each, &below, depth + 1, gone)) {
+            continue;
+        }
+        if (is_whole) {
+            return false;
+        }
+        if (are_nemeses) {
+            cJSON_ReplaceItemViaPointer(value, each, new_mute());
+        } else {
             cJSON_Delete(cJSON_DetachItemViaPointer(value, each));
         }
-        each = next;
     }
     return value->child != NULL;
-}
-
-/* Items of a list at the top that name nobody any more go. */
-static void keep_items(cJSON *scenario, const char *list, unsigned n)
-{
-    cJSON *items = get(scenario, list);
-    if (items != NULL && !keep_value(items, n)) {
-        drop(scenario, list);
-    }
-}
-
-/* A nemesis draws by its place in the list: what goes leaves one that never
- * comes. */
-static void keep_nemeses(cJSON *scenario, unsigned n)
-{
-    cJSON *nemeses = get(scenario, "nemeses");
-    for (int i = 0; i < cJSON_GetArraySize(nemeses); i++) {
-        if (!keep_value(cJSON_GetArrayItem(nemeses, i), n)) {
-            cJSON_ReplaceItemInArray(
-                nemeses, i,
-                cJSON_Parse("{\"heal\": \"network\", \"every\": \"1h\", "
-                            "\"chance\": 0}"));
-        }
-    }
 }
 
 unsigned shrink_nodes_of(const cJSON *scenario)
@@ -83,31 +59,72 @@ unsigned shrink_nodes_of(const cJSON *scenario)
                                  : (unsigned)sim_key_find("nodes")->usual;
 }
 
-void shrink_keep_nodes(cJSON *scenario, unsigned n)
+void shrink_remove_nodes(cJSON *scenario, unsigned first, unsigned last)
 {
-    keep_items(scenario, "members", n);
-    keep_items(scenario, "clocks", n);
-    keep_items(scenario, "initial", n);
-    keep_items(scenario, "faults", n);
-    keep_nemeses(scenario, n);
-    cJSON *network = get(scenario, "network");
-    keep_items(network, "links", n);
-    keep_items(network, "messages", n);
-    keep_items(get(scenario, "raft"), "by_node", n);
-    keep_items(get(scenario, "disk"), "by_node", n);
-    keep_items(get(scenario, "host"), "by_node", n);
+    keep(scenario, &sim_key_top, 0, (struct range){first, last});
 }
 
-void shrink_end_within(cJSON *scenario)
+static bool are_enough(const struct shrink *shrink, unsigned nodes)
 {
-    cJSON *nemeses = get(scenario, "nemeses");
-    cJSON *workload = get(scenario, "workload");
-    cJSON *each;
-    cJSON_ArrayForEach(each, nemeses)
-    {
-        drop(each, "until");
-        drop(each, "from");
+    return nodes > 0 && (!program_is_type(shrink->trials.node_type) ||
+                         nodes >= program_limits().min_nodes);
+}
+
+void nodes_keep(const struct shrink *shrink, cJSON *scenario, unsigned left)
+{
+    if (are_enough(shrink, left)) {
+        put(scenario, "nodes", cJSON_CreateNumber(left));
+        shrink_remove_nodes(scenario, left + 1, SIM_MAX_NODES);
     }
-    drop(workload, "stop");
-    drop(workload, "start");
+}
+
+static bool try_without(struct shrink *shrink, unsigned first, unsigned last)
+{
+    unsigned left = shrink_nodes_of(shrink->best.scenario) - (last - first + 1);
+    if (!are_enough(shrink, left) || shrink_is_over(shrink)) {
+        return false;
+    }
+    cJSON *changed = shrink_copy(shrink);
+    put(changed, "nodes", cJSON_CreateNumber(left));
+    shrink_remove_nodes(changed, first, last);
+    return shrink_try(shrink, changed, SHRINK_SIMPLER);
+}
+
+bool nodes_cut(struct shrink *shrink, uint64_t unused)
+{
+    unsigned n = shrink_nodes_of(shrink->best.scenario);
+    bool any = false;
+    (void)unused;
+    /* Few at first, which cost little, and then by ever larger strides. */
+    for (unsigned left = 1; left < n && !any; left += 1 + left / 6) {
+        any = try_without(shrink, left + 1, n);
+    }
+    for (unsigned node = shrink_nodes_of(shrink->best.scenario) - 1; node > 0;
+         node--) {
+        /* Where no key names the node, that is the same as the last. */
+        cJSON *renamed = shrink_copy(shrink);
+        shrink_remove_nodes(renamed, node, node);
+        bool differs = !cJSON_Compare(renamed, shrink->best.scenario, 1);
+        cJSON_Delete(renamed);
+        any = (differs && try_without(shrink, node, node)) || any;
+    }
+    return any;
+}
+
+bool nodes_stop(struct shrink *shrink, uint64_t unused)
+{
+    unsigned n = shrink_nodes_of(shrink->best.scenario);
+    bool any = false;
+    (void)unused;
+    for (unsigned node = 1; node <= n && !shrink_is_over(shrink); node++) {
+        cJSON *changed = shrink_copy(shrink);
+        cJSON *step = cJSON_Parse(
+            sim_words("{\"at\": \"0us\", \"crash\": %u}", node).text);
+        if (get(changed, "faults") == NULL) {
+            cJSON_AddArrayToObject(changed, "faults");
+        }
+        cJSON_InsertItemInArray(get(changed, "faults"), 0, step);
+        any = shrink_try(shrink, changed, SHRINK_LIGHTER) || any;
+    }
+    return any;
 }

@@ -1,18 +1,25 @@
-/* Scenarios with fewer nodes, or a shorter run, kept valid. */
+/* Fewer nodes. Each pass returns true if it changed the best. */
 #ifndef TOOLS_SHRINK_NODES_H
 #define TOOLS_SHRINK_NODES_H
 
-struct cJSON;
+#include "tools/commands/shrink/shrink.h"
 
 /* The number of nodes of a scenario that does not draw it. */
 unsigned shrink_nodes_of(const struct cJSON *scenario);
 
-/* Leaves out whatever names a node above `n`: steps, nemeses, members, links,
- * clocks. */
-void shrink_keep_nodes(struct cJSON *scenario, unsigned n);
+/* Leaves out whatever names only nodes from `first` to `last`: steps, nemeses,
+ * members, links, clocks. Those above them get their numbers. The key "nodes"
+ * stays as it is. */
+void shrink_remove_nodes(struct cJSON *scenario, unsigned first, unsigned last);
 
-/* Leaves out times that are beyond the scenario's duration: what a nemesis and
- * the workload have to say about when they end. */
-void shrink_end_within(struct cJSON *scenario);
+/* Leaves only the first `left` nodes, if the nodes can be so few. */
+void nodes_keep(const struct shrink *shrink, struct cJSON *scenario,
+                unsigned left);
+
+/* Only the first nodes, as few as possible; or else all but any one. */
+bool nodes_cut(struct shrink *shrink, uint64_t unused);
+
+/* A node of a script that only has to be a member is down from the start. */
+bool nodes_stop(struct shrink *shrink, uint64_t unused);
 
 #endif

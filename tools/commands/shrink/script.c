@@ -10,6 +10,7 @@
 #include "sim/random/recording.h"
 #include "sim/scenario/keys.h"
 #include "sim/scenario/units.h"
+#include "tools/commands/shrink/times.h"
 #include "tools/commands/shrink/tree.h"
 
 /* --- messages ------------------------------------------------------------- */
@@ -56,24 +57,36 @@ static cJSON *rules_of(const struct sim_recording *recording)
     return rules;
 }
 
-/* --- the whole ------------------------------------------------------------ */
-
-static void set_times(cJSON *raft, const struct script_manner *manner)
+struct cJSON *script_log(const struct sim_recording *recording)
 {
-    if (manner->elections == SCRIPT_EXPIRES) {
-        put(raft, "election_timeout", cJSON_Parse("[\"1h\", \"1h\"]"));
-    }
-    if (manner->slow_heartbeat) {
-        put(raft, "heartbeat_interval", cJSON_CreateString("10s"));
-    }
+    cJSON *log = cJSON_CreateObject();
+    char *acts =
+        sim_format("[%.*s]", (int)recording->acts.size,
+                   recording->acts.size > 0 ? recording->acts.text : "");
+    put(log, "acts", cJSON_Parse(acts));
+    put(log, "rules", rules_of(recording));
+    free(acts);
+    return log;
 }
 
-/* Where nobody campaigns but by the script, nothing has to go on after it. */
-static void set_progress(cJSON *script, const struct script_manner *manner)
+/* --- the whole ------------------------------------------------------------ */
+
+/* Where no node campaigns but by the script, nothing has to go on after it, and
+ * nothing heals by itself. What went wrong only after the duration did so after
+ * everything had healed. */
+static void expire_timers(cJSON *script, uint64_t end_us)
 {
-    if (manner->elections == SCRIPT_EXPIRES) {
-        put(section_of(script, "expect"), "progress_within",
-            cJSON_CreateString("never"));
+    uint64_t duration_us = duration_of(script);
+    put(section_of(script, "raft"), "election_timeout",
+        cJSON_Parse("[\"1h\", \"1h\"]"));
+    put(section_of(script, "expect"), "progress_within",
+        cJSON_CreateString("never"));
+    if (end_us > duration_us) {
+        cJSON *step = cJSON_CreateObject();
+        put_time(step, "at", duration_us);
+        cJSON_AddStringToObject(step, "heal", "all");
+        cJSON_AddItemToArray(get(script, "faults"), step);
+        put_time(script, "duration", (end_us / 100000 + 1) * 100000);
     }
 }
 
@@ -83,7 +96,10 @@ static void set_disks(cJSON *script, const struct script_manner *manner)
     if (!manner->even_disks) {
         return;
     }
-    put(script, "disk", cJSON_Parse("{\"fsync\": \"1ms\"}"));
+    cJSON *disk = section_of(script, "disk");
+    drop(disk, "write");
+    drop(disk, "by_node");
+    put(disk, "fsync", cJSON_CreateString("1ms"));
     if (manner->slow_disk > 0) {
         struct sim_words step = sim_words(
             "{\"at\": \"0us\", \"disk\": {\"nodes\": %u, \"fsync\": \"20ms\"}}",
@@ -93,65 +109,50 @@ static void set_disks(cJSON *script, const struct script_manner *manner)
     }
 }
 
-/* None but those of the script, who ask in the same way. */
-static void set_clients(cJSON *script, const cJSON *from)
+/* The rules that it has stay, and first: they may reach beyond the log. */
+static void set_messages(cJSON *network, const cJSON *rules)
 {
-    static const char *const ways[] = {"timeout", "delay", "sessions"};
-    cJSON *workload = cJSON_Parse("{\"clients\": 0}");
-    put(script, "workload", workload);
-    for (size_t i = 0; i < sizeof ways / sizeof *ways; i++) {
-        const cJSON *way = get(get(from, "workload"), ways[i]);
-        if (way != NULL) {
-            cJSON_AddItemToObject(workload, ways[i], cJSON_Duplicate(way, 1));
+    const cJSON *rule;
+    drop(network, "drop");
+    drop(network, "duplicate");
+    put(network, "delay", cJSON_CreateString("1ms"));
+    cJSON_ArrayForEach(rule, rules)
+    {
+        if (get(network, "messages") == NULL) {
+            cJSON_AddArrayToObject(network, "messages");
         }
+        cJSON_AddItemToArray(get(network, "messages"),
+                             cJSON_Duplicate(rule, 1));
     }
 }
 
-/* What went wrong only when the run was over did so after everything had
- * healed. */
-static void heal_at_end(cJSON *script, const cJSON *from, uint64_t until_us)
-{
-    uint64_t end_us = sim_key_find("duration")->usual;
-    sim_read_duration(cJSON_GetStringValue(get(from, "duration")), UINT64_MAX,
-                      &end_us);
-    if (until_us > end_us) {
-        cJSON *step = cJSON_CreateObject();
-        put_time(step, "at", end_us);
-        cJSON_AddStringToObject(step, "heal", "all");
-        cJSON_AddItemToArray(get(script, "faults"), step);
-    }
-}
-
-struct cJSON *script_of(const struct cJSON *from,
-                        const struct sim_recording *recording,
-                        unsigned long long seed, uint64_t duration_us,
+struct cJSON *script_of(const struct cJSON *from, const struct cJSON *log,
+                        uint64_t seed, uint64_t end_us,
                         const struct script_manner *manner)
 {
     cJSON *script = cJSON_Duplicate(from, 1);
-    char *text =
-        sim_format("[%.*s]", (int)recording->acts.size,
-                   recording->acts.size > 0 ? recording->acts.text : "");
-    cJSON *acts = cJSON_Parse(text);
     drop(script, "nemeses");
-    set_clients(script, from);
-    put(script, "faults", script_steps_of(from, acts, manner));
-    cJSON *raft = section_of(script, "raft");
-    set_times(raft, manner);
-    if (manner->elections == SCRIPT_SEEDED) {
-        put(raft, "random_seed", cJSON_CreateNumber((double)seed));
+    put(script, "faults", script_steps_of(from, get(log, "acts"), manner));
+    if (!manner->keeps_clients) {
+        put(section_of(script, "workload"), "clients", cJSON_CreateNumber(0));
     }
-    set_progress(script, manner);
+    if (manner->elections == SCRIPT_EXPIRES) {
+        expire_timers(script, end_us);
+    } else if (manner->elections == SCRIPT_SEEDED &&
+               get(get(script, "raft"), "random_seed") == NULL) {
+        put(section_of(script, "raft"), "random_seed",
+            cJSON_CreateNumber((double)seed));
+    }
+    if (manner->slow_heartbeat) {
+        put(section_of(script, "raft"), "heartbeat_interval",
+            cJSON_CreateString("10s"));
+    }
     set_disks(script, manner);
     if (manner->rules) {
-        cJSON *network = cJSON_Parse("{\"delay\": \"1ms\"}");
-        put(script, "network", network);
-        cJSON_AddItemToObject(network, "messages", rules_of(recording));
+        set_messages(section_of(script, "network"), get(log, "rules"));
     }
-    heal_at_end(script, from, duration_us);
     script_sort(script);
-    put_time(script, "duration", (duration_us / 100000 + 1) * 100000);
-    cJSON_Delete(acts);
-    free(text);
+    shrink_end_at(script, duration_of(script));
     return script;
 }
 

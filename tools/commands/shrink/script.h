@@ -1,4 +1,4 @@
-/* Part 2 of shrinking: a run with chance in it, written down as a script. */
+/* A run with chance in it, written down as a script. */
 #ifndef TOOLS_SHRINK_SCRIPT_H
 #define TOOLS_SHRINK_SCRIPT_H
 
@@ -11,12 +11,14 @@ struct sim_recording;
 
 /* How what a node's timers did is said. */
 enum script_elections {
+    SCRIPT_DRAWN,   /* not at all: the run's seed draws them */
     SCRIPT_EXPIRES, /* timers are long, and expire when the script says so */
     SCRIPT_SEEDED,  /* by the nodes' random numbers, from "random_seed" */
 };
 
 struct script_manner {
     enum script_elections elections;
+    bool keeps_clients;  /* those of the workload stay, in place of steps */
     bool slow_heartbeat; /* leaders are silent unless they have something */
     bool rules;          /* each message's fate is said */
     bool early;          /* what followed an event comes before all else in its
@@ -25,11 +27,14 @@ struct script_manner {
     unsigned slow_disk;  /* but on this node (0: none), where they take long */
 };
 
-/* The scenario `from`, whose run is recorded, as a script of at least this
- * duration. To be freed. */
-struct cJSON *script_of(const struct cJSON *from,
-                        const struct sim_recording *recording,
-                        unsigned long long seed, uint64_t duration_us,
+/* What a script can say of a recorded run: its "acts" (sim/random/acts.h), and
+ * "rules" for all its messages. To be freed. */
+struct cJSON *script_log(const struct sim_recording *recording);
+
+/* The scenario `from` as a script of its run, which had this log and this seed,
+ * and ended at `end_us`. To be freed. */
+struct cJSON *script_of(const struct cJSON *from, const struct cJSON *log,
+                        uint64_t seed, uint64_t end_us,
                         const struct script_manner *manner);
 
 /* Its steps alone, for the acts of the run (sim/random/acts.h). To be freed.

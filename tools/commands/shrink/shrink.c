@@ -1,39 +1,122 @@
 #include "tools/commands/shrink/shrink.h"
 
-#include <cjson/cJSON.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
-#include <string.h>
 
+#include "sim/base/memory.h"
 #include "tools/cli/json_tree.h"
 #include "tools/cli/wall_clock.h"
 #include "tools/commands/shrink/script.h"
 #include "tools/commands/shrink/tree.h"
 
-/* Seeds are tried in so many parts, whatever the number of workers, so that the
- * same one is found. */
-#define PARTS 4u
+/* A run up to this cost is short: a change gets `patience` of them, and fewer
+ * of longer ones. */
+#define SHORT_RUN 2500u
 
-/* What fails with each of so many seeds has no chance in it that matters. */
-#define SEEDS_IN_ALL 12u
+/* Where runs turn out cheaper than those of a large best, a change gets up to
+ * so many times the `patience`. */
+#define MORE_IF_CHEAP 4u
 
-/* A change may need more steps than the best, and pay off later. */
-static uint64_t step_limit(const struct shrink *shrink)
+/* A variant gets the effort of so many runs of the best, in at most so many. */
+#define RUNS_OF_A_VARIANT 2u
+#define SEEDS_OF_A_VARIANT 8u
+
+/* A stage may spend what so many changes do. */
+#define CHANGES_OF_A_STAGE 150u
+
+/* Seeds that all have to fail where no chance is to be left: for each change,
+ * and in the end. Of runs that are not short fewer, but at least the last. */
+#define SEEDS_TO_TRUST 12u
+#define SEEDS_TO_BE_SURE 200u
+#define FEWEST_SEEDS 3u
+
+static uint64_t least(uint64_t a, uint64_t b)
 {
-    return shrink->found.steps == 0
-               ? SIM_UNLIMITED /* not known yet */
-               : shrink->found.steps + shrink->found.steps / 2 + 64;
+    return a < b ? a : b;
+}
+
+static uint64_t most(uint64_t a, uint64_t b)
+{
+    return a > b ? a : b;
+}
+
+/* --- sizes ---------------------------------------------------------------- */
+
+bool shrunk_is_script(const struct shrunk *shrunk)
+{
+    return get(shrunk->scenario, "nemeses") == NULL &&
+           !has_clients(shrunk->scenario);
+}
+
+uint64_t shrunk_actions(const struct shrunk *shrunk)
+{
+    uint64_t written = script_size(shrunk->scenario);
+    return shrunk_is_script(shrunk) ? written
+                                    : most(written, shrunk->run.actions);
+}
+
+uint64_t shrunk_weight(const struct shrunk *shrunk)
+{
+    return trial_weight(shrunk->run.steps, shrunk_actions(shrunk));
+}
+
+bool shrunk_is_small(const struct shrunk *shrunk)
+{
+    return shrunk->run.steps <= SHRINK_FEW_STEPS &&
+           shrunk_actions(shrunk) <= SHRINK_FEW_ACTIONS;
+}
+
+uint64_t shrunk_rank(const struct shrunk *shrunk)
+{
+    static const uint64_t penalties[] = {
+        [SHRINK_RANDOM] = 200, [SHRINK_SCRIPT] = 100, [SHRINK_CERTAIN] = 0};
+    uint64_t factor = shrunk->form == SHRINK_CERTAIN ? 1 : 2;
+    return factor * shrunk_weight(shrunk) + penalties[shrunk->form];
+}
+
+void shrunk_assign(struct shrunk *to, const struct shrunk *from)
+{
+    cJSON *copy = cJSON_Duplicate(from->scenario, 1);
+    cJSON_Delete(to->scenario);
+    *to = *from;
+    to->scenario = copy;
+}
+
+/* --- effort --------------------------------------------------------------- */
+
+/* How many runs like the best's cost what so many short ones do. */
+static uint32_t afford(const struct shrink *shrink, uint64_t n_short,
+                       uint64_t fewest)
+{
+    uint64_t cost = most(shrink->best.run.cost, SHORT_RUN);
+    return (uint32_t)most(n_short * SHORT_RUN / cost, fewest);
+}
+
+/* The same of runs that all have to fail. A death takes a process each time. */
+static uint32_t afford_all(const struct shrink *shrink, uint64_t n_short,
+                           uint64_t fewest)
+{
+    bool dies = shrink->trials.wanted.type == FAILURE_DIED;
+    return afford(shrink, dies ? n_short / 4 : n_short, fewest);
+}
+
+uint64_t shrink_effort(const struct shrink *shrink)
+{
+    return most((uint64_t)shrink->patience * SHORT_RUN, shrink->best.run.cost);
+}
+
+void shrink_begin_stage(struct shrink *shrink, const char *stage)
+{
+    shrink->stage = stage;
+    shrink->most_spent =
+        shrink->trials.spent + CHANGES_OF_A_STAGE * shrink_effort(shrink);
 }
 
 bool shrink_is_over(const struct shrink *shrink)
 {
-    return trials_are_over(&shrink->trials);
-}
-
-struct cJSON *shrink_copy(const struct shrink *shrink)
-{
-    return cJSON_Duplicate(shrink->best, 1);
+    return shrink->trials.spent >= shrink->most_spent ||
+           trials_are_over(&shrink->trials);
 }
 
 static void show(struct shrink *shrink)
@@ -46,53 +129,15 @@ static void show(struct shrink *shrink)
     snprintf(text, sizeof text,
              "%s: %" PRIu64 " steps; %" PRIu64 " of %" PRIu64
              " changes kept, %" PRIu64 " runs",
-             shrink->stage, shrink->found.steps, shrink->n_taken,
+             shrink->stage, shrink->best.run.steps, shrink->n_taken,
              shrink->n_tried, shrink->trials.n_runs);
     progress_bar_draw(&shrink->bar, now_us - shrink->started_us,
                       shrink->trials.deadline_us - shrink->started_us, text);
 }
 
-/* A step of the script takes as much to read as a few of the run. */
-#define STEPS_OF_AN_ACTION 3u
+/* --- the control ---------------------------------------------------------- */
 
-static uint64_t weight_of(const struct cJSON *scenario,
-                          const struct trial_result *result)
-{
-    return (uint64_t)script_size(scenario) * STEPS_OF_AN_ACTION + result->steps;
-}
-
-static uint64_t shrink_weight(const struct shrink *shrink)
-{
-    return weight_of(shrink->best, &shrink->found);
-}
-
-/* Whether a run of the changed scenario fails in the same way. */
-static bool still_fails(struct shrink *shrink, const struct cJSON *changed,
-                        struct trial_result *result)
-{
-    struct trial list[1 + PARTS];
-    char *text = json_print(changed);
-    size_t n = 0;
-    uint32_t share = shrink->certain ? 0 : shrink->patience / PARTS;
-    list[n++] =
-        (struct trial){.text = text,
-                       .first_seed = shrink->certain ? 1 : shrink->found.seed,
-                       .n_seeds = shrink->certain ? SEEDS_IN_ALL : 1,
-                       .every_seed = shrink->certain,
-                       .max_steps = step_limit(shrink)};
-    for (uint32_t i = 0; share > 0 && i < PARTS; i++) {
-        list[n++] = (struct trial){.text = text,
-                                   .first_seed = 1 + (uint64_t)i * share,
-                                   .n_seeds = share,
-                                   .max_steps = step_limit(shrink)};
-    }
-    shrink->n_tried++;
-    bool good = trials_run(&shrink->trials, list, n, true, result) < n;
-    free(text);
-    return good;
-}
-
-static enum control_answer ask_control(const struct shrink *shrink,
+enum control_answer shrink_ask_control(const struct shrink *shrink,
                                        const struct cJSON *scenario,
                                        uint64_t first_seed, uint64_t last_seed)
 {
@@ -103,119 +148,231 @@ static enum control_answer ask_control(const struct shrink *shrink,
     return answer;
 }
 
-bool shrink_control_passes(const struct shrink *shrink,
-                           const struct cJSON *scenario, uint64_t first_seed,
-                           uint64_t last_seed)
+bool shrink_is_controlled(const struct shrink *shrink)
 {
-    return shrink->control.command == NULL ||
-           shrink->control_said != CONTROL_PASSES ||
-           ask_control(shrink, scenario, first_seed, last_seed) ==
+    return shrink->control.command != NULL &&
+           shrink->control_said == CONTROL_PASSES;
+}
+
+static bool control_passes(const struct shrink *shrink,
+                           const struct trial *trial, uint64_t seed)
+{
+    uint64_t more = trial->goal == TRIAL_EVERY ? trial->n_seeds - 1 : 0;
+    return !shrink_is_controlled(shrink) ||
+           shrink_ask_control(shrink, trial->scenario, seed, seed + more) ==
                CONTROL_PASSES;
 }
 
-static bool try_within(struct shrink *shrink, struct cJSON *changed,
-                       uint64_t weight)
+/* --- one change ----------------------------------------------------------- */
+
+struct cJSON *shrink_copy(const struct shrink *shrink)
 {
-    struct trial_result result;
-    bool good = still_fails(shrink, changed, &result) &&
-                weight_of(changed, &result) <= weight &&
-                shrink_control_passes(
-                    shrink, changed, shrink->certain ? 1 : result.seed,
-                    shrink->certain ? SEEDS_IN_ALL : result.seed);
-    if (good) {
-        cJSON_Delete(shrink->best);
-        shrink->best = changed;
-        shrink->found = result;
-        shrink->n_taken++;
-    } else {
-        cJSON_Delete(changed);
+    return cJSON_Duplicate(shrink->best.scenario, 1);
+}
+
+static struct trial trial_of(const struct shrink *shrink, const cJSON *scenario,
+                             enum shrink_form form, enum shrink_gain gain)
+{
+    const struct trial_result *run = &shrink->best.run;
+    bool certain = form == SHRINK_CERTAIN;
+    bool may_grow = certain || gain == SHRINK_SIMPLER || gain == SHRINK_ROUNDER;
+    uint64_t steps = least(run->steps + (may_grow ? run->steps / 2 + 64 : 0),
+                           shrink->first.steps);
+    /* Nothing tells how far a stall has come before it is over. */
+    uint64_t more = 2 * (run->all_steps - run->steps) + (run->stalls ? 512 : 1);
+    uint32_t n_seeds =
+        shrink->patience * (shrunk_is_small(&shrink->best) ? 1 : MORE_IF_CHEAP);
+    return (struct trial){
+        .scenario = scenario,
+        .goal = certain ? TRIAL_EVERY : TRIAL_FIRST,
+        .seed = certain ? 1 : run->seed,
+        .next_seed = certain ? 2 : 1,
+        .n_seeds = certain ? afford_all(shrink, SEEDS_TO_TRUST, FEWEST_SEEDS)
+                           : n_seeds,
+        .run_cost = run->cost,
+        .budget = certain ? SIM_UNLIMITED : shrink_effort(shrink),
+        .most_steps = steps,
+        .max_steps = least(steps + more, shrink->most_all_steps + 1),
+        .wait_us = shrink->wait_us};
+}
+
+static bool is_gain(const struct shrink *shrink, const struct shrunk *changed,
+                    enum shrink_gain gain)
+{
+    const struct shrunk *best = &shrink->best;
+    if (changed->form != best->form) {
+        return true;
     }
+    if (shrunk_actions(changed) > shrunk_actions(best) &&
+        shrunk_actions(changed) > shrink->most_actions) {
+        return false;
+    }
+    switch (gain) {
+    case SHRINK_SIMPLER:
+        return best->form != SHRINK_CERTAIN ||
+               shrunk_weight(changed) <= shrunk_weight(best);
+    case SHRINK_NO_HEAVIER:
+        return shrunk_weight(changed) <= shrunk_weight(best);
+    case SHRINK_LIGHTER:
+        return shrunk_weight(changed) < shrunk_weight(best);
+    case SHRINK_ROUNDER:
+        break;
+    }
+    return shrunk_weight(changed) <= shrunk_weight(best) + 4;
+}
+
+/* Makes the scenario of a trial that reached its goal the best, if it gains. */
+static bool take(struct shrink *shrink, const struct trial *trial,
+                 const struct trial_result *run, enum shrink_form form,
+                 enum shrink_gain gain)
+{
+    struct shrunk changed = {cJSON_Duplicate(trial->scenario, 1), form, *run};
+    bool good = is_gain(shrink, &changed, gain) &&
+                control_passes(shrink, trial, run->seed);
+    cJSON_Delete(good ? shrink->best.scenario : changed.scenario);
+    if (good) {
+        shrink->best = changed;
+        shrink->is_checked = false;
+        shrink->n_taken++;
+    }
+    return good;
+}
+
+/* Takes over `scenario`, which is that of the trial. */
+static bool try_trial(struct shrink *shrink, cJSON *scenario,
+                      const struct trial *trial, enum shrink_form form,
+                      enum shrink_gain gain)
+{
+    struct trial_result run;
+    bool good = trials_run(&shrink->trials, trial, &run) &&
+                take(shrink, trial, &run, form, gain);
+    cJSON_Delete(scenario);
+    shrink->n_tried++;
     show(shrink);
     return good;
 }
 
-bool shrink_try(struct shrink *shrink, struct cJSON *changed)
+bool shrink_try(struct shrink *shrink, struct cJSON *changed,
+                enum shrink_gain gain)
 {
-    return try_within(shrink, changed,
-                      shrink->is_script ? shrink_weight(shrink) + shrink->slack
-                                        : UINT64_MAX);
+    struct trial trial = trial_of(shrink, changed, shrink->best.form, gain);
+    return try_trial(shrink, changed, &trial, shrink->best.form, gain);
 }
 
-bool shrink_try_less(struct shrink *shrink, struct cJSON *changed)
+bool shrink_try_form(struct shrink *shrink, struct cJSON *changed,
+                     enum shrink_form form)
 {
-    return try_within(shrink, changed, shrink_weight(shrink) - 1);
+    struct trial trial = trial_of(shrink, changed, form, SHRINK_SIMPLER);
+    return try_trial(shrink, changed, &trial, form, SHRINK_SIMPLER);
 }
 
-static cJSON *list_in(cJSON *scenario, const char *section, const char *list)
+static void take_fresh_seeds(struct shrink *shrink, struct trial *trial,
+                             uint32_t n_seeds, uint64_t budget)
 {
-    cJSON *object = section == NULL ? scenario : get(scenario, section);
-    return get(object, list);
+    trial->seed = shrink->fresh_seed;
+    trial->next_seed = trial->seed + 1;
+    trial->n_seeds = n_seeds;
+    trial->budget = budget;
+    shrink->fresh_seed += n_seeds;
 }
 
-/* Without `count` items from `first` on. */
-static bool try_without(struct shrink *shrink, const char *section,
-                        const char *list, int first, int count)
+bool shrink_try_variants(struct shrink *shrink,
+                         struct cJSON *variants[SHRINK_VARIANTS])
 {
-    struct cJSON *changed = shrink_copy(shrink);
-    cJSON *items = list_in(changed, section, list);
-    for (int i = 0; i < count; i++) {
-        cJSON_DeleteItemFromArray(items, first);
+    enum shrink_form form = shrink->best.form;
+    uint64_t budget =
+        RUNS_OF_A_VARIANT * most(shrink->best.run.cost, SHORT_RUN);
+    struct trial each[SHRINK_VARIANTS];
+    struct trial_result run;
+    for (size_t i = 0; i < SHRINK_VARIANTS; i++) {
+        each[i] = trial_of(shrink, variants[i], form, SHRINK_LIGHTER);
+        take_fresh_seeds(shrink, &each[i], SEEDS_OF_A_VARIANT, budget);
     }
-    if (items->child == NULL) {
-        drop(section == NULL ? changed : get(changed, section), list);
+    const struct trial *found =
+        trials_run_any(&shrink->trials, each, SHRINK_VARIANTS, &run);
+    bool good =
+        found != NULL && take(shrink, found, &run, form, SHRINK_LIGHTER);
+    for (size_t i = 0; i < SHRINK_VARIANTS; i++) {
+        cJSON_Delete(variants[i]);
     }
-    return shrink_try(shrink, changed);
+    shrink->n_tried +=
+        found != NULL ? (uint64_t)(found - each) + 1 : SHRINK_VARIANTS;
+    show(shrink);
+    return good;
 }
 
-bool shrink_list(struct shrink *shrink, const char *section, const char *list)
+bool shrink_try_seeds(struct shrink *shrink, enum shrink_gain gain)
 {
-    bool any = false;
-    int chunk = cJSON_GetArraySize(list_in(shrink->best, section, list));
-    while (chunk > 0 && !shrink_is_over(shrink)) {
-        /* From the end: what comes later rests on what comes before. */
-        int first = cJSON_GetArraySize(list_in(shrink->best, section, list));
-        while (first > 0 && !shrink_is_over(shrink)) {
-            int count = first < chunk ? first : chunk;
-            first -= count;
-            any = try_without(shrink, section, list, first, count) || any;
+    uint64_t weight = shrunk_weight(&shrink->best);
+    cJSON *same = shrink_copy(shrink);
+    struct trial trial = trial_of(shrink, same, SHRINK_RANDOM, gain);
+    trial.goal = gain == SHRINK_SIMPLER ? TRIAL_FIRST : TRIAL_LIGHTEST;
+    take_fresh_seeds(shrink, &trial, 8 * shrink->patience,
+                     4 * shrink_effort(shrink));
+    return try_trial(shrink, same, &trial, shrink->best.form, gain) &&
+           (gain == SHRINK_SIMPLER ||
+            shrunk_weight(&shrink->best) < weight - weight / 8);
+}
+
+bool shrink_is_sure(struct shrink *shrink, const struct cJSON *scenario)
+{
+    cJSON *copy = cJSON_Duplicate(scenario, 1);
+    struct trial trial = trial_of(shrink, copy, SHRINK_CERTAIN, SHRINK_ROUNDER);
+    trial.n_seeds = afford_all(shrink, SEEDS_TO_BE_SURE, SEEDS_TO_TRUST);
+    return try_trial(shrink, copy, &trial, SHRINK_CERTAIN, SHRINK_ROUNDER);
+}
+
+/* --- many changes --------------------------------------------------------- */
+
+/* Tries the open changes in chunks, from the end: what comes later rests on
+ * what comes before. Returns how many are still open. */
+static size_t try_chunks(struct shrink *shrink,
+                         const struct shrink_changes *changes, bool *chosen,
+                         size_t chunk, enum shrink_gain gain)
+{
+    size_t *places = sim_calloc(chunk, sizeof *places);
+    size_t n_open = 0;
+    for (size_t next = changes->count; next > 0 && !shrink_is_over(shrink);) {
+        size_t n = 0;
+        while (next > 0 && n < chunk) {
+            if (!chosen[--next]) {
+                chosen[next] = true;
+                places[n++] = next;
+            }
         }
-        int left = cJSON_GetArraySize(list_in(shrink->best, section, list));
-        chunk = chunk / 2 < left ? chunk / 2 : left;
-    }
-    return any;
-}
-
-/* A process that ends with the failure cannot tell what it did. */
-static bool can_record(const struct shrink *shrink)
-{
-    return shrink->trials.wanted.type != FAILURE_DIED;
-}
-
-bool shrink_all(struct shrink *shrink, struct sim_recording *recording,
-                bool *certain)
-{
-    struct cJSON *resolved = shrink_copy(shrink);
-    shrink_resolve(resolved);
-    shrink->stage = "reproducing it";
-    shrink->patience = 0;
-    if (shrink->control.command != NULL) {
-        shrink->control_said = ask_control(shrink, resolved, shrink->found.seed,
-                                           shrink->found.seed);
-        if (shrink->control_said == CONTROL_UNUSABLE ||
-            (shrink->control_said == CONTROL_FAILS && shrink->needs_control)) {
-            cJSON_Delete(resolved);
-            return false;
+        if (n > 0 &&
+            !shrink_try(shrink, changes->apply(changes, chosen), gain)) {
+            n_open += n;
+            while (n > 0) {
+                chosen[places[--n]] = false;
+            }
         }
     }
-    if (shrink_try(shrink, resolved)) {
-        shrink_chance(shrink);
-        *certain = can_record(shrink) && shrink_steps(shrink, NULL);
-        return true;
+    free(places);
+    return n_open;
+}
+
+bool shrink_try_all(struct shrink *shrink, const struct shrink_changes *changes,
+                    enum shrink_gain gain)
+{
+    uint64_t n_taken = shrink->n_taken;
+    bool *chosen = sim_calloc(changes->count + 1, sizeof *chosen);
+    for (size_t chunk = changes->count; chunk > 0;) {
+        size_t n_open = try_chunks(shrink, changes, chosen, chunk, gain);
+        chunk = chunk == 1 ? 0 : (least(chunk, n_open) + 1) / 2;
     }
-    if (recording == NULL || !can_record(shrink) || shrink_is_over(shrink)) {
-        return false;
+    free(chosen);
+    return shrink->n_taken > n_taken;
+}
+
+struct cJSON *shrink_draw(struct shrink *shrink,
+                          const struct shrink_changes *changes, uint32_t ppm)
+{
+    bool *chosen = sim_calloc(changes->count + 1, sizeof *chosen);
+    for (size_t i = 0; i < changes->count; i++) {
+        chosen[i] = sim_prng_chance(&shrink->prng, ppm);
     }
-    shrink_resolve(shrink->best);
-    *certain = shrink_steps(shrink, recording);
-    return *certain;
+    cJSON *changed = changes->apply(changes, chosen);
+    free(chosen);
+    return changed;
 }

@@ -1,34 +1,51 @@
-/* Making a failure small: fewer faults, fewer clients, fewer nodes, no chance.
+/* Making a failure small: less time, fewer nodes, clients and faults, no
+ * chance.
  *
- * A scenario that fails is changed, a bit at a time, and each change stays if
- * a run of it still fails in the same way: the same property, by the same
- * check. It goes in three parts:
+ * A scenario that fails is changed, and a change stays if a run of it still
+ * fails in the same way: the same property, by the same check. The same passes
+ * (passes.c), largest cuts first, reduce it in each of three forms:
  *
- *   1. While there is chance in it: whatever can be left out is, most at once
- *      first; and for each change not one seed is tried but many, for what
- *      matters is that the failure can still happen. Of the seeds that show it
- *      the one that does with the least is taken.
- *   2. That run is written down: each fault that fell becomes a step at its
- *      time with its nodes, each command of a client and each election too,
- *      each message that did not come like all others a rule. Nothing is left
- *      to chance.
- *   3. What was written down is made smaller, step by step and rule by rule;
- *      then times are made round.
+ *   1. As it came. Several seeds are tried for each change, because what
+ *      matters is that the failure can still happen.
+ *   2. With its run written down: each fault that fell, and each command of a
+ *      client, is a step at its time, with its nodes.
+ *   3. With the rest of chance written down as well: elections, and the fate of
+ *      messages. Now every seed has to fail.
  *
- * With a control (tools/commands/shrink/control.h) a change stays only if correct code
- * passes it as well, so that what comes out is a regression test.
+ * That is one round (rounds.c). The first has few seeds for each change, so
+ * that there is a result early; later ones have more, while the result is large
+ * and they gain. Effort is counted in steps and not by the clock, so the result
+ * is the same on every machine that has the time.
+ *
+ * With a control (control.h) a change stays only if correct code passes it as
+ * well, so that what comes out is a regression test.
  *
  * It is the scenario's JSON that is changed, so that all that the format can
  * say can be shrunk, and what comes out is what a person could have written. */
 #ifndef TOOLS_SHRINK_H
 #define TOOLS_SHRINK_H
 
+#include "sim/random/prng.h"
 #include "tools/cli/progress_bar.h"
 #include "tools/commands/shrink/control.h"
 #include "tools/commands/shrink/trials.h"
 
-struct cJSON;
-struct sim_recording;
+/* A failure of at most this size can be read. */
+#define SHRINK_FEW_STEPS 300u
+#define SHRINK_FEW_ACTIONS 12u
+
+enum shrink_form {
+    SHRINK_RANDOM,  /* as it came */
+    SHRINK_SCRIPT,  /* each fault has its time, but it needs its seed */
+    SHRINK_CERTAIN, /* each seed has to fail */
+};
+
+/* A scenario that fails. */
+struct shrunk {
+    struct cJSON *scenario; /* owned */
+    enum shrink_form form;
+    struct trial_result run;
+};
 
 struct shrink {
     struct trials trials;
@@ -37,100 +54,186 @@ struct shrink {
                                          passed that is it asked again */
     bool needs_control;        /* whatever does less fails in the same way, but
                                   for the control */
-    struct cJSON *best;        /* the smallest that fails so far, owned */
-    struct trial_result found; /* its run */
-    bool certain;              /* no chance is left: each seed has to fail */
-    bool is_script;            /* and what is left is a script: a change must
-                                  not make it heavier, but for `slack` */
-    uint64_t slack;
-    uint32_t patience;         /* else, the seeds that are tried for a change */
+    struct trial_result first; /* the failure as it was: none may be larger */
+    uint64_t most_actions;     /* of a result */
+    uint64_t most_all_steps;   /* of a run on the way there */
+    struct shrunk best;        /* what is being worked on */
+    struct shrunk result;      /* the smallest of all rounds */
+
+    /* Waiting for progress is most of what a stall costs. So changes are tried
+     * with a short wait, and from time to time the best has to stall for all of
+     * "progress_within". If it does not, the changes since the last such check
+     * are undone, and the wait becomes longer. */
+    uint64_t wait_us;       /* 0: as long as the scenario says */
+    struct shrunk checked;  /* the best at the last check, with the whole run */
+    uint64_t checked_spent; /* `trials.spent` then */
+    bool is_checked;        /* no change was taken since */
+
+    uint32_t patience;         /* seeds for a change, if runs are short */
+    uint64_t fresh_seed;       /* none from here on was tried */
+    struct sim_prng prng;      /* for variants */
+    uint64_t most_spent;       /* the present form is left then */
     uint64_t n_tried, n_taken; /* changes */
     const char *stage;         /* what goes on, for the progress bar */
     struct progress_bar bar;
     uint64_t started_us;
 };
 
-/* All of it, from the best and its run as found. `recording`, or NULL, has the
- * decisions of the run if the seed does not show the failure any more.
- * `*certain`: no chance is left. False if the failure does not show, or the
- * control cannot be used. */
+/* --- rounds.c ------------------------------------------------------------- */
+
+/* All of it: from the scenario of `best` and the seed of its run, to `result`.
+ * `recording`, or NULL, has the decisions of the run, which had `steps`, for
+ * the case that the seed does not show the failure any more. False if the
+ * failure does not show, or the control cannot be used. */
 bool shrink_all(struct shrink *shrink, struct sim_recording *recording,
-                bool *certain);
+                uint64_t steps);
 
 /* --- shrink.c: one change at a time --------------------------------------- */
 
-/* Tries a changed scenario (taken over) and keeps it if it fails in the same
- * way. The seed of the best comes first, then others. */
-bool shrink_try(struct shrink *shrink, struct cJSON *changed);
+/* What a change has to bring. */
+enum shrink_gain {
+    SHRINK_SIMPLER, /* nothing else, and the run may grow: another seed will
+                       make up for it. Without chance, as the next */
+    SHRINK_NO_HEAVIER,
+    SHRINK_LIGHTER,
+    SHRINK_ROUNDER, /* it may cost a few steps */
+};
 
-/* The same, but only if there is less to read then. */
-bool shrink_try_less(struct shrink *shrink, struct cJSON *changed);
+/* Whether its faults and requests are all steps: it has no nemeses and no
+ * workload. */
+bool shrunk_is_script(const struct shrunk *shrunk);
 
-/* Whether the control passes this scenario with these seeds; true if there is
- * none, or it did not pass the failure as it was. */
-bool shrink_control_passes(const struct shrink *shrink,
-                           const struct cJSON *scenario, uint64_t first_seed,
-                           uint64_t last_seed);
+/* Steps and rules of a script; else what took effect in the run. */
+uint64_t shrunk_actions(const struct shrunk *shrunk);
+
+uint64_t shrunk_weight(const struct shrunk *shrunk);
+
+bool shrunk_is_small(const struct shrunk *shrunk);
+
+/* Less is better. What needs its seed is of less use. */
+uint64_t shrunk_rank(const struct shrunk *shrunk);
+
+/* Makes `to` a copy of `from`. */
+void shrunk_assign(struct shrunk *to, const struct shrunk *from);
+
+/* What one change may cost, by the `patience`. */
+uint64_t shrink_effort(const struct shrink *shrink);
+
+/* Gives the passes that follow their share of effort, by the `patience`. */
+void shrink_begin_stage(struct shrink *shrink, const char *stage);
+
+/* That share is spent, time is up, or an interrupt came. */
+bool shrink_is_over(const struct shrink *shrink);
 
 /* A copy of the best, to be changed. */
 struct cJSON *shrink_copy(const struct shrink *shrink);
 
-/* Leaves out as many items as possible of a list of the scenario, by its key in
- * a section (NULL: at the top), most at once first. True if any. */
-bool shrink_list(struct shrink *shrink, const char *section, const char *list);
+/* Tries a changed scenario (taken over), and makes it the best if it fails in
+ * the same way. The seed of the best comes first, then others. */
+bool shrink_try(struct shrink *shrink, struct cJSON *changed,
+                enum shrink_gain gain);
 
-bool shrink_is_over(const struct shrink *shrink);
+/* The same for the best in a later form, which may have more actions. */
+bool shrink_try_form(struct shrink *shrink, struct cJSON *changed,
+                     enum shrink_form form);
 
-/* --- expectations.c ------------------------------------------------------- */
+/* Tries so many scenarios (taken over) side by side, each with a few fresh
+ * seeds. The first that fails becomes the best if it is lighter. Not for
+ * SHRINK_CERTAIN. */
+#define SHRINK_VARIANTS 8u
+bool shrink_try_variants(struct shrink *shrink,
+                         struct cJSON *variants[SHRINK_VARIANTS]);
 
-/* Leaves out what the scenario expects but for what `failure` is about, and for
- * the time in which there has to be progress: whatever does less may miss the
- * rest. The places in `failure` are then those of what is left. */
-void shrink_expectations(struct cJSON *scenario, struct failure *failure);
+/* Looks among fresh seeds for a lighter run of the best, or with
+ * SHRINK_SIMPLER for any other. True if that gained much. */
+bool shrink_try_seeds(struct shrink *shrink, enum shrink_gain gain);
 
-/* --- chance.c: part 1 ----------------------------------------------------- */
+/* Whether this scenario, like the best, fails with each of many seeds; then a
+ * copy is the best. */
+bool shrink_is_sure(struct shrink *shrink, const struct cJSON *scenario);
+
+/* Changes that do not depend on each other. Derive from it to add context. */
+struct shrink_changes {
+    size_t count;
+    /* The scenario with those that are `chosen`. To be freed. */
+    struct cJSON *(*apply)(const struct shrink_changes *self,
+                           const bool *chosen);
+};
+
+/* Makes as many of them as possible: all at once, or else halves, and so on.
+ * True if any. */
+bool shrink_try_all(struct shrink *shrink, const struct shrink_changes *changes,
+                    enum shrink_gain gain);
+
+/* The scenario with those of them that are drawn, each with this chance. */
+struct cJSON *shrink_draw(struct shrink *shrink,
+                          const struct shrink_changes *changes, uint32_t ppm);
+
+/* What the control says of this scenario with these seeds. */
+enum control_answer shrink_ask_control(const struct shrink *shrink,
+                                       const struct cJSON *scenario,
+                                       uint64_t first_seed, uint64_t last_seed);
+
+/* Whether each change has to pass the control. */
+bool shrink_is_controlled(const struct shrink *shrink);
+
+/* --- results.c ------------------------------------------------------------ */
+
+/* Goes on from one that was checked. A stall begins with the short wait again.
+ */
+void shrink_resume(struct shrink *shrink, const struct shrunk *from);
+
+/* Brings `checked` up to date. False if the best was undone instead. Unless it
+ * is `needed`, a stall is not checked before the trials since the last check
+ * have cost as much. */
+bool shrink_check(struct shrink *shrink, bool needed);
+
+/* The best, which is the failure as it came, becomes the result, and sets the
+ * limits for later ones. */
+void shrink_begin_results(struct shrink *shrink);
+
+/* The best becomes the result if it is as good, and within those limits.
+ * `is_sure`: of every seed. */
+void shrink_offer(struct shrink *shrink, bool is_sure);
+
+/* A stall that was seen to last is shown as well by the usual wait. */
+void shrink_wait_as_usual(struct shrink *shrink);
+
+/* --- passes.c ------------------------------------------------------------- */
+
+/* All passes, until none changes the best. */
+void shrink_reduce(struct shrink *shrink);
+
+/* Rounds its times, and leaves out the settings that make no difference. */
+void shrink_polish(struct shrink *shrink);
+
+/* --- resolve.c ------------------------------------------------------------ */
 
 /* The alternatives that were drawn take the place of each "one_of". */
 void shrink_resolve(struct cJSON *scenario);
 
-/* Leaves out the nemeses that never come. Those behind them draw other luck. */
-void shrink_drop_nemeses(struct cJSON *scenario);
+/* --- expectations.c ------------------------------------------------------- */
 
-void shrink_chance(struct shrink *shrink);
+/* Leaves out what the scenario expects but for what `failure` is about, and for
+ * progress and promises: whatever does less may miss the rest. The places in
+ * `failure` are then those of what is left. */
+void shrink_expectations(struct cJSON *scenario, struct failure *failure);
 
-/* --- wishes.c ------------------------------------------------------------- */
+/* --- write.c -------------------------------------------------------------- */
 
-/* What can be said more simply of the nodes, the network, disks, clients; and
- * of the nemeses. */
-bool shrink_nemesis_wishes(struct shrink *shrink);
-bool shrink_wishes(struct shrink *shrink);
-bool shrink_node_count(struct shrink *shrink);
+/* Writes the best's run down in this form. `recording`, or NULL, is followed in
+ * place of the seed. False if no such script shows the failure. */
+bool shrink_write_down(struct shrink *shrink, enum shrink_form form,
+                       struct sim_recording *recording);
 
-/* Whether a script is over before a node would campaign by itself, so that the
- * script need not say when. */
-bool shrink_may_elect_by_chance(const struct shrink *shrink);
+/* The same for a script as it is. False if it needs its seed. */
+bool shrink_write_as_it_is(struct shrink *shrink);
 
-/* A shorter run, for what is judged when it is over. */
-bool shrink_duration(struct shrink *shrink);
-
-/* --- write.c: part 2 ------------------------------------------------------ */
-
-/* Writes the best's run down, as it is by its seed, or follows `recording`.
- * False if no script shows the failure with each seed. */
-bool shrink_write_down(struct shrink *shrink, struct sim_recording *recording);
-
-/* Elections as steps of a script, if they were not so yet. */
+/* Elections as steps of the script, if that is less to read. */
 bool shrink_write_elections(struct shrink *shrink);
 
-/* --- steps.c: part 3 ------------------------------------------------------ */
-
-/* Parts 2 and 3. False if chance is left in the best. `recording` (NULL: none)
- * is followed, in place of the seed. */
-bool shrink_steps(struct shrink *shrink, struct sim_recording *recording);
-
-/* A run of the best; `recording` (NULL: none) is written or followed. Not of
- * one that ends its process. */
-struct sim_result shrink_run(const struct shrink *shrink,
-                             struct sim_recording *recording);
+/* Whether the best is a script that fails with each of many seeds, if need be
+ * after saying what the nodes draw and what a crash leaves. */
+bool shrink_make_sure(struct shrink *shrink);
 
 #endif

@@ -6,6 +6,7 @@
 #include <cjson/cJSON.h>
 
 #include "sim/base/text.h"
+#include "sim/scenario/keys.h"
 #include "sim/scenario/units.h"
 
 static inline cJSON *get(const cJSON *object, const char *key)
@@ -43,6 +44,43 @@ static inline cJSON *section_of(cJSON *scenario, const char *key)
 {
     cJSON *there = get(scenario, key);
     return there != NULL ? there : cJSON_AddObjectToObject(scenario, key);
+}
+
+/* A section that has no other key goes with it. */
+static inline void drop_setting(cJSON *scenario, const char *section,
+                                const char *key)
+{
+    drop(get(scenario, section), key);
+    if (cJSON_GetArraySize(get(scenario, section)) == 0) {
+        drop(scenario, section);
+    }
+}
+
+static inline uint64_t duration_of(const cJSON *scenario)
+{
+    return get(scenario, "duration") != NULL ? time_of(scenario, "duration")
+                                             : sim_key_find("duration")->usual;
+}
+
+/* Whether it has a workload, beside the clients of its script. */
+static inline bool has_clients(const cJSON *scenario)
+{
+    const cJSON *clients = get(get(scenario, "workload"), "clients");
+    return clients == NULL || clients->valueint > 0;
+}
+
+/* A nemesis draws by its position in the list. So that the others keep their
+ * luck, one that goes leaves behind one that never comes. */
+static inline cJSON *new_mute(void)
+{
+    return cJSON_Parse(
+        "{\"heal\": \"network\", \"every\": \"1h\", \"chance\": 0}");
+}
+
+static inline bool is_mute(const cJSON *nemesis)
+{
+    const cJSON *chance = get(nemesis, "chance");
+    return cJSON_IsNumber(chance) && chance->valueint == 0;
 }
 
 #endif

@@ -8,33 +8,56 @@
 #include <sys/resource.h>
 
 #include "sim/base/memory.h"
+#include "sim/random/recording.h"
+#include "sim/run/questions.h"
+#include "tools/cli/json_tree.h"
 #include "tools/cli/wall_clock.h"
+#include "tools/commands/shrink/script.h"
+#include "tools/commands/shrink/tree.h"
+#include "tools/load/program.h"
 #include "tools/process/pool.h"
 #include "tools/run/runner.h"
 
-/* No run takes longer, in seconds of a processor: who hangs, hangs. */
-#define CPU_LIMIT_S 20u
+/* An action takes as long to read as so many steps of the run. */
+#define STEPS_OF_AN_ACTION 10u
 
-uint64_t trial_weight(const struct trial_result *result)
+/* What else takes about the time of a step: a part of setting up a run, so many
+ * bytes of messages, and so many of a scenario that is made and read. */
+#define COST_OF_A_RUN 100u
+#define BYTES_SENT_IN_A_STEP 512u
+#define BYTES_READ_IN_A_STEP 16u
+
+/* The same if nodes are programs, which are started and spoken to by pipes. */
+#define COST_OF_PROGRAMS 20000u
+#define COST_OF_A_PROGRAM_STEP 20u
+
+/* Counting what a run did takes long. Where a death is looked for, it is done
+ * after each of so many events, and then only now and then. */
+#define COUNTED_EVENTS 256u
+
+/* Seeds are tried in parts, whatever the number of workers: at most so many,
+ * each of a cost that is worth a process. */
+#define MOST_PARTS 8u
+#define COST_OF_A_PART 10000u
+
+/* Room for the acts of the event that ends a process. */
+#define LAST_ACTS_SIZE 65536u
+
+uint64_t trial_weight(uint64_t steps, uint64_t actions)
 {
-    return (result->faults + result->operations) * 20 + result->steps;
+    return steps + actions * STEPS_OF_AN_ACTION;
+}
+
+static bool is_lighter(const struct trial_result *a,
+                       const struct trial_result *b)
+{
+    return trial_weight(a->steps, a->actions) <
+           trial_weight(b->steps, b->actions);
 }
 
 bool trials_are_over(const struct trials *trials)
 {
     return runner_is_interrupted() || wall_clock_us() >= trials->deadline_us;
-}
-
-static struct trial_result trial_result_of(const struct sim_result *end)
-{
-    return (struct trial_result){
-        .found = true,
-        .seed = end->seed,
-        .steps = end->violated ? end->violation.step : end->steps,
-        .time_us = end->violated ? end->violation.time_us : end->time_us,
-        .faults = end->faults,
-        .operations = end->proposals,
-    };
 }
 
 void trials_run_child(const struct trials *trials, struct child *child,
@@ -46,6 +69,34 @@ void trials_run_child(const struct trials *trials, struct child *child,
     child_finish(child, CHILD_STOPPED);
 }
 
+/* NULL if it is not valid. */
+static struct sim_scenario *parse(struct trials *trials,
+                                  const struct trial *trial)
+{
+    struct sim_scenario_problems problems;
+    char *text = json_print(trial->scenario);
+    struct sim_scenario *scenario =
+        sim_scenario_parse(text, strlen(text), &trial->seed, &problems);
+    trials->spent += strlen(text) / BYTES_READ_IN_A_STEP;
+    sim_scenario_problems_free(&problems);
+    free(text);
+    if (scenario != NULL && trial->wait_us > 0 &&
+        scenario->expect.progress_within_us > trial->wait_us &&
+        scenario->expect.progress_within_us != SIM_UNLIMITED) {
+        scenario->expect.progress_within_us = trial->wait_us;
+    }
+    return scenario;
+}
+
+static struct sim_options options_of(const struct trials *trials, uint64_t seed,
+                                     uint64_t max_steps)
+{
+    return (struct sim_options){.seed = seed,
+                                .node_type = trials->node_type,
+                                .checks = true,
+                                .max_steps = max_steps};
+}
+
 /* --- the run that is to be shrunk ----------------------------------------- */
 
 /* In memory that is shared with its process. */
@@ -54,7 +105,6 @@ struct first {
     const struct sim_scenario *scenario;
     struct runner_options runner;
     struct failure failure;
-    struct trial_result found;
 };
 
 static int run_first(struct child_work *self)
@@ -64,28 +114,21 @@ static int run_first(struct child_work *self)
     signal(SIGINT, SIG_IGN); /* the parent ends this one */
     runner_run(first->scenario, &first->runner, NULL, &outcome);
     failure_of(&first->failure, &outcome.result, false);
-    first->found = trial_result_of(&outcome.result);
     return 0;
 }
 
 bool trials_first(struct trials *trials, const struct sim_scenario *scenario,
-                  uint64_t seed, struct failure *failure,
-                  struct trial_result *found)
+                  uint64_t seed, struct failure *failure)
 {
     struct first *first = child_share(sizeof *first);
     struct child child;
-    *first =
-        (struct first){.base = {run_first},
-                       .scenario = scenario,
-                       .runner.simulation = {.seed = seed,
-                                             .node_type = trials->node_type,
-                                             .checks = true,
-                                             .max_steps = SIM_UNLIMITED},
-                       .found = {.found = true, .seed = seed}};
+    *first = (struct first){.base = {run_first},
+                            .scenario = scenario,
+                            .runner.simulation =
+                                options_of(trials, seed, SIM_UNLIMITED)};
     trials_run_child(trials, &child,
                      &(struct child_options){.work = &first->base});
     *failure = first->failure;
-    *found = first->found;
     child_unshare(first, sizeof *first);
     if (!child.end.returned) {
         failure_of_death(failure, &child.end);
@@ -96,97 +139,159 @@ bool trials_first(struct trials *trials, const struct sim_scenario *scenario,
 
 /* --- in the process of a trial -------------------------------------------- */
 
-/* A trial under way, in memory that is shared with its process. */
-struct attempt {
+/* Some seeds of a trial, in memory that is shared with their process. */
+struct part {
     struct child_work base;
     const struct trials *trials;
     const struct trial *trial;
-    uint64_t runs;              /* that were begun */
-    struct trial_result so_far; /* of the latest, if a death is looked for */
+    struct sim_scenario *scenario;
+    uint32_t from, until;       /* positions among the trial's seeds */
+    uint64_t budget;            /* its share */
+    uint64_t runs, spent;       /* that were begun; by those that ended */
+    struct trial_result latest; /* as far as it has come */
+    bool found;
     struct trial_result result;
 };
 
-static void limit_processor_time(void)
+/* The time of each step of a run. */
+struct times {
+    uint64_t *us;
+    size_t count, capacity;
+};
+
+static void limit_processor_time(uint64_t more_us)
 {
     struct rusage used;
     getrusage(RUSAGE_SELF, &used);
     rlim_t until = (rlim_t)used.ru_utime.tv_sec + (rlim_t)used.ru_stime.tv_sec +
-                   CPU_LIMIT_S;
+                   (rlim_t)(more_us / 1000000) + 3; /* each was rounded down */
     struct rlimit limit = {.rlim_cur = until, .rlim_max = RLIM_INFINITY};
-    setrlimit(RLIMIT_CPU, &limit);
+    if (more_us > 0) {
+        setrlimit(RLIMIT_CPU, &limit);
+    }
 }
 
-/* A node may end the process in any step. If that is looked for, `so_far` is up
- * to date before each. */
-static struct trial_result run_one(struct attempt *attempt,
-                                   const struct sim_scenario *scenario,
-                                   uint64_t seed, uint64_t max_steps)
+static void measure(struct part *part, struct sim_simulation *simulation)
 {
-    const struct trials *trials = attempt->trials;
-    const struct sim_options options = {.seed = seed,
-                                        .node_type = trials->node_type,
-                                        .checks = true,
-                                        .max_steps = max_steps};
-    uint64_t events = trials->wanted.type == FAILURE_DIED ? 1 : UINT64_MAX;
+    const struct sim_result *end = sim_simulation_result(simulation);
+    struct trial_result *run = &part->latest;
+    run->steps = end->violated ? end->violation.step : end->steps;
+    uint64_t breach = sim_simulation_step_of_breach(simulation);
+    run->steps = breach > run->steps ? breach : run->steps; /* in the audit */
+    run->time_us = end->violated ? end->violation.time_us : end->time_us;
+    run->all_steps = sim_simulation_whereabouts(simulation).step;
+    run->end_us = end->time_us;
+    run->actions = end->faults + end->wishes + end->proposals;
+    run->cost =
+        end->bytes_sent / BYTES_SENT_IN_A_STEP +
+        (!program_is_type(part->trials->node_type)
+             ? COST_OF_A_RUN + run->all_steps
+             : COST_OF_PROGRAMS + run->all_steps * COST_OF_A_PROGRAM_STEP);
+}
+
+/* A stall begins with the wait that was in vain. */
+static void find_stall(const struct sim_simulation *simulation,
+                       const struct times *times, struct trial_result *run)
+{
+    struct sim_question question;
+    struct sim_diagnosis none;
+    sim_simulation_diagnose(simulation, SIM_OBSTACLE_TO_PROGRESS, &question,
+                            &none);
+    run->stalls = question.stalls;
+    if (run->stalls) {
+        run->time_us = question.time.from_us - question.waited_us;
+        run->steps = times->count;
+        while (run->steps > 0 && times->us[run->steps - 1] >= run->time_us) {
+            run->steps--;
+        }
+    }
+}
+
+/* Whether it fails as wanted. A node may end the process in any event: if that
+ * is looked for, `latest` is up to date before each. */
+static bool run_one(struct part *part, uint64_t seed, uint64_t max_steps)
+{
+    const struct trials *trials = part->trials;
+    const struct sim_options options = options_of(trials, seed, max_steps);
+    struct trial_result *run = &part->latest;
+    struct times times = {0};
     struct failure failure;
-    attempt->runs++;
-    attempt->so_far = (struct trial_result){.found = true, .seed = seed};
-    struct sim_simulation *simulation = sim_simulation_new(scenario, &options);
-    limit_processor_time();
-    while (sim_simulation_advance(simulation, events) == SIM_VERDICT_RUNNING) {
-        attempt->so_far = trial_result_of(sim_simulation_result(simulation));
-        attempt->so_far.seed = seed;
+    part->runs++;
+    *run = (struct trial_result){.seed = seed, .cost = COST_OF_A_RUN};
+    limit_processor_time(trials->hang_us);
+    struct sim_simulation *simulation =
+        sim_simulation_new(part->scenario, &options);
+    sim_simulation_skip_statistics(simulation);
+    while (sim_simulation_advance(simulation, 1) == SIM_VERDICT_RUNNING) {
+        struct sim_whereabouts now = sim_simulation_whereabouts(simulation);
+        times.us =
+            sim_grow(times.us, &times.capacity, now.step, sizeof *times.us);
+        while (times.count < now.step) {
+            times.us[times.count++] = now.time_us;
+        }
+        if (trials->wanted.type == FAILURE_DIED) {
+            if (run->events < COUNTED_EVENTS || run->events % 32 == 0) {
+                measure(part, simulation);
+            }
+            run->steps = run->all_steps = now.step; /* with the audit */
+            run->time_us = run->end_us = now.time_us;
+            run->events++;
+        }
     }
     const struct sim_result *end = sim_simulation_result(simulation);
-    struct trial_result result = trial_result_of(end);
+    measure(part, simulation);
+    find_stall(simulation, &times, run);
+    snprintf(run->words, sizeof run->words, "%s", failure_words(end));
     failure_of(&failure, end, false);
-    result.found = failure_equal(&failure, &trials->wanted);
+    part->spent += run->cost;
     sim_simulation_free(simulation);
-    return result;
+    free(times.us);
+    /* An audit that was cut short might have found something worse. */
+    return failure_equal(&failure, &trials->wanted) &&
+           (failure.type != FAILURE_EXPECTATION || run->all_steps < max_steps);
 }
 
-static int run_trial(struct child_work *self)
+/* Takes in the latest run. False if the part needs no more. */
+static bool take_run(struct part *part, bool fails)
 {
-    struct attempt *attempt = (struct attempt *)self;
-    const struct trial *trial = attempt->trial;
-    struct trial_result best = {.found = false};
-    struct sim_scenario_problems problems;
-    uint64_t max_steps = trial->max_steps;
-    struct sim_scenario *scenario = sim_scenario_parse(
-        trial->text, strlen(trial->text), &trial->first_seed, &problems);
-    signal(SIGTERM, SIG_DFL);
-    for (uint32_t i = 0; scenario != NULL && i < trial->n_seeds; i++) {
-        struct trial_result result =
-            run_one(attempt, scenario, trial->first_seed + i, max_steps);
-        if (trial->every_seed && !result.found) {
-            return 0;
-        }
-        if (result.found &&
-            (!best.found || trial_weight(&result) < trial_weight(&best))) {
-            best = result;
-        }
-        if (best.found && trial->all_seeds && best.steps < max_steps) {
-            max_steps = best.steps;
-        }
-        if (best.found && !trial->all_seeds && !trial->every_seed) {
-            break;
-        }
+    const struct trial *trial = part->trial;
+    if (!fails || part->latest.steps > trial->most_steps) {
+        part->found = part->found && trial->goal != TRIAL_EVERY;
+        return trial->goal != TRIAL_EVERY;
     }
-    attempt->result = best;
+    if (!part->found || (trial->goal == TRIAL_LIGHTEST &&
+                         is_lighter(&part->latest, &part->result))) {
+        part->result = part->latest;
+    }
+    part->found = true;
+    return trial->goal != TRIAL_FIRST;
+}
+
+static int run_part(struct child_work *self)
+{
+    struct part *part = (struct part *)self;
+    const struct trial *trial = part->trial;
+    bool more = true;
+    signal(SIGTERM, SIG_DFL);
+    for (uint32_t i = part->from;
+         more && i < part->until && part->spent < part->budget; i++) {
+        uint64_t seed = i == 0 ? trial->seed : trial->next_seed + i - 1;
+        more = take_run(part, run_one(part, seed, trial->max_steps));
+    }
     return 0;
 }
 
 /* --- in the process that waits -------------------------------------------- */
 
-/* Trial i is job i of the pool. */
+/* Part i is job i of the pool. */
 struct crowd {
     struct pool_client client;
     struct trials *trials;
     struct pool *pool;
-    struct attempt *attempts;
-    size_t n;
-    bool first;
-    size_t found; /* the first, or the best so far; `n`: none */
+    struct part *parts;
+    uint32_t n, n_ended;
+    bool is_decided;
+    const struct part *found; /* so far; NULL: nothing */
 };
 
 static void stop_all(const struct crowd *crowd)
@@ -196,34 +301,40 @@ static void stop_all(const struct crowd *crowd)
     }
 }
 
-/* Ends come in the order of the trials. */
+/* Ends come in the order of the parts. Those after the one that decides count
+ * for nothing: how far they came depends on the number of workers. */
 static void take_end(struct pool_client *self, uint32_t job,
                      const struct child_end *end)
 {
     struct crowd *crowd = (struct crowd *)self;
-    struct attempt *attempt = &crowd->attempts[job];
+    struct part *part = &crowd->parts[job];
+    enum trial_goal goal = part->trial->goal;
     struct failure death;
-    /* Those behind the first count for nothing: how far they came depends on
-     * the number of workers. */
-    if (end->kind == CHILD_STOPPED || end->kind == CHILD_INTERRUPTED) {
+    if (crowd->is_decided || end->kind == CHILD_STOPPED ||
+        end->kind == CHILD_INTERRUPTED) {
         return;
     }
-    crowd->trials->n_runs += attempt->runs;
     if (end->kind == CHILD_NOT_STARTED) {
         crowd->trials->error = end->code;
     } else if (!end->returned) {
         failure_of_death(&death, end);
-        attempt->result = attempt->so_far;
-        attempt->result.found = failure_equal(&death, &crowd->trials->wanted);
+        take_run(part, failure_equal(&death, &crowd->trials->wanted));
+        part->spent += part->latest.cost;
     }
-    if (attempt->result.found &&
-        (crowd->found == crowd->n ||
-         trial_weight(&attempt->result) <
-             trial_weight(&crowd->attempts[crowd->found].result))) {
-        crowd->found = job;
-        if (crowd->first) {
-            stop_all(crowd);
-        }
+    crowd->trials->n_runs += part->runs;
+    crowd->trials->spent += part->spent;
+    if (part->found && (crowd->found == NULL ||
+                        (goal == TRIAL_LIGHTEST &&
+                         is_lighter(&part->result, &crowd->found->result)))) {
+        crowd->found = part;
+    }
+    if (goal == TRIAL_EVERY && !part->found) {
+        crowd->found = NULL;
+    }
+    crowd->is_decided = ++crowd->n_ended == crowd->n ||
+                        goal == (part->found ? TRIAL_FIRST : TRIAL_EVERY);
+    if (crowd->is_decided) {
+        stop_all(crowd);
     }
 }
 
@@ -235,34 +346,188 @@ static void look_at_clock(struct pool_client *self)
     }
 }
 
-size_t trials_run(struct trials *trials, const struct trial *list, size_t n,
-                  bool first, struct trial_result *result)
+static uint32_t count_parts(const struct trials *trials,
+                            const struct trial *trial)
 {
-    if (n == 0 || trials_are_over(trials)) {
-        return n;
+    if (trials->wanted.type == FAILURE_DIED && trial->goal == TRIAL_EVERY) {
+        return trial->n_seeds; /* a process shows only one death */
     }
+    uint64_t all = trial->n_seeds * trial->run_cost;
+    uint64_t n =
+        (all < trial->budget ? all : trial->budget) /
+        (trial->run_cost > COST_OF_A_PART ? trial->run_cost : COST_OF_A_PART);
+    return n < 1 ? 1 : n > MOST_PARTS ? MOST_PARTS : (uint32_t)n;
+}
+
+/* The part that reached the goal, or NULL. `parts` are in shared memory. */
+static const struct part *run_parts(struct trials *trials, struct part *parts,
+                                    uint32_t n)
+{
     uint32_t workers = pool_afford(trials->workers);
     const struct pool_options options = {.workers = workers > 0 ? workers : 1,
                                          .ordered = true};
     const struct pool_limits limits = {.memory_bytes = WORKERS_MEMORY_BYTES};
     struct crowd crowd = {.client = {.end = take_end, .turn = look_at_clock},
                           .trials = trials,
-                          .attempts = child_share(n * sizeof(struct attempt)),
-                          .n = n,
-                          .first = first,
-                          .found = n};
+                          .parts = parts,
+                          .n = n};
     crowd.pool = pool_new(&options, &crowd.client);
-    for (size_t i = 0; i < n; i++) {
-        crowd.attempts[i] = (struct attempt){
-            .base = {run_trial}, .trials = trials, .trial = &list[i]};
-        pool_submit_work(crowd.pool, &crowd.attempts[i].base, &limits);
+    for (uint32_t i = 0; i < n; i++) {
+        parts[i].base.run = run_part;
+        parts[i].trials = trials;
+        pool_submit_work(crowd.pool, &parts[i].base, &limits);
     }
     pool_run(crowd.pool);
     pool_free(crowd.pool);
-    size_t found = !first && trials_are_over(trials) ? n : crowd.found;
-    if (found < n) {
-        *result = crowd.attempts[found].result;
+    return crowd.is_decided ? crowd.found : NULL;
+}
+
+bool trials_run(struct trials *trials, const struct trial *trial,
+                struct trial_result *result)
+{
+    struct sim_scenario *scenario =
+        trials_are_over(trials) ? NULL : parse(trials, trial);
+    if (scenario == NULL) {
+        return false;
     }
-    child_unshare(crowd.attempts, n * sizeof(struct attempt));
-    return found;
+    uint32_t n = count_parts(trials, trial);
+    struct part *parts = child_share(n * sizeof *parts);
+    for (uint32_t i = 0; i < n; i++) {
+        parts[i] = (struct part){.trial = trial,
+                                 .scenario = scenario,
+                                 .budget = trial->budget / n,
+                                 .from = trial->n_seeds * i / n,
+                                 .until = trial->n_seeds * (i + 1) / n};
+    }
+    const struct part *found = run_parts(trials, parts, n);
+    if (found != NULL) {
+        *result = found->result;
+    }
+    child_unshare(parts, n * sizeof *parts);
+    sim_scenario_free(scenario);
+    return found != NULL;
+}
+
+const struct trial *trials_run_any(struct trials *trials,
+                                   const struct trial *each, uint32_t n,
+                                   struct trial_result *result)
+{
+    struct part *parts = child_share(n * sizeof *parts);
+    const struct trial *first = NULL;
+    uint32_t n_valid = 0;
+    for (uint32_t i = 0; i < n; i++) {
+        parts[n_valid] = (struct part){.trial = &each[i],
+                                       .scenario = parse(trials, &each[i]),
+                                       .budget = each[i].budget,
+                                       .until = each[i].n_seeds};
+        n_valid += parts[n_valid].scenario != NULL ? 1 : 0;
+    }
+    const struct part *found = run_parts(trials, parts, n_valid);
+    if (found != NULL) {
+        *result = found->result;
+        first = found->trial;
+    }
+    for (uint32_t i = 0; i < n_valid; i++) {
+        sim_scenario_free(parts[i].scenario);
+    }
+    child_unshare(parts, n * sizeof *parts);
+    return first;
+}
+
+/* --- a run that is recorded ----------------------------------------------- */
+
+/* In memory that is shared with its process. */
+struct recorded {
+    struct child_work base;
+    const struct sim_scenario *scenario;
+    struct sim_options options;
+    uint64_t events, end_us;
+    FILE *log;
+    bool dies;                      /* in the event after those, */
+    char last_acts[LAST_ACTS_SIZE]; /* which leaves these */
+};
+
+static int run_recorded(struct child_work *self)
+{
+    struct recorded *recorded = (struct recorded *)self;
+    signal(SIGINT, SIG_IGN); /* the parent ends this one */
+    if (recorded->options.recording == NULL) {
+        recorded->options.recording = sim_recording_new();
+    } else {
+        sim_recording_follow(recorded->options.recording);
+    }
+    struct sim_simulation *simulation =
+        sim_simulation_new(recorded->scenario, &recorded->options);
+    sim_simulation_advance(simulation, recorded->events);
+    recorded->end_us = sim_simulation_whereabouts(simulation).time_us;
+    fputs(json_print(script_log(recorded->options.recording)), recorded->log);
+    fflush(recorded->log);
+    if (recorded->dies) {
+        recorded->options.recording->acts = (struct sim_json_writer){
+            .text = recorded->last_acts, .capacity = LAST_ACTS_SIZE - 1};
+        sim_simulation_advance(simulation, 1);
+    }
+    sim_simulation_free(simulation);
+    return 0;
+}
+
+static cJSON *read_log(FILE *log)
+{
+    long size = fseek(log, 0, SEEK_END) == 0 ? ftell(log) : -1;
+    if (size <= 0) {
+        return NULL;
+    }
+    char *text = sim_calloc((size_t)size, 1);
+    rewind(log);
+    cJSON *tree =
+        cJSON_ParseWithLength(text, fread(text, 1, (size_t)size, log));
+    free(text);
+    return tree;
+}
+
+/* A node that dies at its start leaves no log. */
+static cJSON *with_last_acts(cJSON *log, const char *acts)
+{
+    char *text = sim_format("[%s]", acts);
+    cJSON *last = cJSON_Parse(text);
+    log = log != NULL ? log : cJSON_Parse("{\"acts\": []}");
+    while (last != NULL && last->child != NULL) {
+        cJSON_AddItemToArray(get(log, "acts"),
+                             cJSON_DetachItemFromArray(last, 0));
+    }
+    cJSON_Delete(last);
+    free(text);
+    return log;
+}
+
+cJSON *trials_record(struct trials *trials, const struct trial *trial,
+                     struct sim_recording *recording, struct trial_result *run)
+{
+    struct sim_scenario *scenario = parse(trials, trial);
+    struct recorded *recorded = child_share(sizeof *recorded);
+    struct child child;
+    cJSON *log = NULL;
+    bool dies = trials->wanted.type == FAILURE_DIED;
+    *recorded = (struct recorded){
+        .base = {run_recorded},
+        .scenario = scenario,
+        .options = options_of(trials, trial->seed, SIM_UNLIMITED),
+        .events = dies ? run->events : UINT64_MAX,
+        .dies = dies,
+        .log = scenario != NULL ? tmpfile() : NULL};
+    recorded->options.recording = recording;
+    if (recorded->log != NULL) {
+        trials_run_child(trials, &child,
+                         &(struct child_options){.work = &recorded->base,
+                                                 .err = CHILD_NOWHERE,
+                                                 .no_core = true});
+        log = read_log(recorded->log);
+        log = dies ? with_last_acts(log, recorded->last_acts) : log;
+        fclose(recorded->log);
+        run->end_us = recorded->end_us;
+        trials->spent += run->cost;
+    }
+    child_unshare(recorded, sizeof *recorded);
+    sim_scenario_free(scenario);
+    return log;
 }

@@ -152,7 +152,7 @@ static void add_script(struct sim_text *words, const cJSON *scenario)
         cJSON_ArrayForEach(each, lists[i])
         {
             if (told == MAX_TOLD) {
-                sim_text_put(words, "; and so on");
+                sim_text_put(words, "; and so on.");
                 return;
             }
             sim_text_put(words, told++ == 0 ? " " : "; ");
@@ -169,25 +169,27 @@ static void add_script(struct sim_text *words, const cJSON *scenario)
 /* --- the whole ------------------------------------------------------------ */
 
 static char *description(const struct shrink *shrink, const char *file,
-                         unsigned long long seed, bool certain)
+                         unsigned long long seed)
 {
+    const struct shrunk *result = &shrink->result;
     struct sim_text words = {0};
     sim_text_add(&words, "Shrunk from %s, seed %llu:", file, seed);
-    if (certain) {
-        add_script(&words, shrink->best);
-    } else {
-        sim_text_add(
-            &words, " some randomness is left; seed %" PRIu64 " reproduces it.",
-            shrink->found.seed);
+    bool is_told =
+        result->form != SHRINK_RANDOM && !has_clients(result->scenario);
+    if (is_told) {
+        add_script(&words, result->scenario);
     }
-    sim_text_add(&words, " The failure, after %s: ",
-                 sim_count(shrink->found.steps, "step").text);
-    if (shrink->trials.wanted.type == FAILURE_DIED) {
-        sim_text_put(&words, shrink->trials.wanted.kind);
-    } else {
-        struct sim_result result = shrink_run(shrink, NULL);
-        sim_text_put(&words, failure_words(&result));
+    if (result->form != SHRINK_CERTAIN) {
+        sim_text_add(&words,
+                     " %s randomness is left; seed %" PRIu64 " reproduces it.",
+                     is_told ? "Some" : "some", result->run.seed);
     }
+    sim_text_add(&words, " The %s after %s: %s",
+                 result->run.stalls ? "stall begins" : "failure,",
+                 sim_count(result->run.steps, "step").text,
+                 shrink->trials.wanted.type == FAILURE_DIED
+                     ? shrink->trials.wanted.kind
+                     : result->run.words);
     return words.bytes;
 }
 
@@ -207,33 +209,30 @@ static void put_in_order(cJSON *scenario)
     }
 }
 
-void shrink_describe(struct shrink *shrink, const char *file,
-                     unsigned long long seed, bool certain)
+/* No other nemesis owes its luck to them. */
+static void drop_last_mutes(cJSON *nemeses)
 {
-    cJSON *best = shrink->best;
-    cJSON *step;
-    if (shrink->is_script && get(best, "faults") != NULL) {
-        script_sort(best); /* rounding may have changed it */
+    for (int i = cJSON_GetArraySize(nemeses) - 1;
+         i > 0 && is_mute(cJSON_GetArrayItem(nemeses, i)); i--) {
+        cJSON_DeleteItemFromArray(nemeses, i);
     }
-    char *text = description(shrink, file, seed, certain);
-    put(best, "description", cJSON_CreateString(text));
-    drop(best, "seed");
-    if (!certain) {
-        cJSON_AddStringToObject(best, "seed",
-                                sim_words("%" PRIu64, shrink->found.seed).text);
+}
+
+void shrink_describe(struct shrink *shrink, const char *file,
+                     unsigned long long seed)
+{
+    const struct shrunk *result = &shrink->result;
+    char *text = description(shrink, file, seed);
+    put(result->scenario, "description", cJSON_CreateString(text));
+    drop(result->scenario, "seed");
+    if (result->form != SHRINK_CERTAIN) {
+        cJSON_AddStringToObject(result->scenario, "seed",
+                                sim_words("%" PRIu64, result->run.seed).text);
     }
-    cJSON_ArrayForEach(step, get(best, "nemeses"))
-    {
-        drop(step, "comment");
+    if (cJSON_GetArraySize(get(result->scenario, "faults")) == 0) {
+        drop(result->scenario, "faults");
     }
-    if (cJSON_GetArraySize(get(best, "faults")) == 0) {
-        drop(best, "faults");
-    }
-    cJSON *expect = get(best, "expect");
-    const char *violation = cJSON_GetStringValue(get(expect, "violation"));
-    if (violation != NULL && strcmp(violation, "none") == 0) {
-        drop(expect, "violation");
-    }
-    put_in_order(best);
+    drop_last_mutes(get(result->scenario, "nemeses"));
+    put_in_order(result->scenario);
     free(text);
 }

@@ -4,11 +4,10 @@
 
 #include "tools/commands/shrink/shrink.h"
 
-/* Gives the best its description (what happens in it, and what goes wrong),
- * leaves out what says nothing any more, and puts the rest in the order in
- * which a person would. `file` and `seed` are where the failure came from;
- * `certain` says that no chance is left. */
+/* Gives the result its description (what happens in it, and what goes wrong)
+ * and the seed that it needs, and puts its keys in the order in which a person
+ * would. `file` and `seed` are where the failure came from. */
 void shrink_describe(struct shrink *shrink, const char *file,
-                     unsigned long long seed, bool certain);
+                     unsigned long long seed);
 
 #endif

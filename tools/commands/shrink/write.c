@@ -1,183 +1,152 @@
-/* Part 2: a run, written down as a script. */
-#include <cjson/cJSON.h>
-#include <stdlib.h>
+/* The best's run, written down as a script in the first manner that still shows
+ * the failure. */
 #include <string.h>
 
-#include "sim/random/recording.h"
-#include "tools/cli/json_tree.h"
 #include "tools/commands/shrink/nodes.h"
 #include "tools/commands/shrink/script.h"
 #include "tools/commands/shrink/shrink.h"
 #include "tools/commands/shrink/tree.h"
 
-/* Of a scenario with chance in it, so many runs are tried to be written down.
- */
-#define MAX_RUNS_TO_WRITE 8
+/* So many are tried for "random_seed" in a script that nearly always fails. */
+#define SEEDS_OF_NODES 6u
 
-/* Between two looks at the clock. */
-#define EVENTS_AT_ONCE 20000u
+/* Those that are easiest to read come first. */
+static const struct script_manner with_seed[] = {
+    {.elections = SCRIPT_DRAWN},
+    {.elections = SCRIPT_DRAWN, .keeps_clients = true},
+};
 
-struct sim_result shrink_run(const struct shrink *shrink,
-                             struct sim_recording *recording)
-{
-    struct sim_scenario_problems problems;
-    char *text = json_print(shrink->best);
-    struct sim_scenario *scenario =
-        sim_scenario_parse(text, strlen(text), &shrink->found.seed, &problems);
-    free(text);
-    sim_scenario_problems_free(&problems);
-    if (scenario == NULL) {
-        return (struct sim_result){.verdict = SIM_VERDICT_RUNNING};
-    }
-    struct sim_options options = {.seed = shrink->found.seed,
-                                  .node_type = shrink->trials.node_type,
-                                  .checks = true,
-                                  .max_steps = SIM_UNLIMITED,
-                                  .recording = recording};
-    struct sim_simulation *simulation = sim_simulation_new(scenario, &options);
-    while (sim_simulation_advance(simulation, EVENTS_AT_ONCE) ==
-               SIM_VERDICT_RUNNING &&
-           (recording == NULL || !shrink_is_over(shrink))) {
-    }
-    struct sim_result result = *sim_simulation_result(simulation);
-    sim_simulation_free(simulation);
-    sim_scenario_free(scenario);
-    return result;
-}
-
-static struct sim_recording *record(const struct shrink *shrink)
-{
-    struct sim_recording *recording = sim_recording_new();
-    shrink_run(shrink, recording);
-    return recording;
-}
+static const struct script_manner without_seed[] = {
+    {.elections = SCRIPT_EXPIRES, .slow_heartbeat = true},
+    {.elections = SCRIPT_EXPIRES},
+    {.elections = SCRIPT_SEEDED},
+    {.elections = SCRIPT_EXPIRES, .slow_heartbeat = true, .rules = true},
+    {.elections = SCRIPT_EXPIRES, .rules = true},
+    {.elections = SCRIPT_SEEDED, .rules = true},
+};
 
 /* A clock that jumps to an election may break the promise that a lease rests
  * on, in a way that no clock ever would. And nodes that wait for the script
  * make no progress by themselves. */
 static bool may_expire(const struct shrink *shrink)
 {
-    return !cJSON_IsTrue(get(get(shrink->best, "raft"), "lease_reads")) &&
+    const cJSON *raft = get(shrink->best.scenario, "raft");
+    return !cJSON_IsTrue(get(raft, "lease_reads")) &&
            strcmp(shrink->trials.wanted.what,
                   sim_property_name(SIM_PROGRESS)) != 0;
 }
 
-static bool try_manner(struct shrink *shrink,
-                       const struct sim_recording *recording,
-                       const struct script_manner *manner)
+static cJSON *record(struct shrink *shrink, struct sim_recording *recording)
 {
-    return shrink_try(shrink,
-                      script_of(shrink->best, recording, shrink->found.seed,
-                                shrink->found.time_us, manner));
+    const struct trial trial = {.scenario = shrink->best.scenario,
+                                .seed = shrink->best.run.seed,
+                                .wait_us = shrink->wait_us};
+    return shrink_is_over(shrink) ? NULL
+                                  : trials_record(&shrink->trials, &trial,
+                                                  recording, &shrink->best.run);
 }
 
-/* With the elections and messages of this manner. */
-static bool try_disks(struct shrink *shrink,
-                      const struct sim_recording *recording,
-                      struct script_manner manner)
+static cJSON *script_in(const struct shrink *shrink, const cJSON *log,
+                        const struct script_manner *manner)
 {
-    const cJSON *fsync = get(get(shrink->best, "disk"), "fsync");
-    unsigned n = shrink_nodes_of(shrink->best);
-    bool done = try_manner(shrink, recording, &manner);
-    if (done || cJSON_IsString(fsync)) {
-        return done;
-    }
-    manner.even_disks = true;
-    for (unsigned slow = 0; slow <= n && !done; slow++) {
-        manner.slow_disk = slow;
-        done = try_manner(shrink, recording, &manner);
-    }
-    return done;
+    const struct shrunk *best = &shrink->best;
+    return script_of(best->scenario, log, best->run.seed, best->run.end_us,
+                     manner);
 }
 
-static bool write_down_run(struct shrink *shrink,
-                           const struct sim_recording *recording)
+/* In this manner, with each way to say what the disks did and when nemeses
+ * followed their events. */
+static bool try_manner(struct shrink *shrink, const cJSON *log,
+                       struct script_manner manner, enum shrink_form form)
 {
-    static const struct script_manner manners[] = {
-        {.elections = SCRIPT_EXPIRES, .slow_heartbeat = true},
-        {.elections = SCRIPT_EXPIRES},
-        {.elections = SCRIPT_SEEDED},
-        {.elections = SCRIPT_EXPIRES, .slow_heartbeat = true, .rules = true},
-        {.elections = SCRIPT_EXPIRES, .rules = true},
-        {.elections = SCRIPT_SEEDED, .rules = true},
-    };
-    bool done = false;
-    for (size_t i = 0; i < sizeof manners / sizeof *manners && !done; i++) {
-        struct script_manner manner = manners[i];
-        if (manner.elections == SCRIPT_EXPIRES && !may_expire(shrink)) {
-            continue;
-        }
-        for (int early = 0; early < 2 && !done; early++) {
-            manner.early = early != 0;
-            done = try_disks(shrink, recording, manner);
-        }
-    }
-    return done;
-}
-
-/* Another seed that fails: its run may be easier to say. */
-static bool take_next_seed(struct shrink *shrink)
-{
-    struct trial_result result;
-    char *text = json_print(shrink->best);
-    struct trial next = {.text = text,
-                         .first_seed = shrink->found.seed + 1,
-                         .n_seeds = 2000,
-                         .max_steps = shrink->found.steps * 2};
-    bool good =
-        trials_run(&shrink->trials, &next, 1, true, &result) == 0 &&
-        shrink_control_passes(shrink, shrink->best, result.seed, result.seed);
-    if (good) {
-        shrink->found = result;
-    }
-    free(text);
-    return good;
-}
-
-static bool write_down(struct shrink *shrink)
-{
-    struct trial_result first = shrink->found;
-    for (int i = 0; i < MAX_RUNS_TO_WRITE && !shrink_is_over(shrink); i++) {
-        struct sim_recording *recording = record(shrink);
-        bool done = write_down_run(shrink, recording);
-        sim_recording_free(recording);
-        if (done) {
+    const cJSON *from = shrink->best.scenario;
+    bool are_disks_said = form != SHRINK_CERTAIN ||
+                          cJSON_IsString(get(get(from, "disk"), "fsync"));
+    unsigned n_disks = are_disks_said ? 1 : 2 + shrink_nodes_of(from);
+    unsigned n_orders = get(from, "nemeses") != NULL ? 2 : 1;
+    for (unsigned i = 0; i < n_orders * n_disks && !shrink_is_over(shrink);
+         i++) {
+        manner.early = i >= n_disks;
+        manner.even_disks = i % n_disks > 0;
+        manner.slow_disk = manner.even_disks ? i % n_disks - 1 : 0;
+        if (shrink_try_form(shrink, script_in(shrink, log, &manner), form)) {
             return true;
         }
-        if (!take_next_seed(shrink)) {
-            break;
-        }
     }
-    shrink->found = first;
     return false;
 }
 
-bool shrink_write_down(struct shrink *shrink, struct sim_recording *recording)
+bool shrink_write_down(struct shrink *shrink, enum shrink_form form,
+                       struct sim_recording *recording)
 {
-    if (recording == NULL) {
-        return write_down(shrink);
+    bool certain = form == SHRINK_CERTAIN;
+    const struct script_manner *manners = certain ? without_seed : with_seed;
+    size_t n = certain ? sizeof without_seed / sizeof *without_seed
+                       : sizeof with_seed / sizeof *with_seed;
+    cJSON *log = record(shrink, recording);
+    bool done = false;
+    for (size_t i = 0; log != NULL && i < n && !done; i++) {
+        done = (manners[i].elections != SCRIPT_EXPIRES || may_expire(shrink)) &&
+               try_manner(shrink, log, manners[i], form);
     }
-    sim_recording_follow(recording);
-    shrink_run(shrink, recording);
-    return write_down_run(shrink, recording);
+    cJSON_Delete(log);
+    return done && (recording != NULL || shrink_check(shrink, true));
+}
+
+bool shrink_write_as_it_is(struct shrink *shrink)
+{
+    cJSON *log = record(shrink, NULL);
+    bool done = log != NULL &&
+                shrink_try_form(shrink, script_in(shrink, log, with_seed),
+                                SHRINK_CERTAIN);
+    cJSON_Delete(log);
+    return done && shrink_check(shrink, true);
 }
 
 bool shrink_write_elections(struct shrink *shrink)
 {
-    static const struct script_manner manners[] = {
-        {.elections = SCRIPT_EXPIRES, .slow_heartbeat = true},
-        {.elections = SCRIPT_EXPIRES},
-    };
-    bool any = false;
-    if (!may_expire(shrink)) {
+    cJSON *log = may_expire(shrink) ? record(shrink, NULL) : NULL;
+    bool done = false;
+    for (const struct script_manner *manner = without_seed;
+         log != NULL && manner->elections == SCRIPT_EXPIRES && !done;
+         manner++) {
+        done =
+            shrink_try(shrink, script_in(shrink, log, manner), SHRINK_LIGHTER);
+    }
+    cJSON_Delete(log);
+    return done;
+}
+
+/* With the nodes' random numbers of this seed; and, unless it is NULL, with
+ * this fate of unfinished writes. */
+static bool is_sure_with(struct shrink *shrink, uint64_t seed,
+                         const char *unfinished)
+{
+    cJSON *changed = shrink_copy(shrink);
+    put(section_of(changed, "raft"), "random_seed",
+        cJSON_CreateNumber((double)seed));
+    if (unfinished != NULL) {
+        put(section_of(changed, "disk"), "unfinished_writes",
+            cJSON_CreateString(unfinished));
+    }
+    bool sure = shrink_is_sure(shrink, changed);
+    cJSON_Delete(changed);
+    return sure;
+}
+
+bool shrink_make_sure(struct shrink *shrink)
+{
+    static const char *const unfinished[] = {NULL, "lost", "kept"};
+    bool was_written = shrink->best.form == SHRINK_CERTAIN;
+    uint64_t own_seed = shrink->best.run.seed;
+    if (!was_written && !shrunk_is_script(&shrink->best)) {
         return false;
     }
-    for (size_t i = 0; i < sizeof manners / sizeof *manners && !any; i++) {
-        struct sim_recording *recording = record(shrink);
-        any = shrink_try_less(
-            shrink, script_of(shrink->best, recording, shrink->found.seed,
-                              shrink->found.time_us, &manners[i]));
-        sim_recording_free(recording);
+    bool sure = shrink_is_sure(shrink, shrink->best.scenario);
+    for (unsigned i = 0; i < 3 * (was_written ? SEEDS_OF_NODES : 1) && !sure &&
+                         !trials_are_over(&shrink->trials);
+         i++) {
+        sure = is_sure_with(shrink, own_seed + i / 3, unfinished[i % 3]);
     }
-    return any;
+    return sure;
 }

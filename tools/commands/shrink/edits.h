@@ -1,0 +1,40 @@
+/* Changes of single values, wherever they stand in a scenario.
+ *
+ * A rule looks at one value with its row in the table of keys, and says what
+ * may stand in its place. So a new key of the format is shrunk like the others
+ * of its form, without a word about it here. */
+#ifndef TOOLS_SHRINK_EDITS_H
+#define TOOLS_SHRINK_EDITS_H
+
+#include "tools/commands/shrink/shrink.h"
+#include "tools/commands/shrink/tree.h"
+
+/* A value of the best. */
+struct place {
+    const cJSON *item;
+    struct sim_key key;  /* its row */
+    const char *section; /* the top-level key that it is, or is within */
+    unsigned depth;      /* 1: it is that one */
+    bool is_of_raft;     /* within "raft", at the top or beside an action */
+};
+
+/* Returns another value, or a JSON null to leave it out; then what is within it
+ * is not looked at. NULL: nothing to try. */
+typedef cJSON *edit_rule(const struct shrink *shrink, const struct place *place,
+                         uint64_t parameter);
+
+/* Makes as many of the rule's changes as possible. Lists and sections that
+ * become empty go as well. True if any. */
+bool edits_try(struct shrink *shrink, edit_rule *rule, uint64_t parameter,
+               enum shrink_gain gain);
+
+/* The scenario, which is taken over, with some of the rule's changes: each has
+ * this chance. */
+cJSON *edits_draw(struct shrink *shrink, cJSON *scenario, edit_rule *rule,
+                  uint64_t parameter, uint32_t ppm);
+
+/* The row of a member or an item of a valid value, whose row is `key`. Without
+ * a `type` if the table does not go that deep. */
+struct sim_key edits_key_below(const struct sim_key *key, const cJSON *child);
+
+#endif
