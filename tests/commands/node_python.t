@@ -53,11 +53,11 @@ The first Python on the PATH may be a script that takes longer to start than Pyt
   $ checks "$python" $all
   files holds machine holds clocks holds busy_loops holds chance holds threads holds tcp holds udp holds http holds asyncio holds recovery holds AS EXPECTED
 
-## Flask and requests work
+## Flask, requests and RPyC work
 
-  $ python=$(python_with 'flask, requests') || exit 80
-  $ checks "$python" flask
-  files holds flask holds recovery holds AS EXPECTED
+  $ python=$(python_with 'flask, requests, rpyc') || exit 80
+  $ checks "$python" flask rpyc
+  files holds flask holds rpyc holds recovery holds AS EXPECTED
 
 ## A correct Raft survives crashes and the loss of what it has not synced
 
@@ -195,6 +195,13 @@ An answer takes 0.4 s by the Raft's clock. The network is faster after the durat
   [3]
   $ raises ConnectionError | tail -n 1
   AS EXPECTED
+
+It is also named if the Raft catches it and ends its process.
+
+  $ changed 's/^    def campaign.*/&\n        try: 1 \/ 0\n        except Exception: os._exit(1)/'
+  $ node=./mine.py run first-election | unwrap | pick -o 'crashed: [^ ]* in [a-z_.]*'
+  crashed: ZeroDivisionError in threaded_raft.py
+  [3]
 
 Its text does not tell causes apart.
 

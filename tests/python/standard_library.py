@@ -37,8 +37,9 @@ import xmlrpc.client
 import xmlrpc.server
 
 CHECKS = sys.argv[1:]
-ECHO, DATAGRAMS, HTTP, XMLRPC, STREAMS, FLASK = (("two", port) for port in range(80, 86))
+ECHO, DATAGRAMS, HTTP, XMLRPC, STREAMS, FLASK, RPYC = (("two", n) for n in range(80, 87))
 MADE_BY_IMPORT = random.Random()
+PID_AT_IMPORT = os.getpid()
 
 
 def background(function, *arguments):
@@ -89,6 +90,10 @@ def serve():
                    http.server.ThreadingHTTPServer(HTTP, Page)):
         background(server.serve_forever)
     background(asyncio.run, serve_streams())
+    if "rpyc" in CHECKS:
+        import rpyc
+        service = type("Sums", (rpyc.Service,), {"exposed_sum": lambda _, n: sum(n)})
+        background(rpyc.ThreadedServer(service, hostname=RPYC[0], port=RPYC[1]).start)
     if "flask" in CHECKS:
         import flask
         app = flask.Flask("two")
@@ -122,6 +127,7 @@ def check_chance():
 
     with concurrent.futures.ThreadPoolExecutor() as pool:
         done = concurrent.futures.wait([pool.submit(int, n) for n in range(20)]).done
+    assert os.getpid() != PID_AT_IMPORT
     drawn = [random.random(), random.Random().random(), MADE_BY_IMPORT.random(),
              os.urandom(8), secrets.token_hex(), uuid.uuid4(), uuid.uuid1(), os.getpid(),
              tempfile.mkdtemp(dir="."), threading.get_ident(), set("abcdefgh"),
@@ -191,6 +197,12 @@ def check_http():
 def check_flask():
     import requests
     assert requests.post("http://%s:%d/sum" % FLASK, json=[1, 2]).json() == {"sum": 3}
+
+
+def check_rpyc():
+    """It sends the id() of the method, and of the list."""
+    import rpyc
+    assert rpyc.connect(*RPYC).root.sum([1, 2]) == 3
 
 
 def check_asyncio():

@@ -11,6 +11,7 @@ import weakref
 from typing import Any
 
 from . import problems
+from .clock import wall
 from .patching import is_library, replace
 
 _real_seed = random.Random.seed
@@ -75,6 +76,15 @@ def serial_hash(thing: object) -> int:
     return _serials[key][0]
 
 
+_kept: dict[int, tuple[int, object]] = {}
+
+
+def serial_id(thing: object) -> int:
+    """The same for id(). What has no weak references lives on, to keep its number."""
+    return serial_hash(thing) or _kept.setdefault(id(thing),
+                                                  (next(_next_serial), thing))[0]
+
+
 class Ordered:
     """A base of the user's classes, so that sets of their objects have one order."""
 
@@ -94,7 +104,8 @@ def build_class(body: Any, name: str, *bases: Any, **keywords: Any) -> Any:
 def install() -> None:
     replace(random.Random, seed=seed)
     replace(random, seed=getattr(random, "_inst").seed)
-    replace(os, urandom=entropy.urandom, getpid=lambda: 4242, getppid=lambda: 1,
+    replace(os, urandom=entropy.urandom, getppid=lambda: 1,
+            getpid=lambda: 4242 + wall.node,  # some Rafts seed their timeouts with it
             getrandom=lambda size, flags=0: entropy.urandom(size),
             cpu_count=lambda: 4, process_cpu_count=lambda: 4)
     replace(builtins, __build_class__=build_class)

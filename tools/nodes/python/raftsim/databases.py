@@ -171,6 +171,8 @@ def connect(database: Any, timeout: float = 5.0, detect_types: int = 0,
     name = os.fsdecode(database)
     has_file = name != "" and ":memory:" not in name and "mode=memory" not in name
     if has_file:
+        if options.get("autocommit") is False:  # its transaction would never end
+            del options["autocommit"]
         bases = (factory, Connection) if factory is not sqlite3.Connection else ()
         factory = type(factory.__name__, bases, {}) if bases else Connection
     connection = factory(":memory:" if has_file else name or ":memory:", timeout,

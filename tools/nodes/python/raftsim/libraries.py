@@ -11,7 +11,7 @@ from collections.abc import Callable
 from typing import Any
 
 from . import prints, refusals
-from .chance import entropy, serial_hash
+from .chance import entropy, serial_hash, serial_id
 from .scheduler import scheduler
 from .threads import quiet_rlock, threads
 
@@ -93,6 +93,8 @@ ADJUSTMENTS: dict[str, Callable[[Any], None]] = {
     "sqlite3": adjust_sqlite,
     # It would ask the compiler and the linker.
     "ctypes.util": lambda util: setattr(util, "find_library", lambda name: None),
+    # It sends the addresses of objects.
+    "rpyc.lib": lambda lib: setattr(lib, "id", serial_id),
     "dbm": lambda dbm: setattr(dbm, "_names", ["dbm.dumb"]),
     # The reloader would start the program again in a child process.
     "werkzeug.serving": lambda serving: setattr(

@@ -83,6 +83,9 @@ def alarm(*arguments: Any) -> NoReturn:
 
 
 def end_process(*arguments: Any) -> NoReturn:
+    """An exception that is being handled is the reason, and says more."""
+    if (error := sys.exc_info()[1]) is not None:
+        problems.crashed(error)
     pipe.give_up({"crashed": "it ended or signalled a process" + problems.here()})
 
 
