@@ -20,6 +20,15 @@ test('python_kit', raftsim,
   timeout: 0,
 )
 
+test('python_kit_shrinks', raftsim,
+  args: ['shrink', 'test/figure-8', '--portable', '--node',
+    files('../python/threaded.py')],
+  env: {'DEFECT': 'figure_8'},
+  is_parallel: false,
+  suite: ['commands_long', 'long'],
+  timeout: 0,
+)
+
 # Cases that build or take apart documents, or need a terminal.
 foreach name, folder : {
   'check_history': source,

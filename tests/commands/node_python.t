@@ -1,9 +1,10 @@
 The Python kit: Rafts with threads, sockets and files.
 
-The first Python on the PATH may be a script that takes longer to start than Python does.
+The distribution's Python starts several times as fast as one behind a script of pyenv.
 
-  $ mkdir .bin; ln -s "$(python3 -S -c 'import sys; print(sys.executable)')" .bin/python3
-  $ PATH=$PWD/.bin:$PATH
+  $ if /usr/bin/python3 -S -c 'import sys; assert sys.version_info >= (3, 11)' 2>/dev/null; then
+  >   mkdir .bin; ln -s /usr/bin/python3 .bin; PATH=$PWD/.bin:$PATH
+  > fi
   $ threaded=../tests/python/threaded.py
   $ run() { raftsim run "$1" --node "${node:-$threaded}" "${@:2}" 2>&1; }
   $ python_with() { (cd ../tools/.. && . tools/setup.sh && python_with "$1"); }
@@ -126,6 +127,15 @@ A follower stores its log, but not its term.
   "check":"durable_before_acknowledged.term_forgotten"
   [1]
 
+## A vote that is carried into a later term does not hide the votes before it
+
+  $ changed 's/^ *reply = {"term.*/&; self.term += self.me == 2/'
+  $ scenario '"workload": {"clients": 0}, "expect": {"progress_within": "never"}, "faults": [
+  >   {"at": "0s", "crash": 3}, {"at": "0s", "expire_timer": 1}]' | sed 's/"1s"/"50ms"/' >once.json
+  $ node=./mine.py run once.json | pick -o '[0-9]* elected|^AS EXPECTED|^FAILED.*'
+  1 elected
+  AS EXPECTED
+
 ## Calls that time out long before an election are no stall
 
 An answer takes 0.4 s by the Raft's clock. The network is faster after the duration.
@@ -151,7 +161,7 @@ An answer takes 0.4 s by the Raft's clock. The network is faster after the durat
   $ wc -l <starts
   5
 
-## A failure is saved, replayed, explained, shrunk and shown
+## A failure is saved, replayed, explained and shown
 
   $ export DEFECT=forgotten_vote
   $ scenario '"workload": {"clients": 0}, "faults": [{"at": "0s", "expire_timer": 1},
@@ -165,11 +175,7 @@ An answer takes 0.4 s by the Raft's clock. The network is faster after the durat
   [1]
   $ raftsim explain kept/*.json --node $threaded | unwrap | pick -o 'node . restarted with[^.]*'
   node 1 restarted with term 1 and no vote, but it had given its vote in that term to node 1
-  $ raftsim shrink kept/*.json --node $threaded --time 2s -j 1 -o small.json >/dev/null 2>&1
-  $ run small.json | pick '^FAILED'
-  FAILED: durable_before_acknowledged was violated
-  [1]
-  $ [ -n "$(left_out view)" ] || { raftsim view small.json --node $threaded -o page.html &>/dev/null; test -s page.html; }
+  $ [ -n "$(left_out view)" ] || { raftsim view kept/*.json --node $threaded -o page.html &>/dev/null; test -s page.html; }
 
 ## What a Raft prints is hidden, and changes no run
 
