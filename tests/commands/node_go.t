@@ -29,6 +29,16 @@ Rafts in Go, which 'raftsim build-go' and --node FOLDER build. See tools/nodes/g
   2 of 2 runs as expected
   2 of them run twice and compared step by step
 
+## A race between two critical sections is found
+
+Two candidates ask at once, and a voter lets go of its mutex between the check and the vote.
+
+  $ build $rafts/sockets
+  $ scenario '"nodes": 5, "workload": {"clients": 0}, "faults": [{"at": "0s", "expire_timer": [1, 2]}]' >two.json
+  $ run two.json --node './raftsim-node udp race' --seeds 1..12 --max-steps 60 | pick -o 'one_vote_per_term was violated' | uniq
+  one_vote_per_term was violated
+  [1]
+
 ## Files are on the simulated disk, and outlast a crash
 
   $ build $rafts/odd -o odd
@@ -159,7 +169,7 @@ Without raftsim, whose patience a loaded machine could exhaust first.
   >     refused build $folder | sed "s|$(pwd -P)/||; s/go1\.[0-9.]*/GO/"
   > done
   raftsim: nowhere is not a folder; give the folder of a package in Go
-  raftsim: no Go files in empty
+  raftsim: no Go files in empty; give the folder of the package that has the Raft
   raftsim: the package in plain does not import "raftsim". Add a file that calls raftsim.Run: see 'raftsim help build-go'
   raftsim: newer/go.mod needs Go 1.99, but the Go on the PATH is GO; install a newer one
   $ refused build missing | tail -n 1

@@ -51,7 +51,7 @@ A Raft with the interface of the MIT 6.5840 labs: tools/nodes/go/LAB.md.
   [1] UNSAFE: durable_before_acknowledged
   [1]
   $ raftsim run ../scenarios/hashicorp/snapshot-late.json --node './lab old-snapshot' | tail -n 1
-  AS EXPECTED
+  AS EXPECTED: state_machine_safety was violated
 
 ## Figure 8 is found, replayed, shrunk, explained and shown
 
@@ -77,7 +77,7 @@ A Raft with the interface of the MIT 6.5840 labs: tools/nodes/go/LAB.md.
   $ passes snapshots './lab no-op,leads-late'
   AS EXPECTED
   $ scenario '"nodes": 3, "workload": {"rate": "20/s"}' >calm.json
-  $ raftsim run calm.json --node './lab early-cut' | tail -n 1
+  $ raftsim run calm.json --node './lab early-cut,trusts-commit' | tail -n 1
   AS EXPECTED
 
 Node 1's request of term 1 arrives when node 3 has term 2 from node 2's entries, and no vote.
@@ -93,28 +93,30 @@ Node 1's request of term 1 arrives when node 3 has term 2 from node 2's entries,
 ## Before modules: labrpc is in a GOPATH, or beside the Raft
 
 Also a Raft with pre-votes that a number marks, and a tester in its package from which it borrows. Its
-Make has options, and sends on applyCh.
+Make has options, and sends on applyCh. It votes only as it enters a term, so it need not save its vote.
 
   $ copy src; rm src/go.mod
   $ sed -i 's/^\tTrial  *bool/\tType int/; s/end()), trial}/end()), map[bool]int{true: 1}[trial]}/
   >     s/ballot.Trial/ballot.Type == 1/' src/raft/election.go
   $ sed -i 's/applyCh chan ApplyMsg) \*Raft {/applyCh chan ApplyMsg, _ ...int) *Raft { applyCh <- ApplyMsg{}/' src/raft/raft.go
   $ sed -i 's|6.5840/labrpc|labrpc|; s/^\tnobody .*/\tnobody = -one/' src/raft/raft.go
-  $ sed -i 's/^var variant = .*/var variant, _ = "pre-vote", os.Args/' src/raft/variants.go
+  $ sed -i 's/^var variant = .*/var variant, _ = "pre-vote,new-terms-only", os.Args/' src/raft/variants.go
   $ cat >src/raft/config.go <<'END'
   > package raft
   > import ("labrpc"; "testing")
   > const one = 1
   > type config struct { t *testing.T; net *labrpc.Network }
   > END
-  $ passes elections src/raft
+  $ passes crashes src/raft
   AS EXPECTED
   $ pick '^(vote|granted|note)' <errors
   vote durable.Choice
   granted Elect: Refused
 
-It is also found deeper in a repository, and with a library from GOPATH.
+It is also found deeper in a repository, and with a library from GOPATH. Without Snapshot, it may deliver a
+command again.
 
+  $ sed -i 's/new-terms-only/repeats/; s/^func (r \*Raft) Snapshot/func (r *Raft) Trim/' src/raft/*.go
   $ sed -i 's|"labrpc"|"../labrpc"; _ "example.invalid/logger"|' src/raft/*.go
   $ mkdir -p repository/2018 libraries/src/example.invalid/logger; mv src repository/2018
   $ echo 'package logger' >libraries/src/example.invalid/logger/logger.go
@@ -181,8 +183,16 @@ Here each package is a module.
   > END
   $ sed -i 's|"6.5840/labrpc"|&; "6.5840/raftapi"; "6.5840/tester1"|; s/\*Persister/*tester.Persister/
   >     s/) \*Raft {/) raftapi.Raft { tester.Annotate("starts")/' src/raft1/raft.go
+
+Its snapshot is also behind a pointer, which is nil at first.
+
+  $ sed -i 's/^\tdurable$/&; snapshot *Image/; s/^\tr.settled, r.delivered = r.Cut, r.Cut/&; r.note()/
+  >     s/^\tr.Cut, r.CutEpoch, r.image = .*/&; r.note()/
+  >     $a func (r *Raft) note() { if r.Cut > 0 { r.snapshot = &Image{Cut: r.Cut} } }' src/raft1/raft.go
   $ passes snapshots src/raft1
   AS EXPECTED
+  $ pick '^snapshot-index' <errors
+  snapshot-index snapshot.Cut
 
 ## A field that is not found is asked for, and can be named
 

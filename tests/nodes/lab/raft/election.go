@@ -87,14 +87,15 @@ func (r *Raft) Elect(ballot *Ballot, verdict *Verdict) {
 		*verdict = Verdict{r.Epoch, behind || content || ballot.Epoch <= r.Epoch}
 		return
 	}
+	isLate := votesOnce && ballot.Epoch == r.Epoch
 	verdict.Epoch = r.meet(ballot.Epoch)
 	taken := r.Choice != nobody && r.Choice != ballot.From || r.role != follower
-	if verdict.Refused = behind || taken || ballot.Epoch < r.Epoch && !grantsStale; verdict.Refused {
+	if verdict.Refused = behind || taken || isLate || ballot.Epoch < r.Epoch && !grantsStale; verdict.Refused {
 		return
 	}
 	r.Choice = ballot.From
 	r.postponeElection()
-	if !forgetsVote {
+	if !forgetsVote && !votesOnce {
 		r.save()
 	}
 }

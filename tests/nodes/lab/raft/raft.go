@@ -179,7 +179,7 @@ func (r *Raft) settle(index int) {
 func (r *Raft) deliver(applyCh chan<- ApplyMsg) {
 	for {
 		r.mu.Lock()
-		for r.delivered >= r.settled {
+		for r.delivered >= r.settled-unsure {
 			r.news.Wait()
 		}
 		var message ApplyMsg
@@ -196,6 +196,8 @@ func (r *Raft) deliver(applyCh chan<- ApplyMsg) {
 			}
 		}
 		r.mu.Unlock()
-		applyCh <- message
+		if applyCh <- message; repeats && message.CommandIndex == 1 {
+			applyCh <- message
+		}
 	}
 }

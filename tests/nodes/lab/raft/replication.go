@@ -163,10 +163,14 @@ func (r *Raft) Extend(batch *Batch, receipt *Receipt) {
 			break
 		}
 	}
+	r.settled, unsure = r.settled-unsure, 0
 	if end := batch.After + len(batch.Records); batch.Settled < end {
 		r.settle(batch.Settled)
 	} else {
 		r.settle(end)
+	}
+	if trustsCommit {
+		r.settled, unsure = r.settled+1, 1
 	}
 	receipt.Outcome = stored
 }

@@ -30,6 +30,9 @@ var (
 	countsItself   = has("no-own-vote")    // a candidate does not store its vote
 	staysLoyal     = has("loyal")          // a follower that hears its leader ignores candidates and their terms
 	grantsStale    = has("stale-grant")    // a request of an old term can get the vote of this one
+	votesOnce      = has("new-terms-only") // it votes only as it enters a term, and does not save that
+	repeats        = has("repeats")        // it delivers entry 1 twice, which the tester allowed before 2021
+	trustsCommit   = has("trusts-commit")  // a follower's commit index is ahead of what it may apply
 	cutsEarly      = has("early-cut")      // a follower drops entry 1 just before it delivers it
 )
 
@@ -39,3 +42,6 @@ func init() {
 		panic(err)
 	}
 }
+
+// With trustsCommit, how far the commit index is ahead.
+var unsure int

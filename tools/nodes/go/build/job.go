@@ -179,7 +179,9 @@ func (j *job) prepare() error {
 		return err
 	}
 	own := all[len(all)-1]
-	if own.Error != nil {
+	if own.Error != nil && own.Name == "" {
+		return fmt.Errorf("%s; give the folder of the package that has the Raft", own.Error.Err)
+	} else if own.Error != nil {
 		return errors.New(own.Error.Err)
 	}
 	if !strings.Contains(" "+strings.Join(own.Deps, " ")+" ", " raftsim ") {

@@ -22,6 +22,7 @@ type layout struct {
 	Snapshot  *place // the index of its last entry
 	Dummies   [2]int // elements of Log before the first entry: without a snapshot, and with one
 	Asks      bool   // the service has to call CondInstallSnapshot
+	VotesOnce bool   // it grants a vote only as it enters a term, so it need not store it
 	Methods   map[string]*method
 	Trials    map[string]bool // the shapes of pre-votes
 }

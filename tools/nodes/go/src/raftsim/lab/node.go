@@ -123,9 +123,17 @@ func signal(c chan bool) {
 	}
 }
 
-// hasVote is false only if the field for the vote is known, and holds none.
+// hasVote is false only if the Raft needs a field for its vote, and that holds none.
 func (n *node) hasVote() bool {
-	return n.Vote == nil || n.Vote.number(n.raft)-1 < uint64(n.sim.Nodes)
+	return n.Vote == nil || n.VotesOnce || n.Vote.number(n.raft)-1 < uint64(n.sim.Nodes)
+}
+
+// votesForItself goes by its grants if the field for the vote is not known.
+func (n *node) votesForItself(term uint64) bool {
+	if n.Vote == nil {
+		return n.notes.VoteTerm != term || n.notes.Vote == n.sim.ID
+	}
+	return n.Vote.number(n.raft) == uint64(n.sim.ID)
 }
 
 func (n *node) vote(term uint64, candidate int) {
@@ -195,7 +203,7 @@ const withoutOwnVote = "without its own vote"
 func (n *node) call(to int, method string, args, reply interface{}) bool {
 	m := n.request(method, args)
 	switch {
-	case m.Kind == "vote_request" && n.Vote != nil && n.Vote.number(n.raft) != uint64(n.sim.ID):
+	case m.Kind == "vote_request" && !n.votesForItself(m.Term):
 		m.Kind, m.Text = "other", withoutOwnVote
 	case m.Kind == "vote_request":
 		n.vote(m.Term, n.sim.ID)
@@ -317,10 +325,9 @@ func (n *node) state() raftsim.State {
 	n.notes.Snapshot = raftsim.Position{Index: log.snapshot, Term: term}
 	n.store()
 
-	// By Figure 2 a late request may lower the commit index, which does no harm.
-	// Nor does it to raise it for a snapshot that the service has yet to install.
-	commit := n.Commit.number(n.raft)
-	if _, given := n.terms[commit]; commit > n.commit && (!given || commit <= log.snapshot) {
+	// A follower's field may be ahead of its log without harm, or fall with a late
+	// request. So only what it applies counts.
+	if commit := n.Commit.number(n.raft); leads && commit > n.commit && commit <= log.last {
 		n.commit = commit
 	}
 	if n.commit < n.service.applied.index {

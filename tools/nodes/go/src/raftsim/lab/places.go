@@ -65,6 +65,15 @@ func (p *place) number(v reflect.Value) uint64 {
 	return 0
 }
 
+// set needs an exported field.
+func (p *place) set(v reflect.Value, number uint64) {
+	if v = p.in(v); v.CanSet() && v.CanInt() {
+		v.SetInt(int64(number) - p.Add)
+	} else if v.CanSet() && v.CanUint() {
+		v.SetUint(number - uint64(p.Add))
+	}
+}
+
 func (p *place) yes(v reflect.Value) bool {
 	n, ok := scalar(p.in(v))
 	return ok && n+p.Add == 0
@@ -173,7 +182,8 @@ func (s *samples) agreement(p place, isFlag bool) float64 {
 		if isFlag {
 			agrees = (n+p.Add == 0) == (fact != 0)
 		}
-		if all[fact]++; ok && agrees {
+		// A field behind a nil pointer counts as 0.
+		if all[fact]++; ok && agrees || !ok && !isFlag && fact == 0 {
 			right[fact]++
 		}
 	}

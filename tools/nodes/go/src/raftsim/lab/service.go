@@ -64,9 +64,19 @@ func (s *service) take(d delivery) {
 		s.install(d)
 	case !d.isCommand:
 	case s.Asks && d.index <= s.restored: // on its way when CondInstallSnapshot agreed
+	case d.index <= s.number && s.isHarmlessRepeat(d):
 	default:
 		s.number, s.pending = d.index, append(s.pending, event{delivery: d})
 	}
+}
+
+// isHarmlessRepeat is for the labs before 2021, whose tester takes a command again.
+func (s *service) isHarmlessRepeat(d delivery) bool {
+	if _, isLater := s.whenMade().(snapshotter); isLater {
+		return false
+	}
+	log := s.logOf(s.raft)
+	return log.entry(uint64(d.index)).Command == d.command
 }
 
 func (s *service) install(d delivery) {

@@ -34,7 +34,8 @@ type survey struct {
 	campaigns          map[string]bool // shapes of calls before the first leader
 	sent               map[string]bool
 	past               map[string]*exchange
-	installed, refused bool // by CondInstallSnapshot
+	ballot             *exchange // any request for a vote
+	installed, refused bool      // by CondInstallSnapshot
 }
 
 type member struct {
@@ -289,6 +290,7 @@ func (s *survey) run(create interface{}) error {
 	s.seesLog = true
 	rounds(6, false)
 	s.findMethods()
+	s.VotesOnce = s.refusesWithinTerm()
 	if _, has := s.leader.api.(snapshotter); !has {
 		return s.checkGiven()
 	}

@@ -61,6 +61,7 @@ func (s *survey) studyRequest(x *exchange, shape string, args reflect.Value) {
 		return
 	case s.campaigns[shape] && !x.from.leads:
 		x.kind, x.index, x.logTerm = "vote", log.last, log.entry(log.last).Term
+		s.ballot = x
 		s.sample(lastIndex, x.method, args, x.index)
 		s.sample(lastTerm, x.method, args, x.logTerm)
 	case carried != nil && x.locate(&log, carried[0], args):
@@ -115,6 +116,26 @@ func (s *survey) deliver(x *exchange) reflect.Value {
 		s.past[x.kind] = x
 	}
 	return reply
+}
+
+// refusesWithinTerm asks a server for its vote in a new term twice: with an empty
+// log, and then with one that it cannot refuse.
+func (s *survey) refusesWithinTerm() (refuses bool) {
+	x := s.ballot
+	if x == nil || s.Methods[x.method] == nil || !s.refresh(x.to) {
+		return false
+	}
+	m, term := s.Methods[x.method], x.to.term+1
+	ask := func(index, logTerm uint64) bool {
+		args := reflect.New(x.to.raft.MethodByName(x.method).Type().In(0))
+		decode(x.body, args.Interface())
+		m.Term.set(args, term)
+		m.Index.set(args, index)
+		m.LogTerm.set(args, logTerm)
+		return m.Granted.yes(x.to.handle(x.method, encode(args.Interface())))
+	}
+	soon(func() { refuses = !ask(0, 0) && !ask(1<<20, term-1) })
+	return refuses && s.refresh(x.to) && x.to.term == term
 }
 
 // replay delivers requests of earlier terms again, to see refusals.
