@@ -75,7 +75,8 @@ def faults(job):
         cost = runs.ratio(
             told[name + " --rules"], told[name], lambda run: run["processor_ns"]
         )
-        targets.append(at_most(f"time with `--rules` / without, {name}", 1.2, cost, times))
+        what = f"time with `--rules` / without, {name}"
+        targets.append(at_most(what, 1.2, cost, times))
     text = (
         f"`raftsim run FILE --seeds 1..{seeds}`, from the start of the command to its "
         "last line of output.\n\n"
