@@ -251,6 +251,8 @@ static const struct {
     [SIM_CHECK_TOO_MANY_READS] = {"settings_obeyed.too_many_reads", NULL},
     [SIM_CHECK_TOO_MANY_SESSIONS] = {"settings_obeyed.too_many_sessions", NULL},
     [SIM_CHECK_LEASE_TOO_LONG] = {"settings_obeyed.lease_too_long", NULL},
+    [SIM_CHECK_TRANSFER_TO_ANOTHER] = {"settings_obeyed.transfer_to_another",
+                                       NULL},
     [SIM_CHECK_TIME_STANDS_STILL] =
         {"contract.time_stands_still",
          "virtual time stands still at _ us: clients, links and disks answer, "

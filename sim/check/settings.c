@@ -41,6 +41,7 @@ struct node {
     uint64_t beat_us;     /* and the last at which it sent something */
     struct sim_set heard; /* since it last heard from a majority, */
     uint64_t unheard_us;  /* and for how long its timers have run since */
+    uint32_t heir; /* of the transfer that it accepted in this step; SIM_NONE */
     struct peer *peers;   /* by node */
 };
 
@@ -49,6 +50,8 @@ struct sim_settings {
     const struct sim_node_type *type;
     enum sim_property property;
     uint32_t largest_command; /* in bytes, so far */
+    uint64_t open_sessions;   /* once this entry, */
+    uint64_t last_session;    /* which opens one, is applied */
     struct node *nodes;       /* by node */
 };
 
@@ -418,11 +421,14 @@ static void take_accepted(struct sim_settings *settings,
                           const struct sim_observation *seen,
                           struct sim_position position)
 {
-    const struct node *node = &settings->nodes[seen->node];
+    struct node *node = &settings->nodes[seen->node];
     const struct sim_log_tree *tree = settings->checker->tree;
     enum sim_input_kind input = seen->input->kind;
-    if (input == SIM_INPUT_PROPOSAL &&
-        promises(settings, SIM_PROMISES_UNCOMMITTED_LIMIT)) {
+    if (input == SIM_INPUT_TRANSFER &&
+        (settings->type->assumes & SIM_ASSUMES_LATE_MESSAGES) == 0) {
+        node->heir = seen->input->transfer.to;
+    } else if (input == SIM_INPUT_PROPOSAL &&
+               promises(settings, SIM_PROMISES_UNCOMMITTED_LIMIT)) {
         check_command(settings, seen);
     } else if (input == SIM_INPUT_CHANGE && node->options->catch_up &&
                promises(settings, SIM_PROMISES_CATCH_UP)) {
@@ -435,6 +441,24 @@ static void take_accepted(struct sim_settings *settings,
         hold_to_limit(settings, SIM_CHECK_TOO_MANY_SESSIONS, seen->node,
                       "sessions kept", kept, "max_sessions",
                       node->options->max_sessions);
+    }
+}
+
+/* An entry that opens a session says how many are kept. If that number was
+ * lowered, each new session closes an old one. */
+static void count_sessions(struct sim_settings *settings, uint32_t id,
+                           const struct sim_output *output)
+{
+    for (uint32_t i = 0; i < output->apply.n_entries; i++) {
+        const struct sim_entry *entry = &output->apply.entries[i];
+        uint64_t index = output->apply.first_index + i;
+        if (entry->kind == SIM_ENTRY_SESSION && entry->session == 0 &&
+            index > settings->last_session) {
+            settings->last_session = index;
+            hold_to_limit(settings, SIM_CHECK_TOO_MANY_SESSIONS, id,
+                          "open sessions", ++settings->open_sessions,
+                          "max_sessions", entry->sequence);
+        }
     }
 }
 
@@ -452,6 +476,9 @@ static void check_lease(struct sim_settings *settings, uint32_t id)
         }
     }
     if (fails(settings, !sim_configuration_is_quorum(&node->members, &bound))) {
+        sim_show_duration(&settings->checker->evidence, "a lease may last",
+                          lease_us);
+        sim_show_nodes(&settings->checker->evidence, "bound by it", &bound);
         checker__violate(
             settings->checker, SIM_CHECK_LEASE_TOO_LONG, id, SIM_NONE,
             "leader %" PRIu32 " answers a read by lease, although no majority "
@@ -485,6 +512,9 @@ static void take_outputs(struct sim_settings *settings,
             node->write_id = output->write.id;
         } else if (output->kind == SIM_OUTPUT_ACCEPTED) {
             take_accepted(settings, seen, output->accepted.position);
+        } else if (output->kind == SIM_OUTPUT_APPLY &&
+                   promises(settings, SIM_PROMISES_SESSION_LIMIT)) {
+            count_sessions(settings, seen->node, output);
         }
     }
     if (is_at_once && seen->after->role == SIM_LEADER &&
@@ -555,6 +585,7 @@ void sim_settings_step(struct sim_settings *settings,
     struct node *node = &settings->nodes[seen->node];
     node->now_us = seen->input->now_us;
     node->tip = seen->tip_after;
+    node->heir = SIM_NONE;
     node->leader = seen->after->leader;
     if (seen->message != NULL) {
         take_message(node, seen);
@@ -635,6 +666,20 @@ static void check_pre_vote(struct sim_settings *settings, uint32_t id,
     }
 }
 
+static void check_heir(struct sim_settings *settings, uint32_t id, uint32_t to)
+{
+    uint32_t heir = settings->nodes[id].heir;
+    if (heir != SIM_NONE && fails(settings, to != heir)) {
+        sim_show_node(&settings->checker->evidence, "asked for", heir);
+        sim_show_node(&settings->checker->evidence, "told to campaign", to);
+        checker__violate(
+            settings->checker, SIM_CHECK_TRANSFER_TO_ANOTHER, id, to,
+            "leader %" PRIu32 " accepts a transfer to node %" PRIu32
+            ", but tells node %" PRIu32 " to campaign.",
+            id, heir, to);
+    }
+}
+
 /* A single entry, and a single message, may exceed any number of bytes. */
 static void check_append(struct sim_settings *settings, uint32_t id,
                          struct peer *peer, const struct sim_message *message)
@@ -678,6 +723,8 @@ void sim_settings_send(struct sim_settings *settings, uint32_t from,
         message->term > node->campaign_term &&
         has(settings, SIM_FEATURE_PRE_VOTE)) {
         check_campaign(settings, from, message->term);
+    } else if (message->kind == SIM_MESSAGE_TIMEOUT_NOW) {
+        check_heir(settings, from, to);
     } else if (message->kind == SIM_MESSAGE_PRE_VOTE_RESPONSE &&
                message->granted && promises(settings, SIM_PROMISES_TIMEOUTS)) {
         check_pre_vote(settings, from, to);

@@ -104,12 +104,18 @@ static enum trial_state last_requests_are_answered(struct sim_audit *audit)
 
 /* --- single requests, without a retry ------------------------------------- */
 
-static void ask(struct sim_audit *audit, enum sim_probe_request request)
+static void ask_node(struct sim_audit *audit, enum sim_probe_request request,
+                     uint32_t node)
 {
     struct sim_client_action action;
     sim_clients_probe_once(audit->clients, audit->cluster->now_us, request,
-                           audit->node, &action);
+                           node, &action);
     sim_cluster_carry_out(audit->cluster, &action);
+}
+
+static void ask(struct sim_audit *audit, enum sim_probe_request request)
+{
+    ask_node(audit, request, audit->node);
 }
 
 static void write_once(struct sim_audit *audit)
@@ -305,6 +311,31 @@ static enum trial_state is_served_by_later_lease(struct sim_audit *audit)
     bool is_later = audit->attempt_us - audit->began_us >
                     options_of(audit)->election_timeout_min_us;
     return state == TRIAL_PASSED && !is_later ? TRIAL_AGAIN : state;
+}
+
+static void write_before_read(struct sim_audit *audit)
+{
+    audit->read_us = SIM_NEVER;
+    ask_node(audit, SIM_PROBE_WRITE, audit->cluster->leader);
+}
+
+/* A follower needs what the leader has only just committed, and no heartbeat
+ * goes out for a read by lease. */
+static enum trial_state reads_what_was_written(struct sim_audit *audit)
+{
+    uint64_t now_us = audit->cluster->now_us;
+    if (audit->read_us != SIM_NEVER) {
+        enum trial_state state = is_served_by_lease(audit);
+        bool is_quick = now_us - audit->read_us <= 2 * quick_us(audit);
+        return state == TRIAL_PASSED && !is_quick ? TRIAL_AGAIN : state;
+    }
+    enum trial_state state = is_served(audit);
+    if (state != TRIAL_PASSED) {
+        return state;
+    }
+    audit->read_us = now_us;
+    read_by_lease(audit);
+    return TRIAL_WAITS;
 }
 
 /* --- members: a voter becomes a learner, leaves, and comes back ----------- */
@@ -505,10 +536,10 @@ const struct trial audit__trials[] = {
     {"serve a read by lease", .applies = can_hold_lease,
      .attempt = read_by_lease, .state = is_served_by_later_lease,
      .check = SIM_CHECK_LEASES_DO_NOT_WORK, .timeouts = 40},
-    {"serve a read by its leader's lease", .is_for = serves_reads,
-     .applies = can_hold_lease, .attempt = read_by_lease,
-     .state = is_served_by_lease, .check = SIM_CHECK_LEASES_DO_NOT_WORK,
-     .timeouts = 40},
+    {"serve a read by its leader's lease without waiting for a timer",
+     .is_for = serves_reads, .applies = can_hold_lease,
+     .attempt = write_before_read, .state = reads_what_was_written,
+     .check = SIM_CHECK_LEASES_DO_NOT_WORK, .timeouts = 100},
     {"make a voter a learner", .applies = can_change, .attempt = demote,
      .state = is_changed_or_refused, .check = SIM_CHECK_CHANGE_DOES_NOT_WORK,
      .topic = SIM_TOPIC_MEMBERS, .outlasts_leader = true},

@@ -79,6 +79,15 @@ static bool ignore_choice(struct broken_node *self, struct sim_input *input)
     return true;
 }
 
+static bool choose_anyway(struct broken_node *self, struct sim_input *input)
+{
+    (void)self;
+    if (input->kind == SIM_INPUT_TRANSFER) {
+        input->transfer.to = SIM_NONE;
+    }
+    return true;
+}
+
 /* It steps down at its next look at the quorum. */
 static bool ignore_late_answers(struct broken_node *self,
                                 struct sim_input *input)
@@ -152,6 +161,7 @@ static const struct broken_type never_forwarded = {.input =
 static const struct broken_type leases_alone = {.input = forward_without_lease};
 static const struct broken_type never_transfers = {.input = ignore_orders};
 static const struct broken_type never_chooses = {.input = ignore_choice};
+static const struct broken_type always_chooses = {.input = choose_anyway};
 static const struct broken_type resigns = {.input = ignore_late_answers};
 static const struct broken_type disturbs = {.outputs = grant_pre_votes};
 static const struct broken_type never_changes = {
@@ -223,6 +233,10 @@ static const struct row {
     {&never_transfers, SIM_CHECK_TRANSFER_DOES_NOT_WORK, QUIET,
      SIM_PROMISES_ALL},
     {&never_chooses, SIM_CHECK_TRANSFER_DOES_NOT_WORK, QUIET, SIM_PROMISES_ALL},
+    {&always_chooses, SIM_CHECK_TRANSFER_TO_ANOTHER,
+     QUIET ", 'faults': [{'at': '0s', 'expire_timer': 1}, {'at': '1s', "
+           "'transfer': 3, 'optional': true}]",
+     SIM_PROMISES_ALL},
     {&resigns, SIM_CHECK_STEPS_DOWN_WITHOUT_CAUSE, QUIET, 0},
     {&no_check_quorum, SIM_CHECK_LEADS_WITHOUT_DISK,
      BUSY ", 'faults': [{'at': '700ms', 'disk': {'nodes': 'leader', 'fsync': "
