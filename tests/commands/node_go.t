@@ -34,8 +34,9 @@ Rafts in Go, which 'raftsim build-go' and --node FOLDER build. See tools/nodes/g
 Two candidates ask at once, and a voter lets go of its mutex between the check and the vote.
 
   $ build $rafts/sockets
-  $ scenario '"nodes": 5, "workload": {"clients": 0}, "faults": [{"at": "0s", "expire_timer": [1, 2]}]' >two.json
-  $ run two.json --node './raftsim-node udp race' --seeds 1..12 --max-steps 60 | pick -o 'one_vote_per_term was violated' | uniq
+  $ scenario '"nodes": 5, "workload": {"clients": 0}, "faults": [{"at": "0s", "expire_timer": [1, 2]}]' |
+  >     sed 's/"1s"/"30ms"/' >two.json
+  $ run two.json --node './raftsim-node rpc race' --seeds 1..8 | pick -o 'one_vote_per_term was violated' | uniq
   one_vote_per_term was violated
   [1]
 

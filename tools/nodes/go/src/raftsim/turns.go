@@ -82,7 +82,11 @@ func turn(atLock bool, held int) {
 	if t.delays && held == 0 && t.delayed == nil && the.clock.now >= t.rested {
 		t.visit(t.here())
 	}
-	if t.yields && t.chance.Intn(8) == 0 {
+	odds := 8
+	if held > 0 { // another goroutine may wait for the mutex that this one has just let go
+		odds = 2
+	}
+	if t.yields && t.chance.Intn(odds) == 0 {
 		runtime.Gosched()
 	}
 }
