@@ -66,7 +66,7 @@ static const char *const headlines[SIM_CHECK_COUNT] = {
     [SIM_CHECK_ACKNOWLEDGED_TO_NON_LEADER] =
         "Node {a} acknowledged entries to a non-leader",
     [SIM_CHECK_ACKNOWLEDGED_DIFFERENT_ENTRY] =
-        "Node {a} acknowledged an entry {entry} that differs",
+        "Node {a} acknowledged a wrong entry at index {entry}",
     [SIM_CHECK_COMMITTED_BY_MINORITY] =
         "Node {a} committed entry {entry} without a majority",
     [SIM_CHECK_COMMITTED_BY_WITNESSES] =
@@ -81,7 +81,7 @@ static const char *const headlines[SIM_CHECK_COUNT] = {
     [SIM_CHECK_EARLIER_CHANGE_UNCOMMITTED] =
         "Leader {a} began two changes of members at once",
     [SIM_CHECK_NOTHING_COMMITTED_IN_OWN_TERM] =
-        "Leader {a} changed members before its own commit",
+        "Leader {a} changed members too early in its term",
     [SIM_CHECK_UNREQUESTED_MEMBERS] =
         "Leader {a} chose members that were not requested",
     [SIM_CHECK_UNREADABLE_CONFIGURATION] =
@@ -110,7 +110,7 @@ static const char *const headlines[SIM_CHECK_COUNT] = {
         "Node {a} closed a session that is not open",
     [SIM_CHECK_CLOSED_DIFFERENT_SESSION] = "Node {a} closed the wrong session",
     [SIM_CHECK_WRONG_COMMAND_STATUS] =
-        "Node {a} misjudged the session of command {entry}",
+        "Node {a} misjudged whether entry {entry} is a duplicate",
     [SIM_CHECK_LOGGED_WITHOUT_REQUEST] =
         "Entry {entry} is in a log, but was never accepted",
     [SIM_CHECK_LOGGED_DIFFERENT_REQUEST] =

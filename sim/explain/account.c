@@ -77,7 +77,7 @@ static struct sim_text add_line_at(struct why_account *account, uint32_t node,
     line->line.time_us = time_us;
     line->line.step = rec__get(rec, last)->step;
     line->line.node = node;
-    line->line.aspects = 1u << (node != SIM_NONE ? REC_OF_STATE : REC_OF_EVENT);
+    line->line.aspects = node != SIM_NONE ? 1u << REC_OF_STATE : 0;
     line->record = node != SIM_NONE ? REC_NONE : last;
     if (node == SIM_NONE) {
         line->line.role = line->line.input = NULL;

@@ -425,3 +425,22 @@ void sim_why_put_columns(const struct sim_recorder *rec,
     put_operations(rec, clients, from_us, to_us, json);
     put_conditions(rec, json);
 }
+
+void sim_why_put_timers(const struct sim_recorder *rec,
+                        struct sim_json_writer *json, const char *name)
+{
+    static const char *const names[] = {"deadline_us", NULL};
+    struct sim_columns columns = {.names = names};
+    for (uint32_t i = 0; i < rec->n_records; i++) {
+        const struct rec_record *r = rec__get(rec, i);
+        if (r->kind == REC_DURABLE && r->before != REC_NONE) {
+            r = rec__get(rec, r->before);
+        }
+        bool is_set = r->kind == REC_STEP && r->deadline_us != SIM_NEVER &&
+                      r->deadline_us > r->local_us;
+        const int64_t row[] = {
+            is_set ? (int64_t)(r->time_us + r->deadline_us - r->local_us) : 0};
+        sim_columns_add(&columns, row);
+    }
+    sim_columns_put(&columns, json, name);
+}

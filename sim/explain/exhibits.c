@@ -5,8 +5,8 @@
 #include "sim/explain/internal.h"
 #include "sim/explain/obstacles.h"
 
-/* Of the votes that came to a candidate, more would not be told apart. */
-#define MAX_VOTES 16u
+/* Of one step, more could not be told apart in a picture. */
+#define MAX_MESSAGES 16u
 
 /* --- exhibits ------------------------------------------------------------- */
 
@@ -177,7 +177,7 @@ static void put_message(const struct sim_recorder *rec,
     sim_json_put_number(json, "place_term", message->place.term);
     sim_json_put_number(json, "log", made->tip);
     sim_json_put_number(json, "made_us", made->time_us);
-    sim_json_put_bool(json, "lost", sent->fate >= REC_NEVER_LEFT);
+    sim_json_put_bool(json, "lost", sent->fate > REC_NEVER_LEFT);
     if (arrived != REC_NONE) {
         sim_json_put_number(json, "arrived_us",
                             rec__get(rec, arrived)->time_us);
@@ -193,13 +193,26 @@ static void put_votes(const struct sim_recorder *rec, uint32_t record,
     uint32_t count = 0;
     sim_json_open_list(json, "votes");
     for (uint32_t at = record;
-         at != REC_NONE && count < MAX_VOTES &&
+         at != REC_NONE && count < MAX_MESSAGES &&
          rec__view_before(rec, at).hard_state.term == term;
          at = rec__get(rec, at)->before) {
         if (rec__term_of_vote(rec, rec__input(rec, at)) > 0) {
             put_message(rec, rec__input(rec, at), at, json, NULL);
             count++;
         }
+    }
+    sim_json_close_list(json);
+}
+
+static void put_made(const struct sim_recorder *rec, uint32_t record,
+                     struct sim_json_writer *json)
+{
+    uint32_t first = rec__sent_from(rec, record);
+    uint32_t end = rec__sent_from(rec, record + 1);
+    sim_json_open_list(json, "made");
+    for (uint32_t i = first; i < end && i - first < MAX_MESSAGES; i++) {
+        put_message(rec, &rec->messages[i], rec->messages[i].arrived, json,
+                    NULL);
     }
     sim_json_close_list(json);
 }
@@ -265,6 +278,9 @@ static void put_record(const struct sim_recorder *rec,
         put_message(rec, rec__input(rec, line->record), line->record, json,
                     "received");
     }
+    if (line->aspects == 1u << REC_OF_BREACH) {
+        put_made(rec, line->record, json);
+    }
     if (tells(line, REC_OF_ROLE) && r->view.role == SIM_LEADER) {
         put_votes(rec, line->record, json);
     }
@@ -296,6 +312,12 @@ static void put_step(const struct why_case *failure,
                   json, "after");
     } else if (line->node != SIM_NONE) {
         put_record(rec, line, json);
+    } else if (tells(line, REC_OF_EVENT)) {
+        char caption[SIM_WHY_LINE_SIZE];
+        struct sim_text text = sim_text_in(caption, sizeof caption);
+        sim_json_put_bool(json, "cuts",
+                          why__caption_of_event(rec, line->record, &text));
+        sim_json_put_text(json, "caption", caption);
     }
     sim_json_close_object(json);
 }
@@ -325,16 +347,20 @@ static void put_cause(const struct why_case *failure,
     }
     size_t place;
     struct sim_evidence evidence;
-    const struct sim_why_line *line = find_cause(failure->story, &place);
-    bool is_message = tells(line, REC_OF_MESSAGE);
-    sim_rules_show(failure->rec, line->record,
-                   is_message ? line->number : REC_NONE, &evidence);
+    struct sim_why_line line = *find_cause(failure->story, &place);
+    bool is_message = tells(&line, REC_OF_MESSAGE);
+    const struct sim_rule *rule =
+        sim_rules_show(failure->rec, line.record,
+                       is_message ? line.number : REC_NONE, &evidence);
+    if (rule != NULL && !is_message && !tells(&line, REC_OF_START)) {
+        line.aspects = 1u << rule->aspect;
+    }
     sim_json_open_object(json, "cause");
-    put_step(failure, line, json, "step");
+    put_step(failure, &line, json, "step");
     if (place > 0) {
         sim_json_put_number(json, "line", place - 1);
     }
-    put_evidence(failure, &evidence, line->record + !is_message, json);
+    put_evidence(failure, &evidence, line.record + !is_message, json);
     sim_json_close_object(json);
 }
 
@@ -379,14 +405,34 @@ static void show_cause(const struct sim_recorder *rec,
                           sim_length_us(cause->time));
     } else if (kind == SIM_CAUSE_SILENT || kind == SIM_CAUSE_SILENT_SINCE) {
         sim_show_nodes(evidence, "do not answer the leader", &cause->nodes);
-    } else if (kind == SIM_CAUSE_REJECTING) {
-        sim_show_nodes(evidence, "reject the leader's entries", &cause->nodes);
-    } else if (kind == SIM_CAUSE_LOG_STUCK || kind == SIM_CAUSE_LOG_END) {
-        sim_show_entry(evidence, "a log stays at",
+    } else if (kind == SIM_CAUSE_EXCHANGE) {
+        sim_show_words(evidence, "repeats without effect",
+                       sim_message_kind_name(cause->message));
+        sim_show_node(evidence, "from", cause->other);
+        sim_show_node(evidence, "to", cause->node);
+    } else if (kind == SIM_CAUSE_EXCHANGE_STATE) {
+        sim_show_entry(evidence, "whose log stays at",
                        (struct sim_position){.index = cause->figures[0],
                                              .term = cause->figures[1]});
-        sim_show_node(evidence, "that of", cause->node);
+    } else if (kind == SIM_CAUSE_REJECTING) {
+        sim_show_nodes(evidence, "reject the leader's entries", &cause->nodes);
     }
+}
+
+static void show_causes(const struct sim_recorder *rec,
+                        const struct sim_diagnosis *diagnosis,
+                        struct sim_evidence *evidence)
+{
+    struct sim_set stuck = {{0}};
+    for (size_t i = 0; i < diagnosis->count; i++) {
+        const struct sim_cause *cause = &diagnosis->causes[i];
+        if (cause->kind == SIM_CAUSE_LOG_STUCK ||
+            cause->kind == SIM_CAUSE_LOG_END) {
+            sim_set_add(&stuck, cause->node);
+        }
+        show_cause(rec, cause, evidence);
+    }
+    sim_show_nodes(evidence, "their logs stay behind", &stuck);
 }
 
 static void put_failure(const struct why_case *failure,
@@ -401,9 +447,7 @@ static void put_failure(const struct why_case *failure,
         sim_json_put_number(json, "from_us", time.from_us);
         sim_json_put_number(json, "until_us", time.until_us);
         next = rec__count_before(rec, time.until_us + 1);
-        for (size_t i = 0; i < failure->diagnosis->count; i++) {
-            show_cause(rec, &failure->diagnosis->causes[i], &evidence);
-        }
+        show_causes(rec, failure->diagnosis, &evidence);
     }
     put_evidence(failure, &evidence, next, json);
     sim_json_close_object(json);

@@ -84,10 +84,19 @@ static bool commits_by_minority(const struct rule_step *s)
     }
     sim_show_entry(s->evidence, "it commits",
                    rec__last_committed(rec, s->record));
-    sim_show_tally(s->evidence, "acknowledged it", &set,
-                   rec__members(rec, rec__ruling_tip(rec, s->record)));
+    const struct sim_configuration *members =
+        rec__members(rec, rec__ruling_tip(rec, s->record));
+    sim_show_tally(s->evidence, "acknowledged it", &set, members);
+    if (members != NULL && sim_configuration_is_joint(members)) {
+        sim_show_headline(
+            s->evidence,
+            "Node %" PRIu32 " commits without a majority of %s voters",
+            s->r->node,
+            sim_set_has_majority(&set, &members->voters) ? "the old"
+                                                         : "the new");
+    }
     sim_text_put(s->how, ", which is not a majority of ");
-    rec__add_voters(s->how, rec__members(rec, rec__ruling_tip(rec, s->record)));
+    rec__add_voters(s->how, members);
     return true;
 }
 
@@ -270,7 +279,7 @@ static const struct sim_rule rules[] = {
     {"own_term_commits", SIM_SAFETY, REC_OF_COMMIT,
      "A leader commits by counting replicas only an entry of its own term; "
      "earlier entries are committed with it (paper, 5.4.2).",
-     .fault = "commits an older term's entry by counting",
+     .fault = "commits an older term's entry by counting replicas",
      .step = commits_old_term},
     {"applies_committed", SIM_SAFETY, REC_OF_APPLY,
      "A server applies an entry only once it is committed (paper, 5.3).",

@@ -389,7 +389,7 @@ static const struct sim_rule rules[] = {
     {"change_after_own_entry", SIM_SAFETY, REC_OF_LOG,
      "A leader begins a membership change only when an entry of its own term "
      "is committed (the correction of 2015 to the dissertation, 4.1).",
-     .fault = "changes members before its own commit",
+     .fault = "changes members before a commit in its term",
      .step = changes_before_own_entry,
      .hidden_by = SIM_ASSUMES_MEMBERS_AT_COMMIT},
     {"latest_members", SIM_SAFETY, REC_OF_LOG,

@@ -156,7 +156,10 @@ static bool names_other_entry(const struct rule_message *m)
            rules__say(m->how, ", though its own log has them elsewhere") &&
            sim_show_entry(m->evidence, "it says they follow",
                           m->sent->message.place) &&
-           sim_show_words(m->evidence, "in its own log", "they are elsewhere");
+           sim_show_words(m->evidence, "in its own log",
+                          "they are elsewhere") &&
+           sim_show_entry(m->evidence, "its own log ends with",
+                          m->made->view.last);
 }
 
 /* Whether the disk of a voter that stores commands has the entry. */

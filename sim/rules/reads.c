@@ -162,6 +162,24 @@ static bool was_elected_early(const struct sim_recorder *rec, uint32_t elected)
     return false;
 }
 
+/* Voters do not wait for the lease of a leader that has told one to campaign.
+ */
+static void show_transfer(const struct rule_step *s)
+{
+    for (uint32_t at = s->record;
+         s->evidence != NULL && at != REC_NONE && rec__leads(s->rec, at);
+         at = rec__get(s->rec, at)->before) {
+        const struct rec_message *order =
+            rules__makes(s->rec, at, SIM_MESSAGE_TIMEOUT_NOW);
+        if (order != NULL) {
+            sim_show_node(s->evidence, "it had ordered to campaign", order->to);
+            sim_show_duration(s->evidence, "since that order",
+                              s->r->time_us - rec__get(s->rec, at)->time_us);
+            return;
+        }
+    }
+}
+
 static bool outlasts_lease(const struct rule_step *s, uint32_t asked)
 {
     if (asked != s->record || !s->r->lease || !still_leads(s, asked)) {
@@ -177,6 +195,7 @@ static bool outlasts_lease(const struct rule_step *s, uint32_t asked)
                  other, term);
     sim_show_term(s->evidence, "its lease is of", s->after->hard_state.term);
     sim_show_term(s->evidence, "another node leads", term);
+    show_transfer(s);
     add_basis(s);
     return true;
 }
@@ -363,8 +382,8 @@ static bool reads_unconfirmed(const struct rule_step *s, uint32_t asked)
         }
     }
     struct sim_set heard = heard_at_most(rec, asked, s->record);
-    sim_show_tally(s->evidence, "answered since the read", &heard,
-                   rec__members_of(rec, s->record));
+    sim_show_tally(s->evidence, "answered a message sent after the read",
+                   &heard, rec__members_of(rec, s->record));
     show_lag(s);
     return rules__say(s->how, ", though no majority has answered a message "
                               "that it sent after the read arrived");

@@ -177,6 +177,11 @@ static const struct sim_rule *check_record(const struct sim_recorder *rec,
                                : check_step(rec, record, &words, evidence);
     if (rule == NULL && failed) {
         rule = rule_of_check(rec->check, &words);
+        if (rule != NULL && rule->show != NULL && evidence != NULL) {
+            struct rule_step s = step_of(rec, record, &words);
+            s.evidence = evidence;
+            rule->show(&s);
+        }
     }
     if (rule != NULL && how != NULL) {
         sim_text_put(how, buffer);

@@ -48,6 +48,9 @@ struct sim_rule {
         const char *how; /* NULL: there are no more */
     } checks[SIM_RULE_MAX_CHECKS];
 
+    /* Adds the exhibits of such a step, where the check has none; or NULL. */
+    void (*show)(const struct rule_step *);
+
     uint32_t hidden_by; /* SIM_ASSUMES_...: the steps of such a type do not tell
                            whether it keeps the rule */
     bool misses_messages; /* its breach is that a message did not come, or was

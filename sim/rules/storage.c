@@ -40,6 +40,27 @@ static bool starts_with_other_log(const struct rule_step *s)
     return true;
 }
 
+static void show_disk(const struct rule_step *s)
+{
+    const struct rec_record *r = s->r;
+    if (r->rare->restored.index > 0) {
+        sim_show_entry(s->evidence, "it restores a snapshot to",
+                       r->rare->restored);
+    } else {
+        sim_show_index(s->evidence, "it applies up to",
+                       r->applied_from + r->n_applied - 1);
+    }
+    sim_show_tip(s->evidence, "its disk ends with", s->rec->tree,
+                 rec__disk(s->rec, r->node, s->record)->tip);
+}
+
+static void show_snapshot(const struct rule_step *s)
+{
+    sim_show_words(s->evidence, "the log from before the snapshot",
+                   "still on its disk, not truncated");
+    sim_show_entry(s->evidence, "its snapshot ends with", s->after->snapshot);
+}
+
 static const struct sim_rule rules[] = {
     {"log_as_written", SIM_SAFETY, REC_OF_LOG,
      "A server's log and term are what it has written to stable storage, or is "
@@ -53,14 +74,16 @@ static const struct sim_rule rules[] = {
      .checks = {{SIM_CHECK_APPLY_BEFORE_DURABLE,
                  ", though its disk does not have all of them"},
                 {SIM_CHECK_RESTORE_BEFORE_DURABLE,
-                 ", though its disk does not have that snapshot"}}},
+                 ", though its disk does not have that snapshot"}},
+     .show = show_disk},
     {"snapshot_replaces_log", SIM_SAFETY, REC_OF_LOG,
      "A server whose log does not have the last entry of its snapshot discards "
      "the whole log (paper, Figure 13).",
      .fault = "keeps a log that its snapshot replaced",
      .checks = {{SIM_CHECK_ENTRIES_AFTER_REPLACED_LOG,
                  ", though part of the log that its snapshot replaced is still "
-                 "on its disk"}}},
+                 "on its disk"}},
+     .show = show_snapshot},
 };
 
 const struct sim_rule_topic rules__storage = {

@@ -215,6 +215,26 @@ static bool stays_candidate(const struct rule_step *s)
                              s->r->node);
 }
 
+/* The nodes whose pre-votes for its term the new leader got, but not their
+ * votes. */
+static void show_pre_votes(const struct rule_step *s,
+                           const struct sim_set *votes)
+{
+    struct sim_set granted = {{0}};
+    for (uint32_t at = s->r->before;
+         at != REC_NONE && rec__get(s->rec, at)->view.role != SIM_FOLLOWER;
+         at = rec__get(s->rec, at)->before) {
+        const struct rec_message *sent = rec__input(s->rec, at);
+        if (sent != NULL && sent->message.granted &&
+            sent->message.kind == SIM_MESSAGE_PRE_VOTE_RESPONSE &&
+            sent->message.term == s->after->hard_state.term &&
+            !sim_set_has(votes, sent->from)) {
+            sim_set_add(&granted, sent->from);
+        }
+    }
+    sim_show_nodes(s->evidence, "granted only a pre-vote", &granted);
+}
+
 static bool miscounts_votes(const struct rule_step *s)
 {
     if (s->after->role != SIM_LEADER) {
@@ -232,9 +252,15 @@ static bool miscounts_votes(const struct rule_step *s)
     }
     sim_show_tally(s->evidence, "voted in this term", &votes, members);
     sim_show_nodes(s->evidence, "voted in an older term", &stale);
+    if (sim_set_is_empty(&stale)) {
+        show_pre_votes(s, &votes);
+    }
     sim_text_put(s->how, ", which is not a majority of ");
     rec__add_voters(s->how, members);
     if (!sim_set_is_empty(&stale)) {
+        sim_show_headline(s->evidence,
+                          "Node %" PRIu32 " counts votes of an older term",
+                          s->r->node);
         sim_text_put(s->how, "; ");
         rec__add_set(s->how, &stale);
         sim_text_put(s->how, " answered for an older term");

@@ -30,6 +30,12 @@ void sim_simulation_put_records(const struct sim_simulation *simulation,
                             name);
 }
 
+void sim_simulation_put_timers(const struct sim_simulation *simulation,
+                               struct sim_json_writer *json, const char *name)
+{
+    sim_why_put_timers(simulation->cluster->recorder, json, name);
+}
+
 /* What was missed; a step that never happened comes first, because the rest may
  * follow from it. */
 static uint32_t first_missed(const struct sim_result *result)

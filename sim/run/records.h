@@ -16,6 +16,10 @@ void sim_simulation_put_part(const struct sim_simulation *simulation,
                              uint64_t from_us, uint64_t to_us,
                              struct sim_json_writer *json, const char *name);
 
+/* The timers of all its records: see sim_why_put_timers(). */
+void sim_simulation_put_timers(const struct sim_simulation *simulation,
+                               struct sim_json_writer *json, const char *name);
+
 /* Writes the `story` of that run, which has failed, with its evidence: see
  * sim/explain/exhibits.h. */
 void sim_simulation_put_evidence(const struct sim_simulation *simulation,

@@ -4,6 +4,12 @@ if zlib.found()
     suite: 'view',
     timeout: 300,
   )
+  test('causes', find_program('test_causes.py'),
+    args: [raftsim, mutants_folder],
+    depends: mutant_commands,
+    suite: 'view',
+    timeout: 300,
+  )
 endif
 
 # The same, with the simulator in the page.

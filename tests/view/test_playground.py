@@ -20,6 +20,7 @@ sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 
 # pylint: disable=wrong-import-position
 import browser  # noqa: E402
+import labels  # noqa: E402
 
 SCENARIOS, PAGE, RAFTSIM = (os.path.abspath(sys.argv.pop()) for _ in range(3))
 
@@ -44,6 +45,10 @@ HASH = """(async () => {
 
 LEADER = "(document.querySelector('.server.leads')?.dataset.server ?? '')"
 CLICK = "document.querySelector('%s').dispatchEvent(new MouseEvent('click'))"
+TIMER = """document.querySelector('.server:not(.leads) .timer')
+  .getAttribute('stroke-dasharray')"""
+MESSAGE = "document.querySelector('#cluster .letter')?.getAttribute('cy')"
+RING = "document.getElementById('cluster').getBoundingClientRect().toJSON()"
 TEXT = "document.getElementById('text')"
 
 
@@ -63,14 +68,22 @@ class Playground(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
         cls.page = browser.Browser(browser.find())
+        labels.watch(cls.page)
 
     @classmethod
     def tearDownClass(cls):
         cls.page.close()
 
     def setUp(self):
+        labels.resize(self.page, *labels.SIZES[0])
         self.page.open(pathlib.Path(PAGE).as_uri())
-        self.page.wait_for(f"document.readyState === 'complete' && {LEADER}")
+        self.page.wait_for("document.querySelector('.server') !== null")
+        self.set_speed(1)
+        self.page.wait_for(LEADER)
+
+    def set_speed(self, speed):
+        """One of the menu."""
+        self.page.evaluate(f"document.getElementById('speed').value = '{speed}'")
 
     def write(self, text):
         """Writes a scenario into the editor."""
@@ -100,6 +113,43 @@ class Playground(unittest.TestCase):
         self.assertIn("cut", json.loads(saved)["faults"][1])
         found = self.page.evaluate(HASH % json.dumps(saved))
         self.assertEqual(found, native_hash(saved))
+
+    def test_timers_run_and_messages_move(self):
+        self.set_speed(0.05)
+        for look in (TIMER, MESSAGE):
+            self.page.wait_for(f"globalThis.first = {look}")
+            self.page.wait_for(f"({look} ?? first) !== first")
+
+    def test_the_ring_leads_and_no_label_covers_another(self):
+        self.page.evaluate(CLICK % "#play")
+        self.assertFalse(self.page.evaluate("document.getElementById('future').hidden"))
+        for nodes in (5, 9):
+            self.write(json.dumps({"description": "x", "nodes": nodes}))
+            for width, height in labels.SIZES:
+                with self.subTest(nodes=nodes, width=width):
+                    labels.resize(self.page, width, height)
+                    self.assertEqual(labels.faults(self.page), [])
+                    ring = self.page.evaluate(RING)
+                    self.assertLess(ring["top"], 80)
+                    self.assertLess(ring["bottom"], height)
+                    self.assertGreater(ring["height"], min(width, height) * 0.6)
+
+    def test_six_scenarios_come_first_and_a_failure_ends_with_its_cause(self):
+        about = "document.getElementById('about').textContent"
+        self.page.evaluate(CLICK % "#play")
+        shown = {
+            self.page.evaluate(f"{CLICK % f'#chosen > :nth-child({i})'}, {about}")
+            for i in range(1, 7)
+        }
+        self.assertEqual(len(shown), 6)
+        self.set_speed(5)
+        self.page.wait_for("document.querySelector('.operation')?.checkVisibility()")
+        headline = self.page.evaluate("document.getElementById('sentence').textContent")
+        self.assertIn("Stale read", headline)
+        for width, height in labels.SIZES:
+            labels.resize(self.page, width, height)
+            self.assertEqual(labels.faults(self.page), [])
+        self.assertEqual(self.page.faults(), [])
 
     def test_problems_are_told_at_their_lines(self):
         self.write('{\n  "description": "x",\n  "nodes": 0\n}')

@@ -110,7 +110,7 @@ class Pages(unittest.TestCase):
     def open(self, address=""):
         """Opens the page, at an address in it."""
         self.page.open(f"file://{self.scratch.name}/page.html{address}")
-        self.page.wait_for("document.querySelector('#moment h2') !== null")
+        self.page.wait_for("document.body?.dataset.view")
 
     def text(self, selector):
         """What an element says."""
@@ -123,8 +123,8 @@ class Pages(unittest.TestCase):
 
     def test_it_opens_with_what_went_wrong_and_loads_nothing(self):
         self.open()
-        self.assertIn("expected at least 5 commits", self.text("#sentence"))
-        self.assertIn("no majority", self.text("#sentence"))
+        self.assertIn("Expected at least 5 commits", self.text("#sentence"))
+        self.assertIn("no majority", self.text("#cards"))
         self.assertEqual(self.page.faults(), [])
         strangers = [url for url in self.page.requests()
                      if not url.startswith(("file:", "data:", "about:"))]

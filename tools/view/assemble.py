@@ -4,7 +4,7 @@
 assemble.py               prints it
 assemble.py --into PAGE   puts it around the run of a PAGE that is there
 
-The style sheet goes in place of @STYLE@, and the modules in place of @MODULES@, as
+The style sheets go in place of @STYLE@, and the modules in place of @MODULES@, as
 an import map from "view/NAME" to the text of NAME.js: a page that was opened from a
 file cannot load modules by their paths.
 """
@@ -16,6 +16,7 @@ import re
 import sys
 
 FOLDER = pathlib.Path(__file__).parent
+STYLES = ["page.css", "cause.css"]
 RUN = re.compile(r'(?<=id="run">)[^<]*')
 
 
@@ -33,7 +34,8 @@ def assemble(more: dict[str, pathlib.Path]) -> str:
         for path in sorted(folder.glob("*.js"))
     }
     text = (FOLDER / "page.html").read_text(encoding="ascii")
-    text = text.replace("@STYLE@", (FOLDER / "page.css").read_text(encoding="ascii"))
+    style = "".join((FOLDER / name).read_text(encoding="ascii") for name in STYLES)
+    text = text.replace("@STYLE@", style)
     return text.replace("@MODULES@", json.dumps({"imports": modules}))
 
 

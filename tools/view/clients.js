@@ -1,6 +1,8 @@
 /** What clients asked for: a bar each, and the times in which none had an answer. */
 
 import { durationOf } from "view/axis";
+import { deedOf } from "view/captions";
+import { operationsOf } from "view/evidence";
 import { lastUpTo } from "view/past";
 import { FONT } from "view/lanes";
 import { stripes } from "view/theme";
@@ -100,15 +102,35 @@ export function paintClients(pen, scene, requests, top, height) {
   }
   pen.globalAlpha = 1;
   pen.font = FONT;
+  paintContradiction(pen, scene, top, height);
   for (const { from_us, to_us } of requests.silences) {
     const from = Math.max(window.x(from_us), 0);
     const words = `no answer for ${durationOf(to_us - from_us)}`;
     const size = pen.measureText(words).width;
     if (size + 10 < Math.min(window.x(to_us), window.width) - from) {
-      pen.fillStyle = theme.paper;
-      pen.fillRect(from + 3, top + height / 2 - 8, size + 6, 15);
-      pen.fillStyle = theme.ink;
-      pen.fillText(words, from + 6, top + height / 2 + 4);
+      scene.labels.write(pen, words, [[from + 6, top + height / 2 + 4]], theme.ink, theme.paper);
     }
   }
+}
+
+/**
+ * The operations that contradict each other, with their values.
+ *
+ * @param {CanvasRenderingContext2D} pen
+ * @param {Scene} scene
+ * @param {number} top
+ * @param {number} height
+ */
+function paintContradiction(pen, { window, theme, evidence, labels }, top, height) {
+  operationsOf(evidence?.failure.exhibits ?? []).forEach((operation, i) => {
+    const from = Math.max(window.x(operation.called_us), 0);
+    const to = Math.min(window.x(operation.answered_us ?? window.to_us), window.width);
+    const y = top + (i % 2) * (height / 2);
+    const colour = i === 0 ? theme.wrong : theme.ink;
+    if (to >= from) {
+      pen.fillStyle = colour;
+      pen.fillRect(from, y + 15, Math.max(to - from, 3), 8);
+      labels.write(pen, deedOf(operation), [[from, y + 11]], colour, theme.paper);
+    }
+  });
 }

@@ -1,13 +1,16 @@
 /** The space-time diagram: time from left to right, a lane for each node. */
 
 import { secondsOf, ticksOf } from "view/axis";
+import { captionOf } from "view/captions";
 import { paintClients, Requests } from "view/clients";
-import { FONT, paintReigns, paintTroubles, paintWords, paintWrites } from "view/lanes";
+import { lateVotesOf } from "view/evidence";
+import { Labels } from "view/labels";
+import { FONT, nameTroubles, paintReigns, paintTroubles, paintWords, paintWrites } from "view/lanes";
 import { paintLogs } from "view/logs";
-import { MessageIndex, messagesOf, paintChosen, paintMessages } from "view/messages";
+import { lineOf, MessageIndex, messagesOf, paintChosen, paintMessages } from "view/messages";
 import { paintOverview } from "view/overview";
-import { BAR, Room } from "view/scene";
-import { readTheme, write } from "view/theme";
+import { BAR } from "view/scene";
+import { readTheme } from "view/theme";
 
 /** @typedef {import("view/scene").Scene} Scene */
 
@@ -31,6 +34,11 @@ export class Diagram {
     this.drawn = "";
     this.index = new MessageIndex(scene.past);
     this.requests = new Requests(scene.past.run);
+    /**
+     * The steps of the story that are in sight.
+     * @type {{mark: import("view/scene").Mark, x: number, y: number}[]}
+     */
+    this.badges = [];
     this.waits = false;
     this.lanesEnd = 0;
     this.clientsTop = 0;
@@ -54,6 +62,9 @@ export class Diagram {
   resize() {
     const box = /** @type {HTMLElement} */ (this.canvas.parentElement);
     const { clientWidth, clientHeight } = box;
+    if (clientWidth === 0) {
+      return; /* the page shows something else */
+    }
     const scale = globalThis.devicePixelRatio || 1;
     const { window } = this.scene;
     const hasClients = this.requests.operations.count > 0;
@@ -121,6 +132,8 @@ export class Diagram {
     pen.beginPath();
     pen.rect(0, 0, window.width, this.canvas.height);
     pen.clip();
+    scene.labels = new Labels(window.width);
+    this.#placeBadges();
     this.#paintAxis(pen);
     for (const lane of scene.lanes) {
       paintTroubles(pen, scene, lane);
@@ -136,10 +149,13 @@ export class Diagram {
       return mark.node > 0 && received >= 0 ? [received] : [];
     });
     paintChosen(pen, scene, told, 1.75);
+    this.#paintLateVotes(pen);
     for (const lane of scene.lanes) {
       paintLogs(pen, scene, lane);
       paintWords(pen, scene, lane);
+      nameTroubles(pen, scene, lane);
     }
+    this.#paintEvents(pen);
     if (this.requests.operations.count > 0) {
       paintClients(pen, scene, this.requests, this.clientsTop, CLIENTS);
     }
@@ -187,8 +203,7 @@ export class Diagram {
     for (const { x, time_us } of ticksOf(window, 84)) {
       pen.fillStyle = theme.line;
       pen.fillRect(Math.round(x), 4, 1, this.lanesEnd - 4);
-      pen.fillStyle = theme.muted;
-      pen.fillText(secondsOf(time_us), x + 3, 13);
+      scene.labels.write(pen, secondsOf(time_us), [[x + 3, 13]], theme.muted);
     }
   }
 
@@ -228,46 +243,69 @@ export class Diagram {
     }
   }
 
-  /** The numbers of the story's steps. */
+  /** Finds room for the numbers of the story's steps, before any other label. */
+  #placeBadges() {
+    const { marks, laneOf, window, labels } = this.scene;
+    const sorted = [...marks].reverse().sort((a, b) => Number(b.breach) - Number(a.breach));
+    this.badges = sorted.flatMap((mark) => {
+      const middle = mark.node === 0 ? AXIS - 16 : laneOf[mark.node]?.bar;
+      const x = window.x(mark.time_us);
+      const box = middle === undefined ? undefined : labels.take(...[0, -1, 1].map((aside) => ({
+        x: x - BAR / 2 + aside * (BAR + 3), y: middle - BAR / 2, width: BAR, height: BAR,
+      })));
+      return box === undefined ? [] : [{ mark, x: box.x + BAR / 2, y: box.y + BAR / 2 }];
+    });
+  }
+
   #paintMarks() {
     const { pen, scene } = this;
-    const room = new Room();
-    for (const mark of scene.marks) {
-      const lane = scene.laneOf[mark.node];
-      const x = scene.window.x(mark.time_us);
-      const y = lane === undefined ? AXIS - 16 : lane.bar;
-      if (x < -10 || x > scene.window.width + 10 || (mark.node > 0 && lane === undefined)) {
-        continue;
-      }
-      if (mark.node === 0) {
-        this.#paintEvent(mark, x, y, room);
-      }
-      pen.font = "600 10px system-ui, sans-serif";
-      pen.textAlign = "center";
+    pen.font = "600 10px system-ui, sans-serif";
+    pen.textAlign = "center";
+    for (const { mark, x, y } of this.badges) {
       pen.fillStyle = mark.breach ? scene.theme.wrong : scene.theme.ink;
       pen.beginPath();
       pen.arc(x, y, BAR / 2, 0, 2 * Math.PI);
       pen.fill();
       pen.fillStyle = scene.theme.paper;
       pen.fillText(`${mark.number}`, x, y + 3.5);
-      pen.textAlign = "left";
     }
+    pen.textAlign = "left";
   }
 
   /**
    * What happened to the world, above the lanes.
    *
-   * @param {import("view/scene").Mark} mark
-   * @param {number} x
-   * @param {number} y
-   * @param {Room} room
+   * @param {CanvasRenderingContext2D} pen
    */
-  #paintEvent(mark, x, y, room) {
-    const { pen, scene } = this;
+  #paintEvents(pen) {
+    const { past, labels, theme, evidence } = this.scene;
     pen.font = FONT;
-    const size = pen.measureText(mark.text).width;
-    if (room.take(x, x + size + 20)) {
-      write(pen, scene.theme, mark.text, x + 11, y + 4, scene.theme.ink);
+    for (const { mark, x, y } of this.badges.filter((badge) => badge.mark.node === 0)) {
+      const step = evidence?.steps[mark.number - 1];
+      const text = step === undefined ? mark.text : captionOf(past, step).join("");
+      labels.write(pen, text, [[x + 11, y + 4]], theme.ink, theme.paper);
+    }
+  }
+
+  /**
+   * Votes of an older term that a leader counted.
+   *
+   * @param {CanvasRenderingContext2D} pen
+   */
+  #paintLateVotes(pen) {
+    const { scene } = this;
+    const { messages } = scene.past.run;
+    pen.font = FONT;
+    for (const vote of scene.evidence?.cause ? lateVotesOf(scene.evidence.cause.step) : []) {
+      const message = messages.end_us.findIndex((end_us, i) =>
+        end_us === vote.arrived_us && messages.from[i] === vote.from && messages.to[i] === vote.to);
+      const line = message < 0 ? null : lineOf(scene, message);
+      if (line !== null) {
+        paintChosen(pen, scene, [message], 3, true);
+        /** @type {[number, number]} */
+        const middle = [(line.x0 + line.x1) / 2 + 8, (line.y0 + line.y1) / 2];
+        scene.labels.write(pen, `vote of old term ${vote.term}`, [middle], scene.theme.wrong, scene.theme.paper);
+      }
     }
   }
 

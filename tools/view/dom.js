@@ -26,3 +26,19 @@ export function get(id) {
   }
   return element;
 }
+
+/**
+ * An element of an SVG picture.
+ *
+ * @param {string} name
+ * @param {Record<string, string | number>} attributes
+ * @param {string} [text]
+ */
+export function draw(name, attributes, text) {
+  const element = document.createElementNS("http://www.w3.org/2000/svg", name);
+  for (const [key, value] of Object.entries(attributes)) {
+    element.setAttribute(key, `${value}`);
+  }
+  element.append(text ?? "");
+  return element;
+}

@@ -9,6 +9,11 @@ static const struct help_line description[] = {
      "browser. The file needs nothing else: no network, no other file. Send "
      "it, "
      "attach it to an issue, or keep it with the results of a CI job."},
+    {NULL,
+     "A failure opens with a headline, the steps that led to it, and the "
+     "evidence: the operations that contradict each other, the logs at the "
+     "entry in question, or the nodes that voted or stored. Press 'v' for the "
+     "timeline of the whole run, which has:"},
     {"lanes",
      "one for each node, from left to right in virtual time; the colour is "
      "the term, the height and pattern the role"},
@@ -18,10 +23,8 @@ static const struct help_line description[] = {
      "entries are filled"},
     {"areas", "crashes, pauses, cut links, slow disks"},
     {NULL, "Beside them are the logs of all nodes at the chosen moment, the "
-           "steps that "
-           "'raftsim explain' prints, and what clients asked for. If the run "
-           "failed, the "
-           "page opens at the failure. Press '?' in the page for its keys."},
+           "steps that 'raftsim explain' prints, and what clients asked for. "
+           "Press '?' in the page for its keys."},
     {NULL, "Each step has an address of its own: add #step=4711 to that of the "
            "page."},
     {NULL, NULL},

@@ -11,6 +11,8 @@ import { get, make } from "view/dom";
 
 /** @type {Deed[]} */
 export const DEEDS = [
+  { name: "view", keys: ["v"], help: "the cause of a failure, or the timeline of the run" },
+  { name: "side", keys: ["s"], help: "hide or show the text at the side" },
   { name: "previous", keys: ["ArrowLeft"], help: "a step back" },
   { name: "next", keys: ["ArrowRight"], help: "the next step" },
   { name: "previous-own", keys: ["Shift+ArrowLeft"], help: "a step back of the same node" },
@@ -24,7 +26,7 @@ export const DEEDS = [
   { name: "left", keys: ["a"], help: "move to earlier times; or drag the picture" },
   { name: "right", keys: ["d"], help: "move to later times" },
   { name: "whole", keys: ["0"], help: "the whole run" },
-  { name: "failure", keys: ["f"], help: "where the page opened" },
+  { name: "failure", keys: ["f"], help: "the story of the failure, in the timeline" },
   { name: "fold", keys: ["t"], help: "even time, or room for each step of the story" },
   { name: "routine", keys: ["m"], help: "hide or show heartbeats and answers" },
   { name: "find", keys: ["/"], help: "find text; Enter finds the next, Shift+Enter the one before" },
@@ -59,7 +61,7 @@ export function buildHelp() {
   const dialog = /** @type {HTMLDialogElement} */ (get("help"));
   close.addEventListener("click", () => dialog.close());
   dialog.replaceChildren(
-    make("h2", "Keys"), make("dl", ...lines), make("h2", "The picture"), make("dl", ...legend), close,
+    make("h2", "Keys"), make("dl", ...lines), make("h2", "The timeline"), make("dl", ...legend), close,
   );
 }
 
@@ -73,7 +75,7 @@ export function buildHelp() {
  */
 export function listen(act, node, signal) {
   document.addEventListener("keydown", (event) => {
-    const isTyping = event.target instanceof HTMLInputElement;
+    const isTyping = event.target instanceof Element && event.target.matches("input, textarea, select");
     if (isTyping || event.ctrlKey || event.metaKey || event.altKey) {
       return;
     }

@@ -1,8 +1,8 @@
 /** The lanes: roles and terms, troubles, writes, and what nodes did, in words. */
 
-import { BAR, HIGH_LANE, Room } from "view/scene";
+import { BAR, HIGH_LANE } from "view/scene";
 import { lastUpTo } from "view/past";
-import { colourOf, stripes, write } from "view/theme";
+import { colourOf, stripes } from "view/theme";
 import { changesOf, MAJOR, USEFUL } from "view/words";
 
 /** @typedef {import("view/scene").Scene} Scene */
@@ -29,8 +29,6 @@ const MANY = [
  */
 export function paintTroubles(pen, scene, lane) {
   const { window, theme } = scene;
-  const room = new Room();
-  pen.font = FONT;
   for (const trouble of scene.troubles[lane.node]) {
     const from = Math.max(window.x(trouble.from_us), -4);
     const to = Math.min(window.x(trouble.to_us), window.width + 4);
@@ -45,12 +43,21 @@ export function paintTroubles(pen, scene, lane) {
     pen.fillRect(from, top, width, height);
     pen.fillStyle = stripes(pen, theme.line, isDown || !trouble.severe ? 6 : 12, 1);
     pen.fillRect(from, top, width, height);
-    const size = pen.measureText(trouble.text).width;
-    const at = Math.max(from, 0) + 6;
+  }
+}
+
+/**
+ * @param {CanvasRenderingContext2D} pen
+ * @param {Scene} scene
+ * @param {Lane} lane
+ */
+export function nameTroubles(pen, { window, theme, troubles, labels }, lane) {
+  pen.font = FONT;
+  for (const { from_us, to_us, kind, text } of troubles[lane.node]) {
+    const x = Math.max(window.x(from_us), 0) + 6;
     const y = lane.wide ? lane.top + lane.height - 9 : lane.bar + 4;
-    if (size + 10 < to - at && (lane.wide || isDown) && room.take(at, at + size + 8)) {
-      pen.fillStyle = theme.muted;
-      pen.fillText(trouble.text, at, y);
+    if (pen.measureText(text).width + 10 < window.x(to_us) - x && (lane.wide || kind === "down")) {
+      labels.write(pen, text, [[x, y]], theme.muted);
     }
   }
 }
@@ -89,8 +96,7 @@ export function paintReigns(pen, scene, lane) {
     }
     const words = reign.role === "leader" ? `leader, term ${reign.term}` : "";
     if (words !== "" && pen.measureText(words).width + 16 < to - Math.max(from, 0)) {
-      pen.fillStyle = ink;
-      pen.fillText(words, Math.max(from, 0) + 12, lane.bar + 4);
+      scene.labels.write(pen, words, [[Math.max(from, 0) + 12, lane.bar + 4]], ink);
     }
   }
 }
@@ -156,22 +162,14 @@ export function paintWords(pen, scene, lane) {
   const { time_us } = past.run.records;
   const { records } = past.nodes[lane.node];
   const [first, last] = inSight(scene, lane.node);
-  const rooms = lane.height < HIGH_LANE ? [new Room()] : [new Room(), new Room()];
+  const ys = (lane.height < HIGH_LANE ? [0] : [0, 14]).map((up) => lane.bar - BAR / 2 - 6 - up);
   pen.font = FONT;
   /** @param {number} record @param {string} text @param {string} colour */
   const tell = (record, text, colour) => {
     const at = window.x(time_us[record]) + 4;
-    if (text === "" || rooms.every((room) => room.isTaken(at))) {
-      return;
-    }
-    const size = pen.measureText(text).width;
-    const x = at < window.width ? Math.min(at, Math.max(window.width - size - 4, 0)) : at;
-    if (x < 0 || x > window.width) {
-      return;
-    }
-    const row = rooms.findIndex((room) => room.take(x - 2, x + size + 6));
-    if (row >= 0) {
-      write(pen, theme, text, x, lane.bar - BAR / 2 - 6 - 14 * row, colour);
+    if (text !== "" && at < window.width) {
+      const x = Math.min(at, window.width - pen.measureText(text).width - 4);
+      scene.labels.write(pen, text, ys.map((y) => [x, y]), colour, theme.paper);
     }
   };
   for (const mark of [...scene.marks].reverse()) {

@@ -5,7 +5,7 @@
  */
 
 import { lastUpTo } from "view/past";
-import { BAR, Room } from "view/scene";
+import { BAR } from "view/scene";
 import { colourOf } from "view/theme";
 
 /** @typedef {import("view/scene").Scene} Scene */
@@ -62,11 +62,11 @@ function paintLog(pen, scene, record, x, y) {
     pen.setLineDash([]);
     pen.font = "600 10px system-ui, sans-serif";
     pen.fillStyle = isCommitted ? ink : theme.ink;
-    pen.fillText(`${term[entry]}`, left + BOX / 2, y + BOX - 4.5);
+    pen.fillText(`${term[entry]}`, left + BOX / 2, y + BOX - 4.5, BOX - 3);
     pen.font = "8px system-ui, sans-serif";
     pen.fillStyle = theme.muted;
     if (index[entry] < 100 || i === 0 || i === entries.length - 1) {
-      pen.fillText(`${index[entry]}`, left + BOX / 2, y - 2);
+      pen.fillText(`${index[entry]}`, left + BOX / 2, y - 2, BOX - 1);
     }
   });
   if (lacks !== null) {
@@ -92,11 +92,10 @@ export function paintLogs(pen, scene, lane) {
   const { time_us } = past.run.records;
   const { changes } = past.nodes[lane.node];
   const y = lane.bar + BAR / 2 + 15;
-  const room = new Room();
   /** @param {number} x @param {number} record @param {number} gap */
   const place = (x, record, gap) => {
     const width = Math.max(entriesAt(scene, record).length, 1) * BOX;
-    if (x + width > 0 && x < window.width && room.take(x - gap, x + width + gap)) {
+    if (scene.labels.take({ x: x - gap, y: y - 11, width: width + 2 * gap, height: BOX + 11 })) {
       paintLog(pen, scene, record, x, y);
     }
   };

@@ -1,11 +1,12 @@
 /** The page: reads the run, shows it, and does what is asked for. */
 
 import { Axis, Window } from "view/axis";
+import { showCause } from "view/cause";
 import { Diagram } from "view/diagram";
 import { get, make } from "view/dom";
 import { findText } from "view/find";
 import { buildHelp, listen } from "view/keys";
-import { axisOf, marksOf, omissionOf, sentenceOf, showStory } from "view/opening";
+import { axisOf, marksOf, omissionOf, recordOf, sentenceOf, showHeadline, showStory } from "view/opening";
 import { buildStory, markStory, showLogs, showMoment } from "view/panels";
 import { Past } from "view/past";
 import { follow } from "view/pointer";
@@ -13,6 +14,9 @@ import { readFilm } from "view/records";
 import { Scene } from "view/scene";
 
 const ROUTINE = ["append_response", "pre_vote_response", "read_response", "install_response"];
+
+/** What can be done without the timeline. */
+const ANYWHERE = ["view", "side", "help"];
 
 export class Page {
   /** @param {import("view/records").Film} film */
@@ -22,10 +26,14 @@ export class Page {
     const marks = marksOf(past, film.explanation);
     this.past = past;
     this.window = new Window(axisOf(past, marks), 800);
-    this.scene = new Scene(past, this.window, marks, film.explanation);
+    this.scene = new Scene(past, this.window, marks, film);
     const canvas = /** @type {HTMLCanvasElement} */ (get("diagram"));
     this.diagram = new Diagram(canvas, this.scene);
     this.left = new AbortController();
+    const { good, text } = sentenceOf(film.explanation, film.evidence);
+    this.headline = { text, look: good ? "good" : "wrong" };
+    /** Whether the timeline has been given its first view. */
+    this.isFramed = false;
     /** @type {(record: number) => void} */
     this.onChoice = () => {};
   }
@@ -35,26 +43,25 @@ export class Page {
     this.left.abort();
   }
 
-  start() {
+  /** @param {boolean} [isPast] false: its end is not to be given away */
+  start(isPast = true) {
     const { scene, diagram, past } = this;
     const { explanation, description } = this.film;
-    const sentence = sentenceOf(explanation);
-    const title = get("sentence");
-    title.textContent = sentence.text;
-    title.className = sentence.good ? "good" : "wrong";
     document.title = `${explanation.file}, seed ${explanation.seed}`;
     get("about").textContent = `${document.title}. ${omissionOf(past.run)}${description}`;
+    get("about").title = get("about").textContent ?? "";
+    get("view").hidden = scene.evidence === undefined || !isPast;
     get("fold").hidden = scene.marks.length === 0;
     get("to-story").hidden = scene.marks.length === 0;
     buildHelp();
     buildStory(scene, (record) => this.choose(record));
     this.buildFilter();
-    diagram.resize();
-    showStory(this.window, scene.marks);
-    this.choose(this.recordOfAddress() ?? this.firstRecord());
+    scene.record = this.recordOfAddress() ?? this.firstRecord();
+    this.showView(!get("view").hidden && this.recordOfAddress() === null ? "cause" : "timeline");
     const { signal } = this.left;
-    const resized = new ResizeObserver(() => diagram.resize());
+    const resized = new ResizeObserver(() => this.layOut());
     resized.observe(get("picture"));
+    resized.observe(get("width"));
     signal.addEventListener("abort", () => resized.disconnect());
     matchMedia("(prefers-color-scheme: dark)").addEventListener(
       "change", () => diagram.resize(), { signal },
@@ -77,14 +84,45 @@ export class Page {
     }, { signal });
   }
 
-  /** Where the page opens: where a rule was broken, else at the failure, or at the
+  get showsCause() {
+    return document.body.dataset.view === "cause";
+  }
+
+  /** Draws what is shown, for the size that it has now. */
+  layOut() {
+    const { scene } = this;
+    showHeadline(this.headline.text, this.headline.look);
+    if (this.showsCause && scene.evidence !== undefined) {
+      showCause(scene, scene.evidence, (step) => this.choose(recordOf(this.past, step)));
+    } else {
+      this.diagram.resize();
+    }
+  }
+
+  /** @param {"cause" | "timeline"} view */
+  showView(view) {
+    document.body.dataset.view = view;
+    get("view").textContent = view === "cause" ? "Timeline" : "Cause";
+    this.layOut();
+    if (view === "cause") {
+      get("story").scrollTop = 0;
+      history.replaceState(null, "", location.href.split("#")[0]);
+      return;
+    }
+    if (!this.isFramed) {
+      this.isFramed = true;
+      showStory(this.window, this.scene.marks);
+    }
+    this.showRecord(this.scene.record);
+  }
+
+  /** Where the timeline opens: where a rule was broken, else at the failure, or at the
    * first leader. */
   firstRecord() {
-    const { marks, failed } = this.scene;
+    const { marks, failed, evidence } = this.scene;
     const { records } = this.past.run;
-    const breach = marks.find((mark) => mark.breach);
-    if (breach !== undefined) {
-      return breach.record;
+    if (evidence?.cause) {
+      return recordOf(this.past, evidence.cause.step);
     }
     if (failed >= 0) {
       return failed;
@@ -108,6 +146,15 @@ export class Page {
 
   /** @param {number} record */
   choose(record) {
+    if (this.showsCause) {
+      this.showView("timeline");
+    }
+    this.showRecord(record);
+    this.onChoice(record);
+  }
+
+  /** @param {number} record */
+  showRecord(record) {
     const { scene, window } = this;
     const { step, time_us } = this.past.run.records;
     scene.record = record;
@@ -120,7 +167,6 @@ export class Page {
     markStory(scene);
     this.diagram.refresh();
     history.replaceState(null, "", `#step=${step[record]}`);
-    this.onChoice(record);
   }
 
   /**
@@ -179,12 +225,17 @@ export class Page {
 
   /** @param {string} name */
   act(name) {
+    if (this.showsCause && !ANYWHERE.includes(name)) {
+      this.showView("timeline");
+    }
     const { window, scene } = this;
     const x = window.x(this.past.run.records.time_us[scene.record]);
     const middle = x > 0 && x < window.width ? x : window.width / 2;
     const node = this.past.run.records.node[scene.record];
     /** @type {Record<string, () => void>} */
     const deeds = {
+      view: () => this.showView(this.showsCause || get("view").hidden ? "timeline" : "cause"),
+      side: () => document.querySelector("aside")?.toggleAttribute("hidden"),
       previous: () => this.step(-1, 0),
       next: () => this.step(1, 0),
       "previous-own": () => this.step(-1, node),

@@ -4,11 +4,18 @@ zlib = dependency('zlib', required: get_option('view'))
 view_modules = []
 foreach name : [
   'axis',
+  'captions',
+  'cause',
+  'chips',
   'clients',
   'diagram',
   'dom',
+  'evidence',
+  'exhibits',
   'find',
+  'grid',
   'keys',
+  'labels',
   'lanes',
   'logs',
   'main',
@@ -20,6 +27,7 @@ foreach name : [
   'pointer',
   'records',
   'scene',
+  'sequence',
   'spans',
   'theme',
   'words',
@@ -31,7 +39,7 @@ if zlib.found()
   view_page = custom_target('view_page',
     output: 'view_page.html',
     command: find_program('assemble.py'),
-    depend_files: files('page.html', 'page.css') + view_modules,
+    depend_files: files('page.html', 'page.css', 'cause.css') + view_modules,
     capture: true,
   )
   view_sources = [

@@ -266,8 +266,9 @@ export function messagesOf(scene, record) {
  * @param {Scene} scene
  * @param {number[]} chosen
  * @param {number} width
+ * @param {boolean} [areWrong]
  */
-export function paintChosen(pen, scene, chosen, width) {
+export function paintChosen(pen, scene, chosen, width, areWrong = false) {
   for (const message of chosen) {
     const line = lineOf(scene, message);
     const isUnderWay = scene.past.run.messages.end_us[message] === 0;
@@ -275,7 +276,7 @@ export function paintChosen(pen, scene, chosen, width) {
       continue;
     }
     const colour = colourOf(scene.past.run.messages.term[message])[0];
-    pen.strokeStyle = line.lost ? scene.theme.wrong : colour;
+    pen.strokeStyle = line.lost || areWrong ? scene.theme.wrong : colour;
     pen.lineWidth = width;
     pen.beginPath();
     pen.moveTo(line.x0, line.y0);

@@ -1,10 +1,13 @@
 /** How the page opens: with a sentence that says how the run ended, at that moment. */
 
 import { Axis, secondsOf } from "view/axis";
+import { get } from "view/dom";
 
 /** @typedef {import("view/past").Past} Past */
 /** @typedef {import("view/records").Explanation} Explanation */
 /** @typedef {import("view/scene").Mark} Mark */
+
+export const CONTRACT = "A node broke its contract with the simulator";
 
 /** So much room the steps of a story get at first, in pixels. */
 const ROOM_OF_STEP = 66;
@@ -13,13 +16,13 @@ const ROOM_OF_STEP = 66;
  * The record that a line of the story is about.
  *
  * @param {Past} past
- * @param {import("view/records").StoryLine} line
+ * @param {{step: number, time_us: number, node: number | null}} line
  */
-function recordOf(past, line) {
+export function recordOf(past, line) {
   const { records } = past.run;
   const last = past.recordAt(line.time_us);
-  if (line.node === null) {
-    return last;
+  if (!line.node) {
+    return Math.max(last, 0);
   }
   const own = past.stepRecords[line.step] ?? -1;
   if (own >= 0 && records.node[own] === line.node && records.time_us[own] === line.time_us) {
@@ -56,35 +59,48 @@ export function unmetOf({ unmet = [] }) {
 }
 
 /**
+ * How the run ended, in one line.
+ *
  * @param {Explanation} explanation
+ * @param {import("view/evidence").Evidence} [evidence]
  * @returns {{good: boolean, text: string}}
  */
-export function sentenceOf(explanation)
-{
-    const {violation, contract, in_the_way : inTheWay} = explanation;
-    const way = inTheWay ? ` In the way: ${inTheWay}` : "";
-    if (violation) {
-        return {good : false, text : `${violation.text}${way}`};
+export function sentenceOf(explanation, evidence) {
+  const { violation, contract, verdict, run_steps: steps, run_time_us: end_us } = explanation;
+  const [first] = unmetOf(explanation);
+  if (violation) {
+    return { good: false, text: violation.headline };
+  }
+  if (contract) {
+    return { good: false, text: evidence?.cause?.headline ?? CONTRACT };
+  }
+  if (first !== undefined) {
+    const breach = evidence?.failure.until_us === undefined ? evidence?.cause : null;
+    return { good: false, text: breach?.headline ?? first.text[0].toUpperCase() + first.text.slice(1) };
+  }
+  const good = verdict === "as_expected";
+  const words = good ? "went as expected" : "was stopped";
+  return { good, text: `The run ${words}: ${steps.toLocaleString("en")} steps in ${secondsOf(end_us)}` };
+}
+
+/**
+ * Makes it the page's headline, in the largest letters at which it is one line.
+ *
+ * @param {string} text
+ * @param {string} look a class
+ */
+export function showHeadline(text, look) {
+  const title = get("sentence");
+  title.textContent = text;
+  title.title = text;
+  title.className = look;
+  for (let size = 20; size >= 11; size--) {
+    title.style.fontSize = `${size}px`;
+    title.style.fontWeight = size < 16 ? "400" : "";
+    if (title.scrollWidth <= title.clientWidth) {
+      break;
     }
-    if (contract) {
-        return {
-            good : false,
-            text : `The node broke its contract: ${contract}`
-        };
-    }
-    const [first] = unmetOf(explanation);
-    if (first !== undefined) {
-        const more = first.in_the_way ? `, because ${first.in_the_way}` : "";
-        return {good : false, text : `${first.pointer}: ${first.text}${more}`};
-    }
-    const {run_steps : steps, run_time_us : end_us} = explanation;
-    const words = explanation.verdict === "as_expected" ? "went as expected"
-                                                        : "was stopped";
-    return {
-        good : explanation.verdict === "as_expected",
-        text : `The run ${words}: ${steps.toLocaleString("en")} steps in ${
-            secondsOf(end_us)}.`,
-    };
+  }
 }
 
 /**

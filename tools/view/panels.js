@@ -2,16 +2,14 @@
 
 import { secondsOf } from "view/axis";
 import { get, make } from "view/dom";
+import { countedBy, indexesOf } from "view/evidence";
+import { logGrid } from "view/grid";
 import { messagesOf } from "view/messages";
 import { unmetOf } from "view/opening";
 import { troublesIn } from "view/spans";
-import { colourOf } from "view/theme";
 import { changesOf, wordsOfFate, wordsOfInput, wordsOfMessage } from "view/words";
 
 /** @typedef {import("view/scene").Scene} Scene */
-
-/** Entries of each log that are shown. */
-const SHOWN = 11;
 
 /** @param {Scene} scene */
 export function showMoment(scene) {
@@ -42,82 +40,42 @@ export function showMoment(scene) {
 }
 
 /**
+ * What the checker and the rules say of the chosen step.
+ *
  * @param {Scene} scene
- * @param {number} state the node's record
- * @param {number} first index
  */
-function entriesOf(scene, state, first) {
-  const { past } = scene;
-  const { log, disk, commit } = past.run.records;
-  const { index, term, parent } = past.run.entries;
-  const cells = [];
-  let entry = log[state];
-  for (let at = first + SHOWN - 1; at >= first; at--) {
-    if (entry === 0 || index[entry] < at) {
-      cells.unshift(make("div.entry.none"));
-      continue;
-    }
-    const cell = make("div.entry", `${term[entry]}`);
-    const [fill, ink] = colourOf(term[entry]);
-    cell.style.borderColor = fill;
-    cell.style.background = fill;
-    cell.style.color = ink;
-    cell.classList.toggle("open", index[entry] > commit[state]);
-    cell.classList.toggle("volatile", !past.holds(disk[state], entry));
-    cell.title = past.commands.get(entry) ?? past.run.names.entry[past.run.entries.kind[entry]];
-    cells.unshift(cell);
-    entry = parent[entry];
-  }
-  return cells;
+function exhibitsNow({ evidence, past, record, failed }) {
+  const isCause = evidence?.cause?.step.step === past.run.records.step[record];
+  return [
+    ...(isCause ? evidence?.cause?.exhibits ?? [] : []),
+    ...(record === failed ? evidence?.failure.exhibits ?? [] : []),
+  ];
 }
 
 /** @param {Scene} scene */
 export function showLogs(scene) {
   const { past, record } = scene;
-  const { records, entries, names } = past.run;
-  const states = past.nodes.map((_, node) => (node === 0 ? -1 : past.stateAt(node, record)));
-  const last = Math.max(...states.map((state) => (state < 0 ? 0 : entries.index[records.log[state]])));
-  const first = Math.max(last - SHOWN + 1, 1);
-  const leader = states.reduce(
-    (best, state) =>
-      state >= 0 && past.up[state] && records.role[state] === past.LEADER &&
-      (best < 0 || records.term[state] > records.term[best]) ? state : best,
-    -1,
-  );
-  const members = past.membersOf(leader < 0 ? 0 : records.log[leader]);
-  const conditions = past.conditionsAt(records.time_us[record]);
-  /* Long ones have room at the ends only. */
-  const indexes = Array.from({ length: SHOWN }, (_, i) =>
-    make(
-      "div.entry",
-      first + i <= last && (last < 1000 || i === 0 || i === SHOWN - 1) ? `${first + i}` : "",
-    ));
-  const rows = [make("div.log.indexes", make("span"), make("div.entries", ...indexes))];
-  states.forEach((state, node) => {
-    if (state < 0) {
-      return;
-    }
-    const isUp = past.up[state] === 1;
-    const counts = members.voters.includes(node) || members.old_voters.includes(node);
+  const conditions = past.conditionsAt(past.run.records.time_us[record]);
+  const states = past.nodes
+    .map((_, node) => (node === 0 ? -1 : past.stateAt(node, record)))
+    .flatMap((at) => (at < 0 ? [] : [past.state(at)]));
+  const rows = states.map((state) => {
+    const troubles = conditions === null ? [] : troublesIn(conditions, state.node, past.run.nodes);
     const words = [
-      isUp ? `${names.role[records.role[state]]}, term ${records.term[state]}` : "",
-      ...(conditions === null ? [] : troublesIn(conditions, node, past.run.nodes).map(({ text }) => text)),
-      records.vote[state] > 0 ? `vote ${records.vote[state]}` : "no vote",
-      `committed ${records.commit[state]}`,
-      `applied ${records.applied[state]}`,
-      members.witnesses.includes(node) ? "witness" : "",
-      counts ? "" : members.learners.includes(node) ? "learner, does not count" : "no member",
+      ...troubles.flatMap(({ kind, text }) => (kind === "down" ? [] : [text])),
+      state.vote > 0 ? `vote ${state.vote}` : "no vote",
+      `committed ${state.commit}`,
+      `applied ${state.applied}`,
     ];
-    const text = [...new Set(words)].filter((word) => word !== "").join(" \u00b7 ");
-    rows.push(
-      make(
-        "div.log",
-        make("b", `${node}`),
-        make("div", make("div.entries", ...entriesOf(scene, state, first)), make("small", text)),
-      ),
-    );
+    return { state, note: words.join(" \u00b7 ") };
   });
-  get("logs").replaceChildren(make("h2", "Logs at this moment"), ...rows);
+  const [leader] = states.filter(({ role }) => role === "leader").sort((a, b) => b.term - a.term);
+  const exhibits = exhibitsNow(scene);
+  const members = countedBy(exhibits) ?? past.membersOf(leader?.log ?? 0);
+  const width = (get("logs").clientWidth || 380) - 28;
+  get("logs").replaceChildren(
+    make("h2", "Logs at this moment"), logGrid(past, rows, members, indexesOf(exhibits), width),
+  );
 }
 
 /**
@@ -129,6 +87,29 @@ export function buildStory(scene, choose) {
   const { violation, property, rule, contract, steps, decided, repeat } = explanation;
   /** @type {(string | Node)[]} */
   const parts = [];
+  if (rule) {
+    parts.push(make("h2", "The rule"), make("p", rule));
+  }
+  if (scene.evidence?.cause) {
+    const { node, step, text } = scene.evidence.cause.step;
+    parts.push(make("h2", `Broken in step ${step}`), make("p", `Node ${node} ${text}.`));
+  }
+  if (violation) {
+    parts.push(make("h2", "What was violated"), make("p", violation.text));
+  }
+  if (explanation.in_the_way) {
+    parts.push(make("h2", "In the way"), make("p", explanation.in_the_way));
+  }
+  if (property) {
+    parts.push(make("h2", "The property says"), make("p", property));
+  }
+  for (const item of unmetOf(explanation)) {
+    const way = item.in_the_way ? ` In the way: ${item.in_the_way}` : "";
+    parts.push(make("h2", `Expected: ${item.pointer}`), make("p", `${item.text}.${way}`));
+  }
+  if (contract) {
+    parts.push(make("h2", "The node broke its contract"), make("p", contract));
+  }
   if (marks.length > 0) {
     const items = marks.map((mark, i) => {
       const line = /** @type {import("view/records").StoryLine} */ ((steps ?? [])[i]);
@@ -144,22 +125,6 @@ export function buildStory(scene, choose) {
       return make("li", button);
     });
     parts.push(make("h2", "How it came to that"), make("ol", ...items));
-  }
-  if (violation) {
-    parts.push(make("h2", "What was violated"), make("p", violation.text));
-  }
-  if (property) {
-    parts.push(make("h2", "The property says"), make("p", property));
-  }
-  for (const item of unmetOf(explanation)) {
-    const way = item.in_the_way ? ` In the way: ${item.in_the_way}` : "";
-    parts.push(make("h2", `Expected: ${item.pointer}`), make("p", `${item.text}.${way}`));
-  }
-  if (contract) {
-    parts.push(make("h2", "The node broke its contract"), make("p", contract));
-  }
-  if (rule) {
-    parts.push(make("h2", "The rule"), make("p", rule));
   }
   if (decided) {
     const always = decided.moments[0].failed === decided.tries;

@@ -224,6 +224,35 @@ export class Past {
   }
 
   /**
+   * Up to which index two logs are the same.
+   *
+   * @param {number} one
+   * @param {number} other
+   */
+  shared(one, other) {
+    const { index, parent } = this.run.entries;
+    while (one !== other) {
+      [one, other] = index[one] < index[other] ? [one, parent[other]] : [parent[one], other];
+    }
+    return index[one];
+  }
+
+  /**
+   * A node after one of its records.
+   *
+   * @param {number} record
+   * @returns {import("view/evidence").State}
+   */
+  state(record) {
+    const { node, role, term, vote, commit, applied, snapshot, log, disk } = this.run.records;
+    return {
+      node: node[record], role: this.up[record] ? this.run.names.role[role[record]] : "down",
+      term: term[record], vote: vote[record], commit: commit[record], applied: applied[record],
+      snapshot: snapshot[record], log: log[record], disk: disk[record],
+    };
+  }
+
+  /**
    * The first and the last index at which a leader's log differs from what was
    * committed in terms before its own; null: it does not, as Leader Completeness
    * promises.

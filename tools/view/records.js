@@ -123,8 +123,8 @@
  * @property {string} verdict
  * @property {number} run_steps
  * @property {number} run_time_us
- * @property {{step: number, time_us: number, nodes: number[], text: string} |
- * null} [violation]
+ * @property {{property: string, step: number, time_us: number, nodes: number[],
+ *   text: string, headline: string} | null} [violation]
  * @property {string | null} [property]
  * @property {{pointer: string, text: string, in_the_way?: string}[]} [unmet]
  * @property {string} [contract]
@@ -143,6 +143,7 @@
  * @property {string} version
  * @property {string} description
  * @property {Explanation} explanation
+ * @property {import("view/evidence").Evidence} [evidence] of a run that failed
  * @property {Run} run
  */
 
@@ -150,7 +151,7 @@
 const LARGE = new Set([
   "step", "time_us", "term", "commit", "applied", "snapshot", "disk_term", "made",
   "left_us", "arrived", "end_us", "match", "entries", "place_term", "place_index",
-  "index", "called_us", "answered_us",
+  "index", "called_us", "answered_us", "deadline_us",
 ]);
 
 /**
@@ -159,7 +160,7 @@ const LARGE = new Set([
  * @param {Record<string, number[]>} columns
  * @returns {any}
  */
-function sumUp(columns) {
+export function sumUp(columns) {
   /** @type {Record<string, any>} */
   const table = { count: 0 };
   for (const [name, differences] of Object.entries(columns)) {

@@ -1,5 +1,6 @@
 /** What the painters of the diagram share: the run, what is seen of it, and where. */
 
+import { Labels } from "view/labels";
 import { reignsOf, troublesOf, writesOf } from "view/spans";
 
 /** @typedef {import("view/past").Past} Past */
@@ -40,13 +41,16 @@ export class Scene {
    * @param {Past} past
    * @param {Window} window
    * @param {Mark[]} marks
-   * @param {import("view/records").Explanation} explanation
+   * @param {import("view/records").Film} film
    */
-  constructor(past, window, marks, explanation) {
+  constructor(past, window, marks, { explanation, evidence }) {
     this.past = past;
     this.window = window;
     this.marks = marks;
     this.explanation = explanation;
+    this.evidence = evidence;
+    /** What is written in the diagram. */
+    this.labels = new Labels(0);
     /** @type {Theme} */
     this.theme = /** @type {any} */ ({});
     /** The chosen record. */
@@ -117,34 +121,5 @@ export class Scene {
     for (const lane of this.lanes) {
       this.laneOf[lane.node] = lane;
     }
-  }
-}
-
-/**
- * Keeps words apart: what is placed first stays.
- */
-export class Room {
-  constructor() {
-    /** @type {[number, number][]} */
-    this.taken = [];
-  }
-
-  /** @param {number} x */
-  isTaken(x) {
-    return this.taken.some(([start, end]) => x > start && x < end);
-  }
-
-  /**
-   * Takes the room, or returns false if there is none.
-   *
-   * @param {number} from
-   * @param {number} to
-   */
-  take(from, to) {
-    if (this.taken.some(([start, end]) => from < end && to > start)) {
-      return false;
-    }
-    this.taken.push([from, to]);
-    return true;
   }
 }

@@ -85,22 +85,3 @@ export function stripes(context, colour, gap, width) {
   }
   return pattern ?? colour;
 }
-
-/**
- * Words that stay readable where lines cross them.
- *
- * @param {CanvasRenderingContext2D} pen
- * @param {Theme} theme
- * @param {string} text
- * @param {number} x
- * @param {number} y
- * @param {string} colour
- */
-export function write(pen, theme, text, x, y, colour) {
-  pen.lineJoin = "round";
-  pen.lineWidth = 3.5;
-  pen.strokeStyle = theme.paper;
-  pen.strokeText(text, x, y);
-  pen.fillStyle = colour;
-  pen.fillText(text, x, y);
-}

@@ -120,7 +120,8 @@ function changesOfLog(past, record, previous) {
       const weight = isChange && role[record] === past.LEADER ? MAJOR : USEFUL;
       changes.push({ text: `${verb} ${indexes(lastBefore + 1, last)}${words}`, weight });
     } else {
-      changes.push({ text: `replaces ${replaced(past, record, previous)}`, weight: MAJOR });
+      const first = past.shared(log[record], log[previous]) + 1;
+      changes.push({ text: `replaces ${indexes(first, lastBefore)}`, weight: MAJOR });
     }
   }
   if (snapshot[record] > snapshot[previous]) {
@@ -141,23 +142,6 @@ function changesOfLog(past, record, previous) {
     }
   }
   return changes;
-}
-
-/**
- * The indexes of the entries that the node gave up.
- *
- * @param {Past} past
- * @param {number} record
- * @param {number} previous
- */
-function replaced(past, record, previous) {
-  const { log } = past.run.records;
-  const { parent, index } = past.run.entries;
-  let entry = log[previous];
-  while (entry > 0 && !past.holds(log[record], entry)) {
-    entry = parent[entry];
-  }
-  return indexes(index[entry] + 1, index[log[previous]]);
 }
 
 /**
@@ -227,8 +211,13 @@ const FATES = {
  * @param {number} message
  */
 export function wordsOfFate(past, message) {
-  const { messages, names } = past.run;
-  return FATES[names.fate[messages.fate[message]]] ?? "";
+  const { messages, names, records } = past.run;
+  const fate = names.fate[messages.fate[message]];
+  const made = past.stepRecords[messages.made[message]];
+  const waits = fate === "never_left" && !past.nodes[messages.from[message]].changes.some(
+    (record) => record > made && records.kind[record] === past.CRASH,
+  );
+  return waits ? "waited for the disk when the run ended" : FATES[fate] ?? "";
 }
 
 /**

@@ -4,6 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/check/checks.h"
+
 /* --- the cluster ---------------------------------------------------------- */
 
 /* On paper a configuration is written as it lies in memory. */
@@ -77,6 +79,12 @@ void paper_finish(struct paper *c, enum sim_property property)
         cr_assert_eq(violation->property, property, "not %s: %s", name,
                      violation->text);
         cr_assert_eq(violation->time_us, violation->step * 1000);
+        /* The run adds the exhibits of the two that it judges. */
+        const struct sim_evidence *evidence = sim_checker_evidence(c->checker);
+        cr_assert(evidence->count > 0 || property == SIM_PROGRESS ||
+                      property == SIM_LINEARIZABILITY,
+                  "no exhibits: %s", violation->text);
+        cr_assert_null(strchr(evidence->headline, '{'));
         const char *title = sim_property_title(property);
         cr_assert_eq(strncmp(violation->text, title, strlen(title)), 0);
         cr_assert_gt(sim_checker_evaluated(c->checker, property), 0);

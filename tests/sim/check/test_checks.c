@@ -99,3 +99,19 @@ Test(checks, know_all_released_words)
                   sim_check_name(check));
     }
 }
+
+/* So many letters fit a phone. A placeholder is longer than most of its values.
+ */
+#define LONGEST_HEADLINE 56u
+
+Test(checks, each_violation_has_a_short_headline)
+{
+    for (int i = 0; i < SIM_CHECK_COUNT; i++) {
+        const char *headline = sim_check_headline((enum sim_check)i);
+        const char *name = sim_check_name((enum sim_check)i);
+        if (sim_check_property((enum sim_check)i) != SIM_CONTRACT) {
+            cr_assert_not_null(headline, "%s", name);
+            cr_expect_leq(strlen(headline), LONGEST_HEADLINE, "%s", name);
+        }
+    }
+}

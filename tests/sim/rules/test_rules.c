@@ -36,6 +36,7 @@ Test(rules, each_has_its_own_name_a_section_and_a_check)
         for (size_t i = 0; i < topic->count; i++, count++) {
             const struct sim_rule *rule = &topic->rules[i];
             cr_expect_eq(rule_named(rule->name), rule, "%s", rule->name);
+            cr_expect_not_null(rule->fault, "%s", rule->name);
             cr_expect(strstr(rule->text, "(paper, ") != NULL ||
                           strstr(rule->text, "dissertation, ") != NULL,
                       "%s", rule->name);

@@ -1,36 +1,65 @@
-/** The cluster at a moment: click a server to crash or start it, a link to cut it. */
+/**
+ * The cluster at a moment, as a ring: click a server to crash or start it, a link to cut
+ * it. All that is written of a server is inside it, where no link crosses it.
+ */
 
+import { draw } from "view/dom";
+import { standingOf } from "view/grid";
 import { colourOf } from "view/theme";
 
 /** @typedef {import("view/past").Past} Past */
 
-const SPACE = "http://www.w3.org/2000/svg";
-const [WIDTH, HEIGHT] = [380, 250];
-const SERVER = 21;
+/** The radius of a server: the largest, and the smallest that has room for words. */
+const [LARGEST, WITH_WORDS] = [54, 35];
 
-/**
- * @param {string} name
- * @param {Record<string, string | number>} attributes
- * @param {string} [text]
- */
-function draw(name, attributes, text) {
-  const element = document.createElementNS(SPACE, name);
-  for (const [key, value] of Object.entries(attributes)) {
-    element.setAttribute(key, `${value}`);
-  }
-  if (text !== undefined) {
-    element.textContent = text;
-  }
-  return element;
-}
+/** From a server to its timer, in pixels. */
+const TIMER = 7;
+
+const MOST_MESSAGES = 200;
 
 /**
  * @typedef {Object} Moment
  * @property {Past} past
  * @property {import("view/messages").MessageIndex} index
+ * @property {Float64Array} deadlines of the records
+ * @property {number} timeout_us a full ring
+ * @property {number} flight_us a message that takes less is shown for so long
  * @property {number} record
  * @property {number} now_us
  */
+
+/**
+ * What can be clicked can be chosen with keys as well.
+ *
+ * @param {Element} element
+ * @param {string} label
+ * @param {() => void} act
+ */
+function makeButton(element, label, act) {
+  element.setAttribute("role", "button");
+  element.setAttribute("tabindex", "0");
+  element.setAttribute("aria-label", label);
+  element.append(draw("title", {}, label));
+  element.addEventListener("click", act);
+  element.addEventListener("keydown", (event) => {
+    const { key } = /** @type {KeyboardEvent} */ (event);
+    if (key === "Enter" || key === " ") {
+      event.preventDefault();
+      act();
+    }
+  });
+}
+
+/**
+ * The longest time for which a follower sets its timer.
+ *
+ * @param {Past} past
+ * @param {Float64Array} deadlines
+ */
+export function timeoutOf({ run: { records }, FOLLOWER }, deadlines) {
+  return deadlines.reduce((longest, deadline, i) =>
+    (records.role[i] === FOLLOWER ? Math.max(longest, deadline - records.time_us[i]) : longest), 1);
+}
 
 export class Cluster {
   /**
@@ -39,12 +68,13 @@ export class Cluster {
    * @param {(a: number, b: number) => void} clickLink
    */
   constructor(place, clickServer, clickLink) {
+    this.place = place;
     this.clickServer = clickServer;
     this.clickLink = clickLink;
     this.nodes = 0;
-    this.picture = draw("svg", {
-      viewBox: `0 0 ${WIDTH} ${HEIGHT}`, role: "group", "aria-label": "The cluster",
-    });
+    this.radius = LARGEST;
+    this.size = { width: 0, height: 0 };
+    this.picture = draw("svg", { role: "group", "aria-label": "The cluster" });
     this.messages = draw("g", { "pointer-events": "none" });
     /** @type {Element[]} */
     this.links = [];
@@ -55,71 +85,66 @@ export class Cluster {
 
   /** @param {number} node */
   #placeOf(node) {
-    const angle = (2 * Math.PI * (node - 1)) / this.nodes - Math.PI / 2;
-    const away = this.nodes === 1 ? 0 : 1;
+    const { nodes, size: { width, height } } = this;
+    const margin = this.radius + TIMER + 5;
+    const angle = (2 * Math.PI * (node - 1)) / nodes;
+    /* An odd ring has no server at the bottom. */
+    const below = nodes % 2 === 0 ? 1 : Math.cos(Math.PI / nodes);
+    const tall = nodes === 1 ? 0 : (height - 2 * margin) / (1 + below);
+    const wide = Math.min(width / 2 - margin, tall * 1.15);
     return {
-      x: WIDTH / 2 + away * (WIDTH / 2 - 70) * Math.cos(angle),
-      y: HEIGHT / 2 + away * (HEIGHT / 2 - 34) * Math.sin(angle),
+      x: width / 2 + wide * Math.sin(angle),
+      y: nodes === 1 ? height / 2 : margin + tall * (1 - Math.cos(angle)),
     };
   }
 
-  /**
-   * What can be clicked can be chosen with keys as well.
-   *
-   * @param {Element} element
-   * @param {string} label
-   * @param {() => void} act
-   */
-  #makeButton(element, label, act) {
-    element.setAttribute("role", "button");
-    element.setAttribute("tabindex", "0");
-    element.setAttribute("aria-label", label);
-    element.append(draw("title", {}, label));
-    element.addEventListener("click", act);
-    element.addEventListener("keydown", (event) => {
-      const { key } = /** @type {KeyboardEvent} */ (event);
-      if (key === "Enter" || key === " ") {
-        event.preventDefault();
-        act();
-      }
-    });
+  /** @param {number} node */
+  #makeServer(node) {
+    const { radius } = this;
+    const { x, y } = this.#placeOf(node);
+    const hasWords = radius >= WITH_WORDS;
+    const server = draw("g", { class: "server", "data-server": node, transform: `translate(${x} ${y})` });
+    const small = { class: "state", "font-size": radius * 0.26, display: hasWords ? "" : "none" };
+    server.append(
+      draw("circle", { class: "track", r: radius + TIMER }),
+      draw("circle", { class: "timer", r: radius + TIMER, pathLength: 1, transform: "rotate(-90)" }),
+      draw("circle", { class: "body", r: radius }),
+      draw("text", { class: "number", y: radius * (hasWords ? -0.2 : 0.3), "font-size": radius * (hasWords ? 0.5 : 0.85) }, `${node}`),
+      draw("text", { ...small, y: radius * 0.22 }),
+      draw("text", { ...small, y: radius * 0.58 }),
+    );
+    makeButton(server, `crash or start server ${node}`, () => this.clickServer(node));
+    return server;
   }
 
-  /** @param {number} nodes */
-  #build(nodes) {
-    this.nodes = nodes;
+  #build() {
+    const { nodes, size } = this;
+    const side = Math.min(size.width, size.height);
+    const apart = Math.sin(Math.PI / Math.max(nodes, 3));
+    this.radius = Math.max(Math.min(LARGEST, side / 8.5, ((side / 2) * apart) / (1 + apart) - TIMER - 8), 4);
     this.links = [];
-    this.servers = [];
     for (let a = 1; a <= nodes; a++) {
       for (let b = a + 1; b <= nodes; b++) {
         const [from, to] = [this.#placeOf(a), this.#placeOf(b)];
         const ends = { x1: from.x, y1: from.y, x2: to.x, y2: to.y };
         const link = draw("g", { class: "link", "data-link": `${a}-${b}` });
         link.append(draw("line", { ...ends, class: "reach" }), draw("line", ends));
-        this.#makeButton(link, `cut or mend the link of ${a} and ${b}`, () => this.clickLink(a, b));
+        makeButton(link, `cut or mend the link of ${a} and ${b}`, () => this.clickLink(a, b));
         this.links.push(link);
       }
     }
-    for (let node = 1; node <= nodes; node++) {
-      const { x, y } = this.#placeOf(node);
-      const server = draw("g", { class: "server", "data-server": node });
-      server.append(
-        draw("circle", { cx: x, cy: y, r: SERVER }),
-        draw("text", { x, y: y + 5, class: "number" }, `${node}`),
-        draw("text", { x, y: y + SERVER + 12, class: "state" }, ""),
-      );
-      this.#makeButton(server, `crash or start server ${node}`, () => this.clickServer(node));
-      this.servers.push(server);
-    }
+    this.servers = Array.from({ length: nodes }, (_, i) => this.#makeServer(i + 1));
     this.picture.replaceChildren(...this.links, this.messages, ...this.servers);
   }
 
   /** @param {Moment} moment */
   show(moment) {
     const { past, now_us } = moment;
-    const { nodes } = past.run;
-    if (nodes !== this.nodes) {
-      this.#build(nodes);
+    const { clientWidth: width, clientHeight: height } = this.place;
+    if (past.run.nodes !== this.nodes || width !== this.size.width || height !== this.size.height) {
+      this.nodes = past.run.nodes;
+      this.size = { width, height };
+      this.#build();
     }
     const blocked = new Set(
       (past.conditionsAt(now_us)?.blocked ?? []).map(([a, b]) => `${Math.min(a, b)}-${Math.max(a, b)}`),
@@ -136,38 +161,51 @@ export class Cluster {
    * @param {number} node
    * @param {Moment} moment
    */
-  #showServer(server, node, { past, record }) {
-    const { records, names } = past.run;
-    const state = past.stateAt(node, record);
-    const isUp = state >= 0 && past.up[state] === 1;
-    const term = state < 0 ? 0 : records.term[state];
-    const role = isUp ? names.role[records.role[state]] : "down";
-    const [circle, number, words] = server.children;
-    const [fill, ink] = isUp ? colourOf(term) : ["", "currentColor"];
-    circle.setAttribute("fill", fill);
-    number.setAttribute("fill", ink);
-    server.classList.toggle("leads", isUp && records.role[state] === past.LEADER);
-    server.classList.toggle("down", !isUp);
-    words.textContent = isUp ? `${role}, term ${term}` : role;
+  #showServer(server, node, { past, record, deadlines, timeout_us, now_us }) {
+    const at = past.stateAt(node, record);
+    const { role, term, log } = at < 0 ? { role: "down", term: 0, log: 0 } : past.state(at);
+    const waits = role !== "down" && role !== "leader";
+    const left = waits ? Math.min(Math.max((deadlines[at] - now_us) / timeout_us, 0), 1) : 0;
+    const [, timer, body, ...texts] = server.children;
+    const [fill, ink] = role === "down" ? ["", "currentColor"] : colourOf(term);
+    const standing = standingOf(past.membersOf(log), node);
+    const isAside = role === "follower" && (standing === "learner" || standing === "non-member");
+    timer.setAttribute("stroke-dasharray", `${left} 1`);
+    body.setAttribute("fill", fill);
+    server.setAttribute("fill", ink);
+    server.classList.toggle("leads", role === "leader");
+    server.classList.toggle("down", role === "down");
+    texts[1].textContent = isAside ? standing : role.replace("pre-candidate", "pre-vote");
+    texts[2].textContent = `term ${term}`;
   }
 
-  /** @param {Moment} moment */
-  #showMessages({ past, index, now_us }) {
-    const { messages, end_us: end } = past.run;
+  /**
+   * A request is a dot in the colour of its term, larger with entries; an answer is a
+   * ring.
+   *
+   * @param {Moment} moment
+   */
+  #showMessages({ past, index, now_us, flight_us }) {
+    const { messages, names, end_us } = past.run;
     /** @type {Element[]} */
     const dots = [];
-    index.each(now_us, now_us, (i) => {
-      const from = this.#placeOf(messages.from[i]);
-      const to = this.#placeOf(messages.to[i]);
-      const span = (messages.end_us[i] || end) - messages.left_us[i];
-      const share = Math.min((now_us - messages.left_us[i]) / Math.max(span, 1), 1);
-      const [fill] = colourOf(messages.term[i]);
-      if (dots.length < 200) {
-        dots.push(draw("circle", {
-          cx: from.x + share * (to.x - from.x), cy: from.y + share * (to.y - from.y),
-          r: messages.entries[i] > 0 ? 5 : 3, fill,
-        }));
+    index.each(now_us - flight_us, now_us, (i) => {
+      const isLost = messages.arrived[i] === 0;
+      const span = Math.max((messages.end_us[i] || end_us) - messages.left_us[i], flight_us);
+      const share = (now_us - messages.left_us[i]) / span;
+      if (share > 1 || dots.length >= MOST_MESSAGES || names.fate[messages.fate[i]] === "never_left") {
+        return;
       }
+      const [from, to] = [this.#placeOf(messages.from[i]), this.#placeOf(messages.to[i])];
+      const edge = this.radius / Math.hypot(to.x - from.x, to.y - from.y);
+      const way = edge + share * (1 - 2 * edge) * (isLost ? 0.5 : 1);
+      const [fill] = colourOf(messages.term[i]);
+      const isAnswer = names.message[messages.kind[i]].endsWith("response");
+      dots.push(draw("circle", {
+        class: "letter", cx: from.x + way * (to.x - from.x), cy: from.y + way * (to.y - from.y),
+        r: messages.entries[i] > 0 ? 9 : 5.5, stroke: fill, fill: isAnswer ? "var(--paper)" : fill,
+        opacity: isLost ? 1 - share : 1,
+      }));
     });
     this.messages.replaceChildren(...dots);
   }

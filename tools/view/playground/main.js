@@ -6,10 +6,12 @@
 
 import { Simulator } from "play/simulator";
 import { add, toggle } from "play/script";
-import { Cluster } from "play/cluster";
+import { CHOSEN, OWN } from "play/chosen";
+import { Cluster, timeoutOf } from "play/cluster";
 import { Axis } from "view/axis";
 import { get, make } from "view/dom";
 import { Page } from "view/main";
+import { showHeadline } from "view/opening";
 import { showLogs, showMoment } from "view/panels";
 import { unpack } from "view/records";
 
@@ -19,18 +21,18 @@ import { unpack } from "view/records";
 const AHEAD_US = 3e6;
 
 /** So much time is seen while it runs. */
-const SEEN_US = 2.5e6;
+const SEEN_US = 1e6;
 
 /** The left part of the diagram, where the names stand. */
 const GUTTER = 62;
 
-/** A cluster in which nothing goes wrong by itself. */
-const FIRST = {
-  description: "A cluster of your own.",
-  nodes: 5,
-  duration: "10m",
-  workload: { clients: 2, rate: "20/s", keys: 2 },
-};
+/** A message is in sight for at least so long, by the clock on the wall. */
+const FLIGHT_US = 3e5;
+
+/** The timeline is drawn again after so many milliseconds; the ring for each frame. */
+const TIMELINE_MS = 200;
+
+const INVITATION = { text: "Click a server to crash it, or a link to cut it", look: "" };
 
 class Playground {
   /**
@@ -41,12 +43,16 @@ class Playground {
     this.simulator = simulator;
     this.shipped = shipped;
     /** @type {Scenario} */
-    this.scenario = FIRST;
+    this.scenario = OWN;
     this.now_us = 0;
     this.horizon_us = 0;
     this.isOver = false;
     this.isPlaying = false;
     this.lastFrame = 0;
+    this.lastTimeline = 0;
+    this.timers = { deadlines: new Float64Array(), timeout_us: 1 };
+    /** How the run ends. */
+    this.verdict = INVITATION;
     /** @type {Page | null} */
     this.page = null;
     this.cluster = new Cluster(
@@ -58,13 +64,17 @@ class Playground {
   }
 
   start() {
-    const choice = /** @type {HTMLSelectElement} */ (get("scenarios"));
-    choice.append(make("option", "a cluster of your own"));
-    choice.append(...Object.keys(this.shipped).map((name) => make("option", name)));
-    choice.addEventListener("change", () => {
-      this.now_us = 0;
-      this.edit(this.shipped[choice.value] ?? this.simulator.pretty(FIRST));
-    });
+    get("beside").append(get("logs"));
+    get("chosen").append(...CHOSEN.map(({ name, title, hint }) => {
+      const button = make("button", make("b", title), make("small", hint));
+      button.addEventListener("click", () => this.open(name));
+      return button;
+    }));
+    const menu = /** @type {HTMLSelectElement} */ (get("scenarios"));
+    const names = Object.keys(this.shipped);
+    menu.append(new Option(`All ${names.length} scenarios`, ""), ...names.map((name) => new Option(name)));
+    menu.addEventListener("change", () => this.open(menu.value));
+    addEventListener("resize", () => this.show());
     const editor = /** @type {HTMLTextAreaElement} */ (get("text"));
     editor.addEventListener("input", () => this.read(editor.value));
     get("play").addEventListener("click", () => this.play(!this.isPlaying));
@@ -74,8 +84,28 @@ class Playground {
     get("write").addEventListener("click", () =>
       this.act((now) => add(this.scenario, now, { propose: { to: "leader", key: "k" } })));
     get("save").addEventListener("click", () => this.save());
-    this.edit(this.simulator.pretty(FIRST));
+    this.open("");
+  }
+
+  /** @param {string} name of a shipped scenario; "": the cluster of your own */
+  open(name) {
+    const choice = CHOSEN.find((one) => one.name === name);
+    [...get("chosen").children].forEach((button, i) =>
+      button.setAttribute("aria-pressed", `${CHOSEN[i] === choice}`));
+    /** @type {HTMLSelectElement} */ (get("scenarios")).value = choice === undefined ? name : "";
+    /** @type {HTMLSelectElement} */ (get("speed")).value = `${choice?.speed ?? 0.2}`;
+    this.now_us = choice?.from_us ?? 0;
+    this.edit(this.shipped[name] ?? this.simulator.pretty(OWN));
     this.play(true);
+    scrollTo(0, 0);
+  }
+
+  get speed() {
+    return Number(/** @type {HTMLSelectElement} */ (get("speed")).value);
+  }
+
+  get isAtEnd() {
+    return this.isOver && this.now_us >= this.horizon_us;
   }
 
   /** @param {string} text shown in the editor, and run */
@@ -118,13 +148,11 @@ class Playground {
     get("hash").textContent = this.isOver ? `hash ${film.hash}` : "";
     this.page?.leave();
     this.page = new Page(film);
-    this.page.start();
+    this.verdict = this.page.headline;
+    this.page.headline = INVITATION;
+    this.timers = { deadlines: film.deadlines, timeout_us: timeoutOf(this.page.past, film.deadlines) };
+    this.page.start(false);
     this.page.window.axis = Axis.even(film.run.end_us);
-    if (!this.isOver) {
-      get("sentence").textContent =
-        "Click a server to crash it or to start it again, and a link to cut it or to mend it.";
-      get("sentence").className = "";
-    }
     this.page.onChoice = (record) => {
       this.play(false);
       this.now_us = film.run.records.time_us[record];
@@ -143,27 +171,44 @@ class Playground {
 
   /** Shows now: what comes later is known, but has not happened. */
   show() {
-    const { past, scene, diagram, window } = /** @type {Page} */ (this.page);
-    const record = Math.max(past.recordAt(this.now_us), 0);
-    scene.record = record;
+    const page = /** @type {Page} */ (this.page);
+    const { past, scene, diagram, window } = page;
+    const { isAtEnd } = this;
+    scene.record = Math.max(past.recordAt(this.now_us), 0);
     get("moment").hidden = this.isPlaying;
+    get("story").hidden = !isAtEnd;
+    get("future").hidden = isAtEnd;
+    get("view").hidden = !isAtEnd || scene.evidence === undefined;
+    const headline = isAtEnd ? this.verdict : INVITATION;
+    if (headline !== page.headline) {
+      page.headline = headline;
+      showHeadline(headline.text, headline.look);
+    }
     if (!this.isPlaying) {
       showMoment(scene);
     }
     showLogs(scene);
     diagram.refresh();
-    this.cluster.show({ past, index: diagram.index, record, now_us: this.now_us });
-    get("now").textContent = `${(this.now_us / 1e6).toFixed(3)} s`;
+    this.showRing();
     get("future").style.left = `${Math.max(GUTTER + window.x(this.now_us), GUTTER) + 1}px`;
+  }
+
+  showRing() {
+    const { past, diagram } = /** @type {Page} */ (this.page);
+    const { now_us } = this;
+    const flight_us = FLIGHT_US * Math.min(this.speed, 0.05);
+    const record = Math.max(past.recordAt(now_us), 0);
+    this.cluster.show({ past, index: diagram.index, record, now_us, flight_us, ...this.timers });
+    get("now").textContent = `${(now_us / 1e6).toFixed(3)} s`;
   }
 
   /** @param {boolean} isPlaying */
   play(isPlaying) {
     get("play").textContent = isPlaying ? "Pause" : "Play";
-    get("future").hidden = !isPlaying;
     if (isPlaying && !this.isPlaying) {
-      if (this.isOver && this.now_us >= this.horizon_us) {
+      if (this.isAtEnd) {
         this.now_us = 0;
+        this.page?.showView("timeline");
       }
       this.lastFrame = performance.now();
       requestAnimationFrame((time) => this.tick(time));
@@ -180,20 +225,25 @@ class Playground {
     if (!this.isPlaying) {
       return;
     }
-    const speed = Number(/** @type {HTMLSelectElement} */ (get("speed")).value);
     /* A page that was out of sight does not catch up. */
-    const passed = Math.min(Math.max(time - this.lastFrame, 0), 100) * 1000 * speed;
+    const passed = Math.min(Math.max(time - this.lastFrame, 0), 100) * 1000 * this.speed;
     this.lastFrame = time;
     this.now_us = Math.min(this.now_us + passed, this.horizon_us);
     if (this.now_us >= this.horizon_us) {
       if (this.isOver) {
         this.follow();
         this.play(false);
+        this.page?.act("view");
         return;
       }
       this.makeFilm();
     }
-    this.follow();
+    if (time - this.lastTimeline >= TIMELINE_MS) {
+      this.lastTimeline = time;
+      this.follow();
+    } else {
+      this.showRing();
+    }
     requestAnimationFrame((next) => this.tick(next));
   }
 
@@ -210,9 +260,8 @@ class Playground {
 
   /** Ends the scenario now, if it would go on, and hands it over as a file. */
   save() {
-    const isShort = this.isOver && this.now_us >= this.horizon_us;
     const duration = `${Math.max(Math.floor(this.now_us), 1)}us`;
-    const text = this.simulator.pretty(isShort ? this.scenario : { ...this.scenario, duration });
+    const text = this.simulator.pretty(this.isAtEnd ? this.scenario : { ...this.scenario, duration });
     const link = /** @type {HTMLAnchorElement} */ (make("a"));
     link.href = `data:application/json;charset=utf-8,${encodeURIComponent(text)}`;
     link.download = "mine.json";

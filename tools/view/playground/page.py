@@ -44,9 +44,8 @@ def main() -> None:
     for place, text in (
         ("'unsafe-inline' data:", "'unsafe-inline' 'wasm-unsafe-eval' data:"),
         ("</style>", read("playground.css") + "</style>"),
-        ("</header>", read("controls.html") + "</header>"),
-        (picture, read("editor.html") + "  " + picture + '<div id="future"></div>'),
-        ("<aside>", '<aside>\n    <section id="cluster"></section>'),
+        ('  <nav id="tools"', read("controls.html") + '  <nav id="tools"'),
+        (picture, picture + '<div id="future"></div>'),
         ('<script type="text/plain" id="run">@RUN@</script>', data),
         ('import "view/main"', 'import "play/main"'),
     ):

@@ -136,6 +136,7 @@ size_t EXPORT(play_film)(void)
     sim_json_put_text(json, "hash", hash);
     put_explanation(result);
     sim_simulation_put_records(play.simulation, json, "run");
+    sim_simulation_put_timers(play.simulation, json, "timers");
     sim_json_close_object(json);
     return json->size;
 }

@@ -1,6 +1,6 @@
 /** The simulator, as WebAssembly: simulator.c says what each function does. */
 
-import { readRun } from "view/records";
+import { readRun, sumUp } from "view/records";
 
 /**
  * @typedef {Object} Exports
@@ -22,7 +22,7 @@ import { readRun } from "view/records";
  * @property {string} message
  */
 
-/** @typedef {import("view/records").Film & {hash: string}} HashedFilm */
+/** @typedef {import("view/records").Film & {hash: string, deadlines: Float64Array}} HashedFilm */
 
 /** An error number of WASI: there is nothing to move to. */
 const ESPIPE = 70;
@@ -109,7 +109,7 @@ export class Simulator {
   /** @returns {HashedFilm} */
   film() {
     const data = JSON.parse(this.#take(this.exports.play_film()));
-    return { ...data, run: readRun(data.run) };
+    return { ...data, run: readRun(data.run), deadlines: sumUp(data.timers).deadline_us };
   }
 
   /**

@@ -1,0 +1,108 @@
+"""Finds labels that cover each other, by what the browser has drawn.
+
+It knows nothing of how a page places them: it measures each line of text in the
+document, and each call that writes on a canvas.
+"""
+
+# A desktop, a small laptop and a phone.
+SIZES = ((1440, 900), (1024, 700), (390, 844))
+
+# Runs before the page. A canvas that is copied into another brings its words along.
+WATCH = """{
+  const pen = CanvasRenderingContext2D.prototype;
+  const { fillText, drawImage } = pen;
+  pen.fillText = function (text, x, y, most = Infinity) {
+    const size = this.measureText(text);
+    const width = Math.min(size.width, most);
+    const left = x - (this.textAlign === "center" ? width / 2 : 0);
+    const { e, f } = this.getTransform();
+    (this.canvas.words ??= []).push({
+      text, left: left + e, right: left + e + width,
+      top: y + f - size.actualBoundingBoxAscent,
+      bottom: y + f + size.actualBoundingBoxDescent,
+    });
+    fillText.apply(this, arguments);
+  };
+  pen.drawImage = function (source) {
+    this.canvas.words = [...(source.words ?? [])];
+    drawImage.apply(this, arguments);
+  };
+  const width = Object.getOwnPropertyDescriptor(HTMLCanvasElement.prototype, "width");
+  Object.defineProperty(HTMLCanvasElement.prototype, "width", {
+    ...width, set(value) { this.words = []; width.set.call(this, value); },
+  });
+}"""
+
+FIND = """(async () => {
+  await new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)));
+  const boxes = [];
+  const add = (text, element, { left, right, top, bottom }, source = {}) => {
+    for (let up = element; up !== document.body; up = up.parentElement) {
+      if (getComputedStyle(up).overflow !== "visible") {
+        const clip = up.getBoundingClientRect();
+        [left, right] = [Math.max(left, clip.left), Math.min(right, clip.right)];
+        [top, bottom] = [Math.max(top, clip.top), Math.min(bottom, clip.bottom)];
+      }
+    }
+    if (right > left && bottom > top) {
+      boxes.push({ text, source, left, right, top, bottom });
+    }
+  };
+  const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
+  const range = document.createRange();
+  for (let node = walker.nextNode(); node !== null; node = walker.nextNode()) {
+    if (node.data.trim() !== "" && node.parentElement.checkVisibility()) {
+      range.selectNode(node);
+      for (const { left, right, top, bottom, height } of range.getClientRects()) {
+        /* Letters do not fill the height of their line. */
+        add(node.data, node.parentElement,
+          { left, right, top: top + height / 8, bottom: bottom - height / 8 }, node);
+      }
+    }
+  }
+  for (const dot of document.querySelectorAll("circle.dot")) {
+    add("a dot", dot, dot.getBoundingClientRect());
+  }
+  const canvas = document.getElementById("diagram");
+  const { x, y } = canvas.getBoundingClientRect();
+  for (const { text, left, right, top, bottom } of canvas.words ?? []) {
+    add(text, canvas,
+      { left: left + x, right: right + x, top: top + y, bottom: bottom + y });
+  }
+  const faults = boxes.flatMap((a, i) => boxes.slice(0, i)
+    .filter((b) => a.source !== b.source &&
+      Math.min(a.right, b.right) - Math.max(a.left, b.left) > 0.5 &&
+      Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 0.5)
+    .map((b) => `"${a.text.slice(0, 40)}" covers "${b.text.slice(0, 40)}"`));
+  if (document.documentElement.scrollWidth > innerWidth) {
+    faults.push("the page is wider than the window");
+  }
+  for (const card of document.querySelectorAll("#cause, .card")) {
+    if (card.scrollWidth > card.clientWidth) {
+      faults.push(`${card.id || card.className} is wider than its room`);
+    }
+  }
+  const title = document.getElementById("sentence");
+  if (title.scrollWidth > title.clientWidth && title.matches(".wrong") &&
+      document.querySelector(".card.violation")) {
+    faults.push(`the headline is cut: ${title.textContent}`);
+  }
+  return { faults, count: boxes.length };
+})()"""
+
+
+def watch(page):
+    """Once, before the pages are opened."""
+    page.call("Page.addScriptToEvaluateOnNewDocument", source=WATCH)
+
+
+def resize(page, width, height):
+    """Gives the window this size."""
+    page.call("Emulation.setDeviceMetricsOverride", width=width, height=height,
+              deviceScaleFactor=1, mobile=False)
+
+
+def faults(page):
+    """What is wrong with the labels that are shown now."""
+    found = page.evaluate(FIND)
+    return found["faults"] if found["count"] >= 10 else ["there are hardly any labels"]

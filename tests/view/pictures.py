@@ -1,0 +1,79 @@
+#!/usr/bin/env python3
+"""Makes the pictures of the manual anew.
+
+    pictures.py BUILD
+
+BUILD has the mutants and the playground.
+"""
+
+import base64
+import pathlib
+import subprocess
+import sys
+import tempfile
+
+sys.dont_write_bytecode = True
+
+# pylint: disable=wrong-import-position
+import browser  # noqa: E402
+import labels  # noqa: E402
+
+TOP = pathlib.Path(__file__).resolve().parents[2]
+
+CANDIDATE_ASKS = """
+  [...document.querySelectorAll('.state')].some((one) => one.textContent === 'candidate')
+  && document.querySelectorAll('#cluster .letter').length > 2"""
+
+
+def save(page, name):
+    """Writes what the window shows."""
+    page.evaluate("new Promise((done) => setTimeout(done, 300))")
+    picture = page.call("Page.captureScreenshot")["data"]
+    (TOP / "tools/view" / name).write_bytes(base64.b64decode(picture))
+
+
+def show_failure(page, build, folder):
+    """Figure 8, with a leader that commits by counting."""
+    path = pathlib.Path(folder, "figure-8.html")
+    subprocess.run([build / "tests/mutants/raftsim-commit-old-term", "view",
+                    "scenarios/figure-8.json", "-o", path], cwd=TOP, check=True)
+    page.open(path.as_uri())
+    page.wait_for("document.querySelector('.card') !== null")
+    page.press("s")
+    save(page, "figure-8.png")
+    page.press("s")
+    page.press("v")
+    save(page, "timeline.png")
+
+
+def show_playground(page, build):
+    """An election after a crash of the leader."""
+    page.open((build / "tools/view/playground/playground.html").as_uri())
+    page.wait_for("parseFloat(document.getElementById('now')?.value) > 0.6", 120)
+    page.evaluate("document.querySelector('.leads').dispatchEvent(new Event('click'))")
+    page.wait_for(CANDIDATE_ASKS, 120)
+    page.evaluate("new Promise((done) => setTimeout(done, 120))")
+    page.evaluate("document.getElementById('play').click()")
+    page.evaluate("document.querySelector('main').hidden = true;"
+                  "document.getElementById('tools').hidden = true")
+    labels.resize(page, 1240, 690)
+    save(page, "playground/playground.png")
+
+
+def main():
+    """Runs the program."""
+    if len(sys.argv) != 2:
+        sys.exit(__doc__)
+    build = pathlib.Path(sys.argv[1]).resolve()
+    page = browser.Browser(browser.find())
+    try:
+        with tempfile.TemporaryDirectory() as folder:
+            labels.resize(page, 1240, 800)
+            show_failure(page, build, folder)
+            show_playground(page, build)
+    finally:
+        page.close()
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,211 @@
+#!/usr/bin/env python3
+"""How the page of a failure opens, in a browser.
+
+    test_causes.py RAFTSIM [MUTANTS]
+
+MUTANTS is the folder of the mutants' commands. The runs are short, because 'raftsim
+view' repeats a failure many times. Without Chromium there is nothing to test.
+"""
+
+import json
+import os
+import pathlib
+import subprocess
+import sys
+import tempfile
+import unittest
+
+sys.dont_write_bytecode = True
+sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
+
+# pylint: disable=wrong-import-position
+import browser  # noqa: E402
+import labels  # noqa: E402
+
+RAFTSIM = os.path.abspath(sys.argv[1])
+MUTANTS = os.path.abspath(sys.argv[2]) if len(sys.argv) > 2 else None
+del sys.argv[1:]
+TOP = pathlib.Path(__file__).resolve().parents[2]
+
+EVIL = "<img/src=x>"
+QUIET = {"workload": {"clients": 0}, "expect": {"progress_within": "never"}}
+FIRST = {"at": "0s", "expire_timer": 1}
+EXACT = {"network": {"delay": "1ms"}, "disk": {"fsync": "1ms"}, **QUIET}
+
+
+def write(at, node, value):
+    """A step of a scenario."""
+    return {"at": at, "propose": {"to": node, "key": EVIL, "value": value}}
+
+
+# What the library without a defect cannot survive.
+FAILURES = {
+    "stale-lease": {
+        **QUIET, "duration": "600ms", "raft": {"lease_reads": True, "clock_drift": "1%"},
+        "clocks": [{"nodes": 1, "rate": "-90%"}],
+        "faults": [FIRST, write("30ms", 1, "a"), {"at": "60ms", "isolate": 1},
+                   write("500ms", "leader", EVIL),
+                   {"at": "550ms", "read": {"to": 1, "key": EVIL, "by": "lease"}}],
+    },
+    "lost-entry": {
+        **QUIET, "nodes": 9, "duration": "600ms",
+        "faults": [FIRST, {"at": "50ms", "isolate": [6, 7, 8, 9], "for": "50ms"},
+                   write("55ms", 1, "a"),
+                   {"at": "90ms", "crash": [2, 3, 4, 5], "lost_writes": "45ms",
+                    "for": "10ms"},
+                   {"at": "90ms", "crash": 1}],
+    },
+    "stall": {
+        "duration": "200ms", "workload": {"clients": 0},
+        "faults": [FIRST, write("30ms", 1, "a"),
+                   {"at": "90ms", "crash": 2, "lost_writes": "all", "for": "10ms"}],
+        "expect": {"progress_within": "1s"},
+    },
+    "no-majority": {
+        "duration": "500ms", "faults": [{"at": "10ms", "crash": [1, 2]}],
+        "expect": {"commits_at_least": 5, "progress_within": "never"},
+    },
+}
+
+# By the name of the mutant.
+DEFECTS = {
+    "commit-old-term": json.loads((TOP / "scenarios/figure-8.json").read_bytes()),
+    "joint-single-quorum": {
+        **EXACT, "nodes": 4, "duration": "200ms",
+        "faults": [FIRST, {"at": "50ms", "isolate": 4},
+                   {"at": "50ms", "link": {"from": 1, "to": 3, "delay": "20ms"}},
+                   write("52ms", 1, "a"), {"at": "60ms", "remove": 4, "joint": True}],
+    },
+    "follower-reads-locally": {
+        **EXACT, "duration": "200ms",
+        "faults": [FIRST, write("30ms", 1, "a"), {"at": "60ms", "isolate": 3},
+                   write("70ms", 1, "b"),
+                   {"at": "90ms", "read": {"to": 3, "key": EVIL}}],
+    },
+    "stale-vote-counted": {
+        **EXACT, "nodes": 2, "duration": "200ms", "raft": {"pre_vote": False},
+        "faults": [{"at": "10ms", "expire_timer": 1}, {"at": "11ms", "expire_timer": 1}],
+    },
+}
+
+needs_mutants = unittest.skipIf(MUTANTS is None, "the mutants are not built")
+
+
+@unittest.skipIf(browser.find() is None, "there is no Chromium")
+class Causes(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        # pylint: disable=consider-using-with
+        scratch = tempfile.TemporaryDirectory()
+        cls.addClassCleanup(scratch.cleanup)
+        cls.folder = pathlib.Path(scratch.name)
+        cls.cases = {**FAILURES, **(DEFECTS if MUTANTS else {})}
+        for name, scenario in cls.cases.items():
+            program = RAFTSIM if name in FAILURES else f"{MUTANTS}/raftsim-{name}"
+            text = json.dumps({"description": name, **scenario})
+            (cls.folder / f"{name}.json").write_text(text, encoding="utf-8")
+            subprocess.run([program, "view", f"{name}.json", "-o", f"{name}.html"],
+                           cwd=cls.folder, capture_output=True, check=True)
+        cls.page = browser.Browser(browser.find())
+        cls.addClassCleanup(cls.page.close)
+        labels.watch(cls.page)
+
+    def open(self, name):
+        """Opens the page of a case in a wide window."""
+        labels.resize(self.page, *labels.SIZES[0])
+        self.page.open((self.folder / f"{name}.html").as_uri())
+        self.page.wait_for("document.querySelector('.card') !== null")
+
+    def texts(self, selector):
+        """What the elements say that are shown."""
+        return self.page.evaluate(
+            f"[...document.querySelectorAll({json.dumps(selector)})]"
+            ".filter((one) => one.checkVisibility()).map((one) => one.textContent)"
+        )
+
+    def test_no_label_covers_another(self):
+        for name in self.cases:
+            self.open(name)
+            for view in ("cause", "timeline"):
+                for width, height in labels.SIZES:
+                    with self.subTest(name=name, view=view, width=width):
+                        labels.resize(self.page, width, height)
+                        self.assertEqual(labels.faults(self.page), [])
+                self.page.press("v")
+        self.assertEqual(self.page.faults(), [])
+
+    def test_labels_that_cover_each_other_would_be_found(self):
+        self.open("stale-lease")
+        self.page.evaluate(
+            "import('view/labels').then(({ Labels }) => {"
+            " Labels.prototype.isFree = () => true; })"
+        )
+        self.page.press("v")
+        self.assertIn("covers", labels.faults(self.page)[0])
+        self.page.press("v")
+        self.page.evaluate("document.querySelector('.card h2').style.marginTop = '-18px'")
+        self.assertIn("covers", labels.faults(self.page)[0])
+
+    def test_a_stale_read_has_the_headline_of_the_terminal_and_its_values(self):
+        self.open("stale-lease")
+        [headline] = self.texts("#sentence")
+        self.assertRegex(headline, r"^Stale read: client \d+ got v1 instead of v2$")
+        for command in ("run", "explain"):
+            told = subprocess.run([RAFTSIM, command, "stale-lease.json"], cwd=self.folder,
+                                  capture_output=True, text=True, check=False)
+            self.assertIn(f"\n  {headline}\n", told.stdout)
+        self.assertEqual(self.texts(".operation.first .bar"), ["read v1 = a"])
+        self.assertIn("wrote v2", " ".join(self.texts(".operation")))
+        self.assertIn("trusts its lease", self.texts(".card.cause h2")[0])
+        self.assertEqual(self.page.evaluate("document.images.length"), 0)
+
+    def test_the_rest_is_one_key_away(self):
+        self.open("stale-lease")
+        self.assertEqual(self.texts("#diagram, #moment"), [])
+        self.page.press("v")
+        self.assertEqual(self.texts(".card"), [])
+        self.assertIn("receives a read", self.texts("#moment")[0])
+        self.page.press("v")
+        self.page.press("s")
+        self.assertEqual(self.texts("aside"), [])
+        self.page.evaluate("document.querySelector('#sequence .row').click()")
+        self.assertEqual(len(self.texts("#diagram")), 1)
+
+    def test_logs_show_the_entry_in_question_and_where_they_end(self):
+        self.open("lost-entry")
+        self.assertRegex(self.texts("#sentence")[0], "without committed entry 2$")
+        self.assertEqual(self.texts(".card .cell.first small"), ["2"])
+        self.assertIn("ends at 1", self.texts(".card .end"))
+
+    def test_a_stall_shows_what_was_missing(self):
+        self.open("no-majority")
+        self.assertEqual(self.texts(".card .few"), ["\u2715 1 of 3, needs 2"])
+        self.open("stall")
+        self.assertIn("rejection", self.texts(".card .traffic")[0])
+
+    @needs_mutants
+    def test_a_commit_is_counted_against_old_and_new_voters(self):
+        self.open("joint-single-quorum")
+        self.assertEqual(self.texts(".card.cause .enough"), ["\u2713 2 of 3"])
+        self.assertEqual(self.texts(".card.cause .few"), ["\u2715 2 of 4, needs 3"])
+        self.assertIn("old voter", self.texts(".card.cause .name small"))
+        self.page.press("v")
+        self.assertIn("old voter", self.texts("#logs .name small"))
+
+    @needs_mutants
+    def test_the_cause_is_shown_beside_what_came_of_it(self):
+        self.open("commit-old-term")
+        self.assertEqual(self.texts(".card.cause dd"), ["entry 2 of term 2", "term 4"])
+        self.assertIn("leader completeness", self.texts(".card.violation")[0])
+        self.open("follower-reads-locally")
+        self.assertEqual(self.texts(".card.cause h2"),
+                         ["Node 3 answers a read without asking the leader"])
+
+    @needs_mutants
+    def test_a_late_vote_is_marked(self):
+        self.open("stale-vote-counted")
+        self.assertEqual(self.texts("#sequence .note.wrong"), ["vote of old term 1"])
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,243 @@
+/** What a step of a failure's story does, in a few words. */
+
+import { range, termChip } from "view/chips";
+
+/** @typedef {import("view/chips").Part} Part */
+/** @typedef {import("view/evidence").Message} Message */
+/** @typedef {import("view/evidence").Operation} Operation */
+/** @typedef {import("view/evidence").State} State */
+/** @typedef {import("view/evidence").Step} Step */
+/** @typedef {import("view/past").Past} Past */
+
+/**
+ * What a message is, if it says no and if it says yes.
+ * @type {Record<string, string[]>}
+ */
+const MESSAGES = {
+  pre_vote_request: ["pre-vote request"],
+  pre_vote_response: ["refusal of a pre-vote", "pre-vote"],
+  vote_request: ["vote request"],
+  vote_response: ["refusal of a vote", "vote"],
+  append_response: ["rejection", "acknowledgement"],
+  install_request: ["snapshot"],
+  install_response: ["request for more of a snapshot", "acknowledgement"],
+  timeout_now: ["order to campaign"],
+  read_request: ["forwarded read"],
+  read_response: ["refusal of a read", "confirmation of a read"],
+};
+
+/** @type {Record<string, string>} */
+const INPUTS = {
+  timer: "its timer fires",
+  written: "finishes a write",
+  proposal: "gets a command",
+  session: "is asked for a session",
+  change: "is asked to change the members",
+  transfer: "is asked to transfer its leadership",
+  start: "starts",
+};
+
+/** @param {Pick<Message, "kind" | "granted" | "entries">} message */
+export function nameOf({ kind, granted, entries }) {
+  if (kind === "append_request") {
+    return entries > 0 ? "entries" : "heartbeat";
+  }
+  const names = MESSAGES[kind] ?? ["message"];
+  return names[granted ? names.length - 1 : 0];
+}
+
+/**
+ * "entries 4\u20135", "acknowledgement up to 5"
+ *
+ * @param {Message} message
+ */
+export function contentOf(message) {
+  const { kind, entries, place_index: place, granted, match } = message;
+  if (kind === "append_request" && entries > 0) {
+    return `${entries > 1 ? "entries" : "entry"} ${range(place + 1, place + entries)}`;
+  }
+  const end = kind === "install_request" ? place : granted ? match : 0;
+  return end > 0 ? `${nameOf(message)} up to ${end}` : nameOf(message);
+}
+
+/** @param {string | null | undefined} value */
+const valueOf = (value) => value ?? "no value";
+
+/**
+ * "read v2", "wrote v3"
+ *
+ * @param {Operation} operation
+ */
+export function deedOf({ kind, value, expected, seen, succeeded, answered_us }) {
+  const change = `${valueOf(expected)} \u2192 ${valueOf(value)}`;
+  if (answered_us === undefined) {
+    return kind === "compare_and_set" ? `tries ${change}` : `tries to ${kind} ${value ?? ""}`;
+  }
+  if (kind !== "compare_and_set") {
+    const verb = { read: "read", write: "wrote", append: "appended" }[kind];
+    return `${verb} ${valueOf(kind === "read" ? seen : value)}`;
+  }
+  const saw = seen === undefined ? "" : `, saw ${valueOf(seen)}`;
+  return succeeded ? `changed ${change}` : `failed ${change}${saw}`;
+}
+
+/**
+ * @param {State} before
+ * @param {State} after
+ * @returns {Part[]}
+ */
+function ofRole(before, after) {
+  const words = {
+    leader: "becomes leader of ",
+    candidate: "campaigns in ",
+    "pre-candidate": "asks for pre-votes, in ",
+  }[after.role];
+  return [words ?? (before.role === "leader" ? "steps down, in " : "adopts "), termChip(after.term)];
+}
+
+/**
+ * " (voters 1 2 3 \u2192 1 2)"
+ *
+ * @param {Past} past
+ * @param {number} entry a configuration
+ */
+function ofChange(past, entry) {
+  const { voters, old_voters: old, learners } = past.membersOf(entry);
+  const former = past.membersOf(past.run.entries.parent[entry]);
+  const words = old.length > 0 ? `joint: ${old.join(" ")} \u2192 ${voters.join(" ")}`
+    : former.old_voters.length === 0 && `${former.voters}` === `${voters}`
+      ? `learners ${learners.join(" ") || "none"}`
+      : `voters ${voters.join(" ")}`;
+  return ` (${words.length < 30 ? words.replaceAll(" ", "\u00a0") : words})`;
+}
+
+/**
+ * @param {Past} past
+ * @param {Step} step
+ * @param {State} before
+ * @param {State} after
+ * @returns {Part[]}
+ */
+function ofLog(past, step, before, after) {
+  const { index, term, kind } = past.run.entries;
+  const shared = past.shared(before.log, after.log);
+  const [had, has] = [index[before.log], index[after.log]];
+  if (has === shared) {
+    return had > shared ? [`deletes ${range(shared + 1, had)}`] : ofInput(step);
+  }
+  const entry = step.entry || after.log;
+  const leads = after.role === "leader" || before.role === "leader" && before.term === after.term;
+  const verb = had > shared ? `replaces ${range(shared + 1, had)}, stores` : leads ? "appends" : "stores";
+  const first = step.entry && !step.breach ? index[entry] : shared + 1;
+  const change = kind[entry] === past.CONFIGURATION && leads ? ofChange(past, entry) : "";
+  return [`${verb} ${range(first, index[entry])} of `, termChip(term[entry]), change];
+}
+
+/**
+ * @param {Past} past
+ * @param {State} before
+ * @param {State} after
+ * @returns {Part[]}
+ */
+function ofCommit(past, before, after) {
+  if (after.commit < before.commit) {
+    return [`lowers its commit index to ${after.commit}`];
+  }
+  const entry = past.entryAt(after.log, after.commit);
+  const verb = after.role === "leader" || before.role === "leader" ? "commits" : "marks committed";
+  const term = entry > 0 ? [" of ", termChip(past.run.entries.term[entry])] : [];
+  return [`${verb} ${after.commit}`, ...term];
+}
+
+/**
+ * @param {Step} step
+ * @returns {Part[]}
+ */
+function ofInput({ received, input = "" }) {
+  return received === undefined
+    ? [INPUTS[input] ?? `gets a request: ${input}`]
+    : [`gets ${contentOf(received)} of `, termChip(received.term)];
+}
+
+/** @param {Step} step */
+function ofSnapshot({ writes_snapshot: writes, restores, received }) {
+  const verb = received === undefined ? "takes" : "writes";
+  return writes ? `${verb} a snapshot up to ${writes}` : `restores the state after ${restores}`;
+}
+
+/**
+ * @param {Past} past
+ * @param {Step} step
+ * @param {State} after
+ * @returns {Record<string, () => Part[]>} by the side of the step
+ */
+function phrasesOf(past, step, after) {
+  const before = step.before ?? after;
+  const { sent, client, applies = 0, applies_from: from = 0 } = step;
+  const last = past.run.entries.index[after.log];
+  const read = `${step.lease ? "lease " : ""}read`;
+  return {
+    start: () => ["restarts in ", termChip(after.term), ` with its log up to ${last}`],
+    crash: () => ["crashes"],
+    role: () => ofRole(before, after),
+    vote: () => after.vote > 0
+      ? [`votes for ${after.vote} in `, termChip(after.term)]
+      : ["has no vote in ", termChip(after.term)],
+    log: () => ofLog(past, step, before, after),
+    commit: () => ofCommit(past, before, after),
+    apply: () => [applies > 0 ? `applies ${range(from, from + applies - 1)}` : ofSnapshot({ ...step, writes_snapshot: 0 })],
+    snapshot: () => [ofSnapshot(step)],
+    question: () => [`gets a ${read} of client ${client}`],
+    answer: () => [`answers client ${client}'s ${read} as ${after.role}`],
+    breach: () => ofInput(step),
+    message: () => (sent ? [`sends ${sent.to}: ${contentOf(sent)}, `, termChip(sent.term)] : []),
+    state: () => [`${after.role} in `, termChip(after.term), `, log ${last}, committed ${after.commit}`],
+  };
+}
+
+/**
+ * "network split: 1 3 | 2 4"
+ *
+ * @param {Past} past
+ * @param {number} time_us
+ */
+function ofNetwork(past, time_us) {
+  const blocked = past.conditionsAt(time_us)?.blocked ?? [];
+  const cut = new Set(blocked.map((link) => `${link}`));
+  const nodes = Array.from({ length: past.run.nodes }, (_, i) => i + 1);
+  const reached = nodes.map((from) => nodes.filter((to) => !cut.has(`${from},${to}`)));
+  const sides = [...new Set(reached.map((side) => side.join(" ")))];
+  if (sides.join(" ").split(" ").length === nodes.length) {
+    return cut.size === 0 ? undefined : `network split: ${sides.join(" | ")}`;
+  }
+  const links = blocked.flatMap(([from, to]) =>
+    !cut.has(`${to},${from}`) ? [`${from}\u2192${to}`] : from < to ? [`${from}\u2194${to}`] : []);
+  return `links cut: ${links.length > 8 ? `${links.length} in all` : links.join(", ")}`;
+}
+
+/**
+ * @param {Past} past
+ * @param {Step} step
+ * @returns {Part[]}
+ */
+export function captionOf(past, step) {
+  const { operation, after, about } = step;
+  if (operation !== undefined) {
+    return [`client ${operation.client} ${deedOf(operation)}`];
+  }
+  if (!after) {
+    return [(step.cuts ? ofNetwork(past, step.time_us) : undefined) ?? step.caption ?? step.text];
+  }
+  if (about.length === 0) {
+    /* The story of a stall tells only the elections that failed. */
+    const lost = after.role.endsWith("candidate") ? ", and loses" : "";
+    return [...ofRole(step.before ?? after, after), lost];
+  }
+  const phrases = phrasesOf(past, step, after);
+  const sides = about.filter((side) =>
+    about.length === 1 || (side !== "breach" && side !== "apply"));
+  /* A leader that appends when it has committed does so in this order. */
+  const commitsFirst = sides.includes("commit") && step.received?.granted;
+  const order = commitsFirst ? ["commit", ...sides.filter((side) => side !== "commit")] : sides;
+  return order.flatMap((side, i) => [i > 0 ? "; " : "", ...(phrases[side]?.() ?? [])]);
+}

@@ -1,0 +1,313 @@
+/**
+ * How a failure opens: the steps that led to it, beside the evidence of the rule that
+ * was broken and of what came of that.
+ */
+
+import { durationOf, secondsOf } from "view/axis";
+import { contentOf, nameOf } from "view/captions";
+import { tag, termChip } from "view/chips";
+import { get, make } from "view/dom";
+import { countedBy, indexesOf, inputOf, operationsOf } from "view/evidence";
+import { barsOf, factsOf } from "view/exhibits";
+import { logGrid } from "view/grid";
+import { CONTRACT, sentenceOf, unmetOf } from "view/opening";
+import { showSequence } from "view/sequence";
+import { troublesIn } from "view/spans";
+import { wordsOfInput } from "view/words";
+
+/** @typedef {import("view/evidence").Evidence} Evidence */
+/** @typedef {import("view/evidence").Finding} Finding */
+/** @typedef {import("view/evidence").State} State */
+/** @typedef {import("view/evidence").Step} Step */
+/** @typedef {import("view/grid").LogRow} LogRow */
+/** @typedef {import("view/scene").Scene} Scene */
+/** @typedef {import("view/sequence").Row} Row */
+
+/** So many are taken in at a glance. */
+const [MOST_STEPS, MOST_FAULTS, MOST_LOGS] = [17, 4, 7];
+
+/** The padding of a card, on both sides together, in pixels. */
+const PADDING = 30;
+
+/* --- the steps ------------------------------------------------------------ */
+
+/**
+ * The row at which the run failed; it is added if the story has none.
+ *
+ * @param {Scene} scene
+ * @param {Evidence} evidence
+ * @param {Row[]} rows
+ */
+function failedRow({ explanation, past }, evidence, rows) {
+  const { violation, contract, run_steps, run_time_us } = explanation;
+  const { exhibits, until_us } = evidence.failure;
+  const [operation] = operationsOf(exhibits);
+  const last = violation?.step ?? (contract ? run_steps : undefined);
+  const found = [...rows].reverse().find(({ step }) => operation !== undefined
+    ? step.operation?.client === operation.client && step.operation.called_us === operation.called_us
+    : until_us === undefined && step.step === last && step.node > 0 &&
+      (violation?.nodes.includes(step.node) ?? true));
+  if (found !== undefined && found.tags.length === 0) {
+    return found;
+  }
+  const caption = contract ? CONTRACT : sentenceOf(explanation, evidence).text;
+  const time_us = Math.max(until_us ?? violation?.time_us ?? run_time_us, ...rows.map(({ step }) => step.time_us));
+  const record = past.stepRecords[run_steps] ?? -1;
+  const node = violation?.nodes[0] ?? (contract && record >= 0 ? past.run.records.node[record] : 0);
+  const step = { step: run_steps, time_us, node: found?.step.node ?? node, breach: false, text: caption, about: [] };
+  if (found === undefined && node > 0 && past.run.records.node[record] === node) {
+    rows.push({ step, number: 0, tags: [], caption: wordsOfInput(past, record) });
+  }
+  rows.push({ step, number: 0, tags: [], caption });
+  return rows[rows.length - 1];
+}
+
+/**
+ * From when on steps matter. To a stall, nothing before the last leader does.
+ *
+ * @param {Scene} scene
+ * @param {Evidence} evidence
+ */
+function beginningOf({ reigns }, { failure, cause }) {
+  const stall_us = failure.from_us === undefined ? 0 : Math.min(failure.from_us, cause?.step.time_us ?? Infinity);
+  return reigns.flat().reduce(
+    (latest, { role, from_us }) => (role === "leader" && from_us <= stall_us ? Math.max(latest, from_us) : latest), 0,
+  );
+}
+
+/**
+ * @param {Scene} scene
+ * @param {Evidence} evidence
+ * @returns {Row[]}
+ */
+function rowsOf(scene, evidence) {
+  const { steps, cause } = evidence;
+  /** @type {Row[]} */
+  const rows = steps.map((step, i) => ({ step, number: i + 1, tags: [] }));
+  if (cause !== null) {
+    /* A step that changes nothing is told by what it fails to do. */
+    const caption = `${cause.step.about}` === "breach" ? cause.headline : undefined;
+    rows.splice(cause.line ?? 0, cause.line === undefined ? 0 : 1, {
+      step: cause.step, number: (cause.line ?? -1) + 1, tags: ["cause"], caption,
+    });
+    rows.sort((a, b) => a.step.time_us - b.step.time_us);
+  }
+  failedRow(scene, evidence, rows).tags.push(scene.explanation.violation ? "violation" : "failure");
+  /* Single messages go first, then faults, each from the earliest on. */
+  /** @param {Row} row */
+  const worth = ({ step, tags }) => tags.length > 0 ? 4 : step.breach || step.operation ? 3
+    : step.sent ? 0 : step.node === 0 ? 1 : 2;
+  const since_us = beginningOf(scene, evidence);
+  const recent = rows.filter((row) => row.step.time_us >= since_us || worth(row) > 2);
+  const faults = recent.filter((row) => worth(row) === 1);
+  const told = recent.filter((row) => !faults.slice(0, -MOST_FAULTS).includes(row));
+  const spare = [...told].sort((a, b) => worth(a) - worth(b)).slice(0, -MOST_STEPS);
+  return told.filter((row) => !spare.includes(row));
+}
+
+/* --- the cards ------------------------------------------------------------ */
+
+/**
+ * The logs that only this step has: before it, on its disk, and in its request.
+ *
+ * @param {Scene} scene
+ * @param {Step} step
+ * @param {State} state of its node
+ * @returns {{above: LogRow[], below: LogRow[]}}
+ */
+function extraLogs(scene, { before, received, sent, about, breach }, state) {
+  const { past } = scene;
+  /** @type {LogRow[]} */
+  const above = [];
+  if (breach && received?.kind === "append_request" && (about.includes("log") || about.includes("commit"))) {
+    const log = past.entryAt(received.log, received.place_index + received.entries);
+    const request = { ...state, log, disk: log, commit: received.commit };
+    above.push({ state: request, name: `request from ${received.from}`, first: received.place_index });
+  }
+  if (before && about.includes("log") && before.log !== state.log && (above.length > 0 || !past.holds(state.log, before.log))) {
+    above.push({ state: before, name: `${state.node} before` });
+  }
+  const disk = { state: { ...state, log: state.disk }, name: `disk of ${state.node}` };
+  const differs = state.disk !== state.log && (sent?.granted || scene.explanation.contract);
+  return { above, below: differs ? [disk] : [] };
+}
+
+/**
+ * @param {Scene} scene
+ * @param {Finding} finding
+ * @param {number[]} marked indexes
+ * @param {Step} step in which it was found
+ * @param {number} width
+ */
+function logsOf(scene, finding, marked, step, width) {
+  const { past } = scene;
+  const states = finding.nodes.flatMap((state) => state ?? []);
+  const leaders = states.filter(({ role }) => role === "leader").sort((a, b) => b.term - a.term);
+  const near = [step.node, step.received?.from, step.sent?.to, leaders[0]?.node, ...(scene.explanation.violation?.nodes ?? [])];
+  /* Below the logs of the cause, those of the nodes that take part are enough. */
+  const { cause, failure } = scene.evidence ?? {};
+  const isBrief = finding === failure && indexesOf(cause?.exhibits ?? []).length > 0;
+  const shown = [...states]
+    .sort((a, b) => Number(near.includes(b.node)) - Number(near.includes(a.node)))
+    .slice(0, isBrief ? new Set(near.filter(Boolean)).size : MOST_LOGS).sort((a, b) => a.node - b.node);
+  const conditions = step.node === 0 ? past.conditionsAt(step.time_us) : null;
+  const rows = shown.flatMap((state) => {
+    if (state.node !== step.node) {
+      const troubles = conditions === null ? [] : troublesIn(conditions, state.node, past.run.nodes);
+      const note = troubles.flatMap(({ kind, text }) => (kind === "down" ? [] : [text])).join("; ");
+      return [{ state, note: note || undefined }];
+    }
+    const { above, below } = extraLogs(scene, step, state);
+    const snapshot = state.snapshot > 0 ? ` \u00b7 snapshot up to ${state.snapshot}` : "";
+    const note = `commit index ${state.commit} \u00b7 applied ${state.applied}${snapshot}`;
+    return [...above, { state, blamed: true, note }, ...below];
+  });
+  const ruling = step.before ?? states.find(({ node }) => node === step.node) ?? leaders[0] ?? states[0];
+  const members = countedBy(finding.exhibits) ?? past.membersOf(ruling?.log ?? 0);
+  return logGrid(past, rows, members, marked, width);
+}
+
+/**
+ * The indexes that a step is about, where no exhibit names any.
+ *
+ * @param {Scene} scene
+ * @param {Step} step
+ */
+function ownIndexes({ past }, { about, after, applies = 0, applies_from = 0, restores, writes_snapshot }) {
+  return [
+    about.includes("apply") && applies > 0 ? applies_from + applies - 1 : 0,
+    about.includes("snapshot") ? restores || writes_snapshot || 0 : 0,
+    about.includes("log") && after ? past.run.entries.index[after.log] : 0,
+  ].filter((index) => index > 0).slice(0, 1);
+}
+
+/**
+ * Which messages the nodes exchanged while the cluster stood still.
+ *
+ * @param {Scene} scene
+ * @param {number} from_us
+ * @param {number} until_us
+ */
+function trafficOf({ past }, from_us, until_us) {
+  const { messages, names } = past.run;
+  /** @type {Map<string, {from: Set<number>, to: Set<number>, count: number}>} */
+  const kinds = new Map();
+  for (let i = 0; i < messages.count; i++) {
+    if (messages.left_us[i] >= from_us && messages.left_us[i] <= until_us) {
+      const kind = names.message[messages.kind[i]];
+      const isLost = messages.arrived[i] === 0 && messages.end_us[i] > 0;
+      const name = nameOf({ kind, granted: messages.granted[i] > 0, entries: messages.entries[i] }) + (isLost ? ", lost" : "");
+      const sum = kinds.get(name) ?? { from: new Set(), to: new Set(), count: 0 };
+      kinds.set(name, { from: sum.from.add(messages.from[i]), to: sum.to.add(messages.to[i]), count: sum.count + 1 });
+    }
+  }
+  /** @param {Set<number>} nodes */
+  const list = (nodes) => (nodes.size > 9 ? `${nodes.size} nodes` : [...nodes].sort((a, b) => a - b).join(" "));
+  const rows = [...kinds].sort(([, a], [, b]) => b.count - a.count).slice(0, 6).flatMap(([name, { from, to, count }]) =>
+    [make("b", `${count.toLocaleString("en")} \u00d7`), make("span", name), make("span", `${list(from)} \u2192 ${list(to)}`)]);
+  return make("div.traffic", ...(rows.length > 0 ? rows : [make("span"), make("span", "no messages")]));
+}
+
+/**
+ * @param {Scene} scene
+ * @param {Finding} finding
+ * @param {Step} step
+ * @param {number} width
+ * @param {boolean} hasLogs it has them if it is about entries
+ */
+function bodyOf(scene, finding, step, width, hasLogs) {
+  const { exhibits } = finding;
+  const operations = operationsOf(exhibits);
+  if (operations.length > 0) {
+    return [barsOf(operations, exhibits[0].label, width)];
+  }
+  const named = indexesOf(exhibits);
+  const marked = named.length > 0 || exhibits.length > 0 ? named : ownIndexes(scene, step);
+  return [factsOf(exhibits), hasLogs && marked.length > 0 ? logsOf(scene, finding, marked, step, width) : ""];
+}
+
+/**
+ * @param {Parameters<typeof tag>[0]} name
+ * @param {string} where
+ * @param {string} headline
+ * @param {...(string | Node)} body
+ */
+function card(name, where, headline, ...body) {
+  return make(`section.card.${name}`, make("div.where", tag(name), where), headline && make("h2", headline), ...body);
+}
+
+/**
+ * @param {Scene} scene
+ * @param {NonNullable<Evidence["cause"]>} cause
+ * @param {number} width
+ */
+function causeCard(scene, cause, width) {
+  const { step, headline } = cause;
+  const message = step.sent ?? inputOf(step);
+  const way = message === undefined ? "" : make(
+    "p.letter", `${step.sent ? `sends to ${message.to}` : `gets from ${message.from}`}: ${contentOf(message)}, `,
+    termChip(message.term),
+    message.kind === "append_request" ? `, after entry ${message.place_index}, commit index ${message.commit}` : "",
+  );
+  return card("cause", secondsOf(step.time_us), headline, way, ...bodyOf(scene, cause, step, width, true));
+}
+
+/**
+ * @param {Scene} scene
+ * @param {Evidence} evidence
+ * @param {Row} row at which it failed
+ * @param {number} width
+ */
+function failureCard(scene, evidence, { step }, width) {
+  const { explanation } = scene;
+  const { violation, contract, in_the_way } = explanation;
+  const { failure, cause } = evidence;
+  const name = violation ? "violation" : "failure";
+  const headline = contract ? CONTRACT : sentenceOf(explanation, evidence).text;
+  const what = violation ? `of ${violation.property.replaceAll("_", " ")}` : secondsOf(step.time_us);
+  const { from_us, until_us } = failure;
+  if (from_us !== undefined && until_us !== undefined) {
+    const way = violation ? in_the_way : unmetOf(explanation)[0]?.in_the_way;
+    const span = `for ${durationOf(until_us - from_us)}, from ${secondsOf(from_us)}`;
+    const hasLogs = cause === null || indexesOf(cause.exhibits).length === 0;
+    return card(
+      name, violation ? `${what}, ${span}` : span, headline,
+      way && (cause === null || way.length < 160) ? make("p.way", way) : "",
+      factsOf(failure.exhibits), trafficOf(scene, from_us, until_us),
+      hasLogs ? logsOf(scene, failure, indexesOf(failure.exhibits), { ...step, node: 0, time_us: until_us - 1 }, width) : "",
+    );
+  }
+  /* What the cause has shown is not shown twice. */
+  const told = cause?.exhibits ?? [];
+  /** @param {import("view/evidence").Exhibit} exhibit */
+  const keyOf = (exhibit) => JSON.stringify({ ...exhibit, label: "" });
+  const isTold = failure.exhibits.every((one) => told.some((other) => keyOf(one) === keyOf(other)));
+  /** @param {Finding} finding */
+  const logs = ({ nodes }) => `${nodes.map((state) => state?.log)}`;
+  const hasLogs = cause === null || indexesOf(told).length === 0 || logs(cause) !== logs(failure);
+  const body = isTold && cause !== null ? [] : bodyOf(scene, failure, step, width, hasLogs);
+  return card(name, what, body.length > 0 || contract ? headline : "", contract ? make("p.way", contract) : "", ...body);
+}
+
+/**
+ * Draws the failure for the present width of the page.
+ *
+ * @param {Scene} scene
+ * @param {Evidence} found
+ * @param {(step: Step) => void} choose
+ */
+export function showCause(scene, found, choose) {
+  /* A rule that only a check can see broken has the exhibits of that check. */
+  const evidence = found.cause?.exhibits.length === 0
+    ? { ...found, cause: { ...found.cause, exhibits: found.failure.exhibits } }
+    : found;
+  const rows = rowsOf(scene, evidence);
+  const failed = rows.find(({ tags }) => tags.some((name) => name !== "cause")) ?? rows[0];
+  const cards = get("cards");
+  const width = cards.clientWidth - PADDING;
+  const { cause } = evidence;
+  cards.replaceChildren(
+    cause === null ? "" : causeCard(scene, cause, width), failureCard(scene, evidence, failed, width),
+  );
+  showSequence(get("sequence"), scene, rows, choose);
+}

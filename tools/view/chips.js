@@ -1,0 +1,46 @@
+/** The small signs that all pictures of a failure share. */
+
+import { make } from "view/dom";
+import { colourOf } from "view/theme";
+
+/** @typedef {string | Node} Part */
+
+/**
+ * @param {HTMLElement} element
+ * @param {number} term
+ */
+export function tint(element, term) {
+  const [fill, ink] = colourOf(term);
+  element.style.setProperty("--fill", fill);
+  element.style.setProperty("--on-fill", ink);
+  element.style.setProperty("--pale", `${fill}26`);
+  return element;
+}
+
+/** @param {number} term */
+export function termChip(term) {
+  return tint(make("span.term", `term ${term}`), term);
+}
+
+/**
+ * @param {number} node
+ * @param {string} [look] a class
+ */
+export function nodeChip(node, look = "plain") {
+  return make(`span.node.${look}`, `${node}`);
+}
+
+/** @param {"cause" | "violation" | "failure"} name */
+export function tag(name) {
+  return make(`span.tag.${name}`, name);
+}
+
+/**
+ * "3", "3\u20135"
+ *
+ * @param {number} first
+ * @param {number} last
+ */
+export function range(first, last) {
+  return first >= last ? `${last}` : `${first}\u2013${last}`;
+}

@@ -1,0 +1,145 @@
+/**
+ * A failure and what led to it, as plain data. sim/explain/exhibits.h and
+ * sim/check/evidence.h say what each field means.
+ */
+
+/**
+ * @typedef {Object} State
+ * @property {number} node
+ * @property {string} role  or "down"
+ * @property {number} term
+ * @property {number} vote
+ * @property {number} commit
+ * @property {number} applied
+ * @property {number} snapshot
+ * @property {number} log
+ * @property {number} disk
+ */
+
+/**
+ * @typedef {Object} Message
+ * @property {number} from
+ * @property {number} to
+ * @property {string} kind
+ * @property {number} term
+ * @property {boolean} granted
+ * @property {number} match
+ * @property {number} entries
+ * @property {number} commit
+ * @property {number} place_index
+ * @property {number} place_term
+ * @property {number} log  of its sender
+ * @property {number} made_us
+ * @property {number} [arrived_us]
+ * @property {boolean} lost
+ */
+
+/**
+ * A value is null where the key has none.
+ *
+ * @typedef {Object} Operation
+ * @property {number} client
+ * @property {"read" | "write" | "append" | "compare_and_set"} kind
+ * @property {string} key
+ * @property {string | null} value
+ * @property {string | null} expected
+ * @property {string | null} [seen]
+ * @property {boolean} [succeeded]
+ * @property {number} called_us
+ * @property {number} [answered_us]
+ * @property {number} [node]
+ * @property {string} [way]
+ */
+
+/** @typedef {Omit<import("view/records").Members, "entry">} Members */
+
+/**
+ * @typedef {{label: string} & (
+ *   {kind: "entry" | "no_entry", index: number, term: number} |
+ *   {kind: "term" | "number" | "duration", number: number} |
+ *   {kind: "words", words: string} |
+ *   {kind: "hard_state", term: number, vote: number} |
+ *   ({kind: "nodes" | "members" | "tally", nodes: number[]} & Members) |
+ *   {kind: "operation", operation: Operation})} Exhibit
+ */
+
+/**
+ * @typedef {Object} Step
+ * @property {number} step
+ * @property {number} time_us
+ * @property {number} node  0: the world, or a client
+ * @property {boolean} breach
+ * @property {string} text
+ * @property {string[]} about
+ * @property {State | null} [before]
+ * @property {State | null} [after]
+ * @property {string} [input]
+ * @property {number} [entry]
+ * @property {number} [applies]
+ * @property {number} [applies_from]
+ * @property {number} [writes_snapshot]
+ * @property {number} [restores]
+ * @property {boolean} [lease]
+ * @property {number} [client]
+ * @property {Message} [received]
+ * @property {Message} [sent]
+ * @property {Message[]} [votes]
+ * @property {Message[]} [made]
+ * @property {Operation} [operation]
+ * @property {string} [caption] of an event
+ * @property {boolean} [cuts]
+ */
+
+/** @typedef {{headline: string, exhibits: Exhibit[], nodes: (State | null)[]}} Finding */
+
+/**
+ * @typedef {Object} Evidence
+ * @property {Step[]} steps
+ * @property {(Finding & {step: Step, line?: number}) | null} cause
+ * @property {Finding & {from_us?: number, until_us?: number}} failure
+ */
+
+/**
+ * The indexes that exhibits name, that of what is wrong first.
+ *
+ * @param {Exhibit[]} exhibits
+ */
+export function indexesOf(exhibits) {
+  return exhibits.flatMap((exhibit) => ("index" in exhibit ? [exhibit.index] : []));
+}
+
+/** @param {Exhibit[]} exhibits */
+export function operationsOf(exhibits) {
+  return exhibits.flatMap((exhibit) => ("operation" in exhibit ? [exhibit.operation] : []));
+}
+
+/**
+ * The members by which exhibits count, if they do.
+ *
+ * @param {Exhibit[]} exhibits
+ * @returns {Members | undefined}
+ */
+export function countedBy(exhibits) {
+  return exhibits.flatMap((exhibit) => (exhibit.kind === "tally" ? [exhibit] : []))[0];
+}
+
+/**
+ * The votes of older terms among those that a new leader got.
+ *
+ * @param {Step} step
+ */
+export function lateVotesOf({ votes = [], after }) {
+  return votes.filter((vote) => vote.kind === "vote_response" && vote.term < (after?.term ?? 0));
+}
+
+/**
+ * The message that a step got, unless that says nothing about what the step did: the
+ * last of the pre-votes, or an answer about earlier entries.
+ *
+ * @param {Step} step
+ */
+export function inputOf({ received, about, after, breach }) {
+  const isEarlier = received?.kind === "append_response" && about.includes("commit") &&
+    received.match < (after?.commit ?? 0);
+  return isEarlier || (received?.kind === "pre_vote_response" && !breach) ? undefined : received;
+}

@@ -1,0 +1,195 @@
+/** The exhibits of a check or a rule, each drawn as what it is. */
+
+import { durationOf } from "view/axis";
+import { deedOf } from "view/captions";
+import { nodeChip, termChip, tint } from "view/chips";
+import { make } from "view/dom";
+
+/** @typedef {import("view/chips").Part} Part */
+/** @typedef {import("view/evidence").Exhibit} Exhibit */
+/** @typedef {import("view/evidence").Members} Members */
+/** @typedef {import("view/evidence").Operation} Operation */
+
+/** @type {Record<string, string>} */
+const WAYS = { lease: ", by lease", follower: ", a follower", read_index: ", by ReadIndex" };
+
+/**
+ * Nodes in the same columns in every row, so that rows can be compared.
+ *
+ * @param {number[]} all
+ * @param {(node: number) => string | undefined} lookOf undefined: it is left out
+ */
+function nodeRow(all, lookOf) {
+  return make("span.nodes", ...all.map((node) => {
+    const look = lookOf(node);
+    return look === undefined ? make("span.node.absent") : nodeChip(node, look);
+  }));
+}
+
+/**
+ * @param {Members} members
+ * @returns {[string, number[]][]}
+ */
+function votersOf({ voters, old_voters: old }) {
+  return old.length > 0 ? [["new voters", voters], ["old voters", old]] : [["voters", voters]];
+}
+
+/**
+ * @param {Members & {nodes: number[]}} tally
+ * @param {number[]} all
+ */
+function tallyOf(tally, all) {
+  const { nodes, witnesses, learners } = tally;
+  /** @param {number[]} group */
+  const marks = (group) => nodeRow(all, (node) =>
+    !group.includes(node) ? undefined : `${nodes.includes(node) ? "yes" : "no"}${witnesses.includes(node) ? ".witness" : ""}`);
+  const rows = votersOf(tally).flatMap(([name, voters]) => {
+    const count = voters.filter((node) => nodes.includes(node)).length;
+    const needed = Math.floor(voters.length / 2) + 1;
+    const verdict = count >= needed
+      ? make("span.enough", `\u2713 ${count} of ${voters.length}`)
+      : make("span.few", `\u2715 ${count} of ${voters.length}, needs ${needed}`);
+    return [make("small", name), make("span.counted", marks(voters), verdict)];
+  });
+  const voters = [...tally.voters, ...tally.old_voters];
+  const others = nodes.filter((node) => !voters.includes(node));
+  if (others.length > 0) {
+    const name = others.every((node) => learners.includes(node)) ? "learners" : "non-voters";
+    rows.push(make("small", name), make("span.counted", marks(others), make("small", "do not count")));
+  }
+  const note = witnesses.length > 0 ? [make("span"), make("small", "a square is a witness")] : [];
+  return make("div.groups", ...rows, ...note);
+}
+
+/**
+ * @param {Members} members
+ * @param {number[]} all
+ * @param {Members} [other] what differs from these is marked
+ */
+function membersOf(members, all, other) {
+  /** @type {[keyof Members, string][]} */
+  const groups = [
+    ["voters", "voters"], ["old_voters", "old voters"], ["learners", "learners"], ["witnesses", "witnesses"],
+  ];
+  return make("div.groups", ...groups.flatMap(([key, name]) => {
+    const [own, others] = [members[key], (other ?? members)[key]];
+    /* A joint configuration is left, or entered: that alone is no difference. */
+    const base = key !== "old_voters" || own.length * others.length > 0 ? others
+      : own.length > 0 ? other?.voters ?? own : own;
+    const row = nodeRow(all, (node) => own.includes(node)
+      ? base.includes(node) ? "plain" : "added"
+      : base.includes(node) ? "removed" : undefined);
+    return own.length + base.length > 0 ? [make("small", name), row] : [];
+  }));
+}
+
+/**
+ * @param {Exhibit} exhibit
+ * @param {Exhibit[]} exhibits all of its card
+ * @returns {Part[]}
+ */
+function valueOf(exhibit, exhibits) {
+  const sets = exhibits.flatMap((one) => (one.kind === "members" || one.kind === "tally" ? [one] : []));
+  const all = [...new Set(sets.flatMap((one) =>
+    [...one.nodes, ...one.voters, ...one.old_voters, ...one.learners]))].sort((a, b) => a - b);
+  switch (exhibit.kind) {
+  case "entry":
+    return exhibit.index === 0 ? [make("b", "no entry")]
+      : [make("b", `entry ${exhibit.index}`), ...(exhibit.term > 0 ? [" of ", termChip(exhibit.term)] : [])];
+  case "no_entry":
+    return [make("b", `no entry ${exhibit.index}`)];
+  case "term":
+    return [termChip(exhibit.number)];
+  case "number":
+    return [make("b", exhibit.number.toLocaleString("en"))];
+  case "duration": {
+    const longest = Math.max(1, ...exhibits.map((one) => (one.kind === "duration" ? one.number : 0)));
+    const bar = make("span.span");
+    bar.style.width = `${(60 * exhibit.number) / longest}%`;
+    return [bar, make("b", durationOf(exhibit.number))];
+  }
+  case "words":
+    return [make("b", exhibit.words)];
+  case "hard_state":
+    return [termChip(exhibit.term), make("b", exhibit.vote > 0 ? ` vote for ${exhibit.vote}` : " no vote")];
+  case "nodes":
+    return [make("span.nodes", ...exhibit.nodes.map((node) => nodeChip(node)))];
+  case "members":
+    return [membersOf(exhibit, all, exhibit === sets[0] ? sets[1] : undefined)];
+  case "tally":
+    return [tallyOf(exhibit, all)];
+  case "operation":
+    return [];
+  }
+}
+
+/**
+ * A row for each exhibit but operations.
+ *
+ * @param {Exhibit[]} exhibits
+ */
+export function factsOf(exhibits) {
+  return make("dl.facts", ...exhibits.flatMap((exhibit, i) => {
+    const look = `${exhibit.kind}-row${i === 0 ? ".first" : ""}`;
+    return exhibit.kind === "operation"
+      ? []
+      : [make(`dt.${look}`, exhibit.label), make(`dd.${look}`, ...valueOf(exhibit, exhibits))];
+  }));
+}
+
+/**
+ * Where each call and each answer is, from 0 to 1. Only their order counts, so time is
+ * not to scale. An answer comes before a call of the same microsecond.
+ *
+ * @param {Operation[]} operations
+ * @returns {{from: number, to: number}[]}
+ */
+function placesOf(operations) {
+  const ends = operations.flatMap(({ called_us, answered_us = Infinity }, i) => [
+    { i, time: called_us, opens: 1 }, { i, time: Math.max(answered_us, called_us + 0.5), opens: -1 },
+  ]).sort((a, b) => (a.time === b.time ? a.opens - b.opens : a.time - b.time));
+  const places = operations.map(() => ({ from: 0, to: 0 }));
+  let [at, open] = [0, 0];
+  ends.forEach(({ i, opens }, k) => {
+    at += k === 0 ? 0 : open === 0 ? 0.3 : 1;
+    open += opens;
+    places[i][opens > 0 ? "from" : "to"] = at;
+  });
+  return places.map(({ from, to }) => ({ from: from / at, to: to / at }));
+}
+
+/**
+ * The operations that contradict each other, as bars from call to answer. Those that
+ * show the same value have the same colour.
+ *
+ * @param {Operation[]} operations the one that is wrong first
+ * @param {string} verdict on that one
+ * @param {number} width in pixels
+ */
+export function barsOf(operations, verdict, width) {
+  const sorted = [...operations].sort((a, b) => a.called_us - b.called_us);
+  const places = placesOf(sorted);
+  /** @param {Operation} one */
+  const shown = (one) => (one.kind === "read" || one.succeeded === false && one.seen ? one.seen : one.value) ?? "";
+  const values = [...new Set(sorted.map(shown))];
+  const rows = sorted.map((operation, i) => {
+    const { from, to } = places[i];
+    const { client, node, way = "", kind, called_us, answered_us } = operation;
+    const deed = deedOf(operation);
+    const fitsIn = (/** @type {string} */ text) => text.length * 8.5 + 8 < (to - from) * width;
+    const fits = fitsIn(deed);
+    const bar = tint(make("div.bar", fits ? deed : fitsIn(shown(operation)) ? shown(operation) : ""), shown(operation) === "" ? 0 : values.indexOf(shown(operation)) + 1);
+    bar.style.marginLeft = `${100 * from}%`;
+    bar.style.width = `${100 * (to - from)}%`;
+    bar.title = `${called_us / 1e6} s to ${answered_us === undefined ? "the end" : `${answered_us / 1e6} s`}`;
+    const where = node ? ` at node ${node}${kind === "read" ? WAYS[way] ?? "" : ""}` : ", never answered";
+    const isWrong = operation === operations[0];
+    const words = make(
+      "div.who", isWrong ? make("b.wrong", `\u2715 ${verdict}: `) : "",
+      `client ${client}`, fits ? "" : make("b", ` ${deed}`), where,
+    );
+    return make(isWrong ? "div.operation.first" : "div.operation", make("div.line", make("i"), words), bar);
+  });
+  rows.forEach((row, i) => row.style.setProperty("--from", `${100 * places[i].from}%`));
+  return make("div.operations", ...rows, make("div.arrow", `key ${operations[0].key}, in the order of time \u2192`));
+}

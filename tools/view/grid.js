@@ -1,0 +1,150 @@
+/**
+ * Logs below each other, as the paper draws them: a box for each entry, with its term,
+ * and a column for each index. The indexes in question are always among the columns.
+ */
+
+import { nodeChip, tint } from "view/chips";
+import { make } from "view/dom";
+
+/** @typedef {import("view/evidence").Members} Members */
+/** @typedef {import("view/evidence").State} State */
+/** @typedef {import("view/past").Past} Past */
+
+/**
+ * @typedef {Object} LogRow
+ * @property {State} state
+ * @property {string} [name]  instead of the node and its role: "before"
+ * @property {number} [first] index; what is before it is left out
+ * @property {string} [note]  a line below it
+ * @property {boolean} [blamed]
+ */
+
+/** The room of a row's name, and of what follows its entries, in pixels. */
+const [NAME, END] = [128, 66];
+
+/**
+ * "old voter", "learner"; "" for a voter among voters.
+ *
+ * @param {Members} members
+ * @param {number} node
+ */
+export function standingOf({ voters, old_voters: old, learners, witnesses }, node) {
+  const [isNew, isOld] = [voters.includes(node), old.includes(node)];
+  if (!isNew && !isOld) {
+    return learners.includes(node) ? "learner" : "non-member";
+  }
+  const joint = old.length === 0 ? "" : !isNew ? "old voter" : isOld ? "old + new voter" : "new voter";
+  return witnesses.includes(node) ? `${joint.replace(" voter", "")} witness`.trim() : joint;
+}
+
+/**
+ * The indexes to show, rising: those in question, then their neighbours.
+ *
+ * @param {number[]} wanted the most important first
+ * @param {number} last index of the longest log
+ * @param {number} count
+ */
+function columnsOf(wanted, last, count) {
+  const chosen = new Set();
+  for (let away = 0; away < count; away++) {
+    for (const index of wanted.flatMap((middle) => [middle - away, middle + away])) {
+      if (index >= 1 && (index <= last || away === 0) && chosen.size < count) {
+        chosen.add(index);
+      }
+    }
+  }
+  return [...chosen].sort((a, b) => a - b);
+}
+
+/**
+ * @param {Past} past
+ * @param {LogRow} row
+ * @param {number} entry
+ * @param {Set<string>} used gets the looks that it has
+ */
+function boxOf(past, { state }, entry, used) {
+  const { index, term, kind } = past.run.entries;
+  const box = tint(make("span.entry", `${term[entry]}`), term[entry]);
+  const looks = [
+    index[entry] <= state.commit ? "committed" : "open",
+    ...(past.holds(state.disk, entry) ? [] : ["volatile"]),
+    ...(kind[entry] === past.CONFIGURATION ? ["members"] : []),
+  ];
+  looks.forEach((look) => used.add(look));
+  box.classList.add(...looks);
+  box.title = past.commands.get(entry) ?? past.run.names.entry[kind[entry]];
+  return box;
+}
+
+/** @param {Set<string>} used */
+function legendOf(used) {
+  const signs = Object.entries({
+    committed: "committed", open: "not committed", volatile: "not on disk", members: "new members",
+  }).filter(([look]) => used.has(look));
+  return make(
+    "div.legend",
+    make("span", "the number is the term"),
+    ...signs.map(([look, words]) => make("span", make(`i.entry.${look}`), words)),
+  );
+}
+
+/**
+ * @param {LogRow} row
+ * @param {Members} members
+ */
+function nameOf({ state, name, blamed }, members) {
+  if (name !== undefined) {
+    return make("div.name.extra", name);
+  }
+  const role = state.role === "down" ? "down" : `${state.role.replace("pre-candidate", "pre-vote")} t${state.term}`;
+  return make(
+    "div.name",
+    nodeChip(state.node, blamed ? "blamed" : "plain"),
+    make("span", make(state.role === "leader" ? "b" : "span", role), make("small", standingOf(members, state.node))),
+  );
+}
+
+/**
+ * @param {Past} past
+ * @param {LogRow[]} rows
+ * @param {Members} members by which the nodes are named
+ * @param {number[]} marked indexes; the first is the one that is wrong
+ * @param {number} width in pixels
+ */
+export function logGrid(past, rows, members, marked, width) {
+  const { index } = past.run.entries;
+  const last = Math.max(0, ...rows.map(({ state }) => index[state.log]));
+  const cell = Math.max(width > 500 ? 31 : 27, 7.5 * `${Math.max(last, ...marked)}`.length);
+  const named = marked.filter((at) => at > 0);
+  const own = rows.flatMap(({ state, blamed }) => (blamed ? [index[state.log]] : []));
+  const committed = Math.max(0, ...rows.map(({ state }) => state.commit)) || last;
+  const wanted = [...new Set(named.length > 0 ? [...named, ...own] : [last, Math.min(committed, last)])];
+  const room = width - NAME - END - 14 * (wanted.length - 1);
+  const columns = columnsOf(wanted, last, Math.min(Math.max(Math.floor(room / cell), 3), 13));
+  /** 0 stands for indexes that are left out. */
+  const places = columns.flatMap((at, i) => (i > 0 && at > columns[i - 1] + 1 ? [0, at] : [at]));
+  /** @param {number} at @param {...(string | Node)} children */
+  const cellOf = (at, ...children) =>
+    make(`div.cell${at === 0 ? ".gap" : at === marked[0] ? ".first" : marked.includes(at) ? ".marked" : ""}`, ...children);
+  /** @type {Set<string>} */
+  const used = new Set();
+  const grid = make(
+    "div.grid",
+    make("div.name.extra", "index"), ...places.map((at) => cellOf(at, make("small", `${at || "\u2026"}`))), make("div"),
+  );
+  for (const row of rows) {
+    const end = index[row.state.log];
+    const isSeen = columns.includes(end) && (columns.includes(end + 1) || end === last);
+    const cells = places.map((at) => {
+      const entry = at >= (row.first ?? 1) ? past.entryAt(row.state.log, at) : 0;
+      return cellOf(at, entry > 0 ? boxOf(past, row, entry, used) : "");
+    });
+    const words = end === 0 ? "empty" : isSeen && end >= (marked[0] ?? 0) ? "" : `ends at ${end}`;
+    grid.append(nameOf(row, members), ...cells, make("div.end", words));
+    grid.append(row.note === undefined ? "" : make("div.below", row.note));
+  }
+  const sizes = places.map((at) => `${at === 0 ? 14 : cell}px`);
+  grid.style.gridTemplateColumns = `${NAME}px ${sizes.join(" ")} 1fr`;
+  grid.style.setProperty("--entry", `${Math.min(cell, 31) - 5}px`);
+  return make("div.logs", grid, legendOf(used));
+}

@@ -1,0 +1,63 @@
+/**
+ * Keeps labels apart. Whatever is written into a picture at a computed place asks
+ * for its room here: what asks first stays, and what finds no room is left out.
+ */
+
+/** @typedef {{x: number, y: number, width: number, height: number}} Box */
+
+/** Between two labels, in pixels. */
+const GAP = 2;
+
+export class Labels {
+  /** @param {number} width of the picture, beyond which nothing is placed */
+  constructor(width) {
+    this.width = width;
+    /** @type {Box[]} */
+    this.taken = [];
+  }
+
+  /** @param {Box} box */
+  isFree({ x, y, width, height }) {
+    return x >= 0 && x + width <= this.width && !this.taken.some((other) =>
+      x < other.x + other.width + GAP && other.x < x + width + GAP &&
+      y < other.y + other.height && other.y < y + height);
+  }
+
+  /**
+   * Takes the first of these boxes that is free.
+   *
+   * @param {...Box} boxes
+   */
+  take(...boxes) {
+    const free = boxes.find((box) => this.isFree(box));
+    if (free !== undefined) {
+      this.taken.push(free);
+    }
+    return free;
+  }
+
+  /**
+   * Writes one line in the pen's font, at the first of these places that has room.
+   *
+   * @param {CanvasRenderingContext2D} pen
+   * @param {string} text
+   * @param {[number, number][]} places where its baseline begins
+   * @param {string} colour
+   * @param {string} [halo] keeps it readable where lines cross it
+   */
+  write(pen, text, places, colour, halo) {
+    const { width } = pen.measureText(text);
+    const box = this.take(...places.map(([x, y]) => ({ x, y: y - 10, width, height: 13 })));
+    if (box === undefined) {
+      return;
+    }
+    if (halo !== undefined) {
+      pen.lineJoin = "round";
+      pen.lineWidth = 3.5;
+      pen.strokeStyle = halo;
+      pen.strokeText(text, box.x, box.y + 10);
+    }
+    pen.fillStyle = colour;
+    pen.fillText(text, box.x, box.y + 10);
+  }
+}
