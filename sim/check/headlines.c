@@ -154,7 +154,7 @@ static const char *const headlines[SIM_CHECK_COUNT] = {
         "Node {a} keeps more sessions than its limit",
     [SIM_CHECK_LEASE_TOO_LONG] = "Leader {a} relies on a lease that is too old",
     [SIM_CHECK_TRANSFER_TO_ANOTHER] =
-        "Leader {a} hands over to node {b}, which was not asked for",
+        "Leader {a} transfers to node {b}, not the one asked for",
 };
 
 const char *sim_check_headline(enum sim_check check)
