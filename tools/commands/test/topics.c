@@ -68,6 +68,7 @@ static const struct {
 } shares[] = {
     {"swarm", 25},          {"swarm-followers", 1}, {"swarm-leases", 30},
     {"swarm-megabytes", 2}, {"swarm-minority", 3},  {"swarm-transfers", 1},
+    {"swarm-joiners", 2},
 };
 
 uint32_t test_swarm_share(const char *name)
