@@ -64,6 +64,21 @@ uint64_t sim_histogram_quantile(const struct sim_histogram *histogram,
     return 0;
 }
 
+bool sim_histogram_next(const struct sim_histogram *histogram, size_t *place,
+                        uint64_t *us, uint64_t *count)
+{
+    for (size_t step = *place; step < histogram->n; step++) {
+        if (histogram->counts[step] > 0) {
+            *us = step + 1 < histogram->n ? end_of(step)
+                                          : histogram->longest_us;
+            *count = histogram->counts[step];
+            *place = step + 1;
+            return true;
+        }
+    }
+    return false;
+}
+
 void sim_histogram_clear(struct sim_histogram *histogram)
 {
     free(histogram->counts);

@@ -129,6 +129,26 @@ struct sim_clients;
 void sim_clients_judge_waits(struct sim_clients *clients,
                              struct sim_wait_judge *judge);
 
+/* A client other than the probe has stopped waiting for something. */
+struct sim_request_end {
+    uint64_t since_us; /* its first attempt */
+    uint64_t asked_us; /* the attempt that was answered is no older */
+    bool is_session;   /* it is no operation */
+    bool is_answered;
+};
+
+/* Hears of each, also where waits are ignored. Derive from it to add context. */
+struct sim_request_watcher {
+    void (*note)(struct sim_request_watcher *self,
+                 const struct sim_request_end *end);
+};
+
+void sim_clients_watch_requests(struct sim_clients *clients,
+                                struct sim_request_watcher *watcher);
+
+/* The watcher hears of those that are open, as unanswered, and of no more. */
+void sim_clients_unwatch_requests(struct sim_clients *clients);
+
 /* Notes no more waits, unless a time is watched; returns whether that is so. */
 bool sim_clients_ignore_waits(struct sim_clients *clients);
 

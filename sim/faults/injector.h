@@ -51,6 +51,10 @@ void sim_injector_heal(struct sim_injector *injector);
 struct sim_set sim_injector_nodes(const struct sim_injector *injector,
                                   enum sim_action_kind kind);
 
+/* Whether the node is handing over its leadership, to go down after that. */
+bool sim_injector_is_stopping(const struct sim_injector *injector,
+                              uint32_t node);
+
 /* Whether links are cut, held or changed. */
 bool sim_injector_has_links(const struct sim_injector *injector);
 

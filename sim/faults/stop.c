@@ -47,6 +47,12 @@ void injector__stay(struct sim_injector *injector, uint32_t node)
     injector->leaving[node] = 0;
 }
 
+bool sim_injector_is_stopping(const struct sim_injector *injector,
+                              uint32_t node)
+{
+    return injector->leaving[node] > 0;
+}
+
 void sim_injector_look(struct sim_injector *injector)
 {
     struct sim_cluster *cluster = injector->cluster;

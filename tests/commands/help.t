@@ -16,7 +16,7 @@ The command tells what it is, what it takes, and what was wrong with a line.
   $ raftsim run --help | pick 'EXIT STATUS'
   EXIT STATUS
   $ raftsim help check | pick '^raftsim check FILE'
-  raftsim check FILE... [--json]
+  raftsim check FILE... [--set KEY=VALUE] [--json]
   $ raftsim check -h | pick SYNOPSIS
   SYNOPSIS
   $ raftsim help scenario | pick -o election_timeout | uniq

@@ -35,6 +35,7 @@ foreach name, folder : {
   'data': nodes_folder,
   'figures': nodes_folder,
   'history_files': source,
+  'measure': source,
 }
   test(name, python, args: [files('test_' + name + '.py'), raftsim, folder],
     depends: command_needs,

@@ -21,6 +21,7 @@ RUNS = (
     ("scenarios/add-server.json", "--double-check", "1"),
     ("scenarios/snapshot-install.json",),
     ("scenarios/lease-beyond-drift.json",),
+    ("scenarios/recipes/three-regions.json",),
 )
 
 

@@ -6,7 +6,7 @@ endif
 test('valid', raftsim,
   args: ['check', 'scenarios', 'scenarios/libraft', 'scenarios/libraft/dies',
     'scenarios/etcd', 'scenarios/etcd/dies', 'scenarios/hashicorp',
-    'scenarios/pysyncobj', 'scenarios/test'],
+    'scenarios/pysyncobj', 'scenarios/recipes', 'scenarios/test'],
   suite: 'scenarios',
   workdir: source,
 )

@@ -10,4 +10,5 @@ units += {'tools': files(
   'test_ranges.c',
   'test_request.c',
   'test_start_from.c',
+  'test_statistics.c',
 )}

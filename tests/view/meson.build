@@ -21,3 +21,9 @@ if can_compile_wasm
     timeout: 300,
   )
 endif
+
+# The page of a measurement.
+test('measure_page', find_program('test_measure_page.py'), args: raftsim,
+  suite: 'view',
+  timeout: 300,
+)

@@ -4,7 +4,7 @@
 #include <stdbool.h>
 #include <string.h>
 
-#define MAX_PATTERNS 5u
+#define MAX_PATTERNS 6u
 
 static const struct form {
     const char *name;
@@ -20,7 +20,8 @@ static const struct form {
                     {"<[?]xml *\n<testsuites name=\"raftsim *"}},
     [FILE_TRACE] = {"a trace",
                     "",
-                    {"# *, seed [0-9]*\n[[]*", "{\"record\":\"run\",*",
+                    {"# *, seed [0-9]*\n[[]*", "# *, seed [0-9]*\n# drew *",
+                     "{\"record\":\"run\",*",
                      "{\"level\":\"debug\",*\"tag\":\"trace\",*",
                      "{\"tag\":\"trace\",*",
                      /* of a replay */
@@ -51,6 +52,15 @@ static const struct form {
     [FILE_VERDICT] = {"a report of 'raftsim test'",
                       "; use 'raftsim merge'",
                       {"{\"format\":\"raftsim test\"*"}},
+    [FILE_MEASURED] = {"a report of 'raftsim measure'",
+                       "; use 'raftsim measure --beside'",
+                       {"{\"format\":\"raftsim measure\"*"}},
+    [FILE_MEASURED_CSV] = {"a table of 'raftsim measure'",
+                           "",
+                           {"scenario,node,*runs,failed,unrecovered,*"}},
+    [FILE_MEASURED_PAGE] = {"a page of 'raftsim measure'",
+                            "; open it in a browser",
+                            {"<!doctype html>\n<!-- raftsim measure*"}},
 };
 
 /* As many lines of the head as the pattern has. */

@@ -17,6 +17,9 @@ enum file_kind {
     FILE_RUNS,    /* what 'raftsim run --json' prints */
     FILE_VIEW,    /* a page of 'raftsim view' */
     FILE_VERDICT, /* a report of 'raftsim test', in JSON */
+    FILE_MEASURED, /* the figures of 'raftsim measure', in JSON */
+    FILE_MEASURED_CSV,
+    FILE_MEASURED_PAGE,
 };
 
 /* So many bytes of a file tell. */

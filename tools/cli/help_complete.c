@@ -1,7 +1,9 @@
 /* What may follow on a command line, for the completions of the shells. */
+#include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/text.h"
+#include "sim/scenario/keys.h"
 #include "tools/cli/adapters.h"
 #include "tools/cli/arguments.h"
 #include "tools/cli/help.h"
@@ -33,6 +35,28 @@ static void offer_all(const struct completion *at, struct arguments names,
     arguments_free(&names);
 }
 
+/* The keys of a scenario, one level at a time: "raft.", "raft.pre_vote=". */
+static void offer_keys(const struct completion *at)
+{
+    const char *dot = strrchr(at->begins, '.');
+    int size = dot != NULL ? (int)(dot - at->begins) : 0;
+    char *above = sim_format("%.*s", size, at->begins);
+    const struct sim_key *key = sim_key_find(above);
+    struct sim_keys keys = {.count = 0};
+    if (key != NULL) {
+        sim_keys_below(key, &keys);
+    }
+    for (size_t i = 0; i < keys.count; i++) {
+        bool goes_on = keys.rows[i]->type->form >= SIM_FORM_LIST;
+        offer(at,
+              sim_words("%s%s%s%c", above, dot != NULL ? "." : "",
+                        keys.names[i], goes_on ? '.' : '=')
+                  .text,
+              "key of a scenario");
+    }
+    free(above);
+}
+
 static void offer_values(struct completion *at, const struct option_row *option)
 {
     for (const char *const *choice = option->choices;
@@ -45,6 +69,9 @@ static void offer_values(struct completion *at, const struct option_row *option)
     case HINT_NODE:
         offer_all(at, adapters_names(), "Raft implementation");
         fputs("<file>\n", at->out);
+        break;
+    case HINT_KEY:
+        offer_keys(at);
         break;
     case HINT_FILE:
         fputs("<file>\n", at->out);

@@ -38,7 +38,7 @@ struct option_type {
 };
 
 /* What a shell offers as the value, beside the row's choices. */
-enum option_hint { HINT_NONE, HINT_FILE, HINT_DIRECTORY, HINT_NODE };
+enum option_hint { HINT_NONE, HINT_FILE, HINT_DIRECTORY, HINT_NODE, HINT_KEY };
 
 /* Which command lines an option is passed on to. Each includes those before. */
 enum option_reach {

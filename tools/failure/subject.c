@@ -66,11 +66,12 @@ enum exit_code subject_read(struct subject *subject,
     if (!is_failure) { /* a portable scenario depends on its node */
         code = run_request_load(&subject->request, NULL, subject->path, line,
                                 &simulation->node_type);
-        bytes = run_request_edit(&subject->request, bytes, &text.size);
+        bytes = run_request_edit(&subject->request, subject->path, bytes,
+                                 &text.size);
         text.bytes = bytes;
     }
     bool good = is_failure ? read_failure(subject, &text)
-                           : read_scenario(subject, &text);
+                           : bytes != NULL && read_scenario(subject, &text);
     free(bytes);
     if (!good) {
         return EXIT_BAD_INPUT;

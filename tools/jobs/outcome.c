@@ -10,6 +10,7 @@
 #include "tools/process/pool.h"
 #include "tools/report/features.h"
 #include "tools/report/remark_counts.h"
+#include "tools/report/samples_json.h"
 
 /* So much of a worker's last line on standard error is quoted. */
 #define LAST_WORDS_SIZE 191
@@ -26,6 +27,11 @@ void outcome_clear(struct outcome *outcome)
     }
     free(outcome->failure);
     outcome->failure = NULL;
+    if (outcome->samples != NULL) {
+        sim_samples_clear(outcome->samples);
+    }
+    free(outcome->samples);
+    outcome->samples = NULL;
 }
 
 /* --- a line --------------------------------------------------------------- */
@@ -137,6 +143,13 @@ static enum outcome_line read_line(const cJSON *line, struct outcome *outcome,
     outcome->replay = read_replay(json_member(line, "replay"));
     read_figures(line, &outcome->figures);
     read_remarks(json_member(line, "remarks"), remarks);
+    const cJSON *samples = json_member(line, "samples");
+    if (samples != NULL) {
+        outcome->samples = sim_calloc(1, sizeof *outcome->samples);
+        if (!samples_json_read(samples, outcome->samples)) {
+            return OUTCOME_GARBAGE;
+        }
+    }
     if (strcmp(verdict, "as_expected") == 0 ||
         strcmp(verdict, "allowed") == 0) {
         return OUTCOME_RESULT;

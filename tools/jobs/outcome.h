@@ -4,6 +4,7 @@
 #define TOOLS_OUTCOME_H
 
 #include "sim/base/remarks.h"
+#include "sim/run/samples.h"
 #include "tools/failure/failure.h"
 #include "tools/failure/replay.h"
 #include "tools/run/draws.h"
@@ -56,6 +57,7 @@ struct outcome {
     uint32_t lacks, is_without;
     struct outcome_figures figures;
     struct outcome_replay replay;
+    struct sim_samples *samples; /* owned; NULL: the line has none */
 };
 
 /* What a line of a worker is. */

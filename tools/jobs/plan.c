@@ -131,6 +131,20 @@ static struct job *begin_batch(struct planner *planner,
     return &pending->job;
 }
 
+/* `found`: the item whose turn it was had a batch. */
+static void pass_turn(struct planner *planner, bool found)
+{
+    if (planner->plan->is_item_by_item) {
+        planner->n_passed += found ? 0 : 1;
+        planner->item = planner->n_passed;
+        planner->round = found ? planner->round + 1 : 0;
+        return;
+    }
+    planner->n_passed = found ? 0 : planner->n_passed + 1;
+    planner->item = (planner->item + 1) % planner->plan->n_items;
+    planner->round += planner->item == 0 ? 1 : 0;
+}
+
 static struct job *next_batch(struct driver *self)
 {
     struct planner *planner = (struct planner *)self;
@@ -142,9 +156,7 @@ static struct job *next_batch(struct driver *self)
     while (planner->n_passed < plan->n_items) {
         struct plan_batch batch;
         bool found = find_batch(planner, &batch);
-        planner->n_passed = found ? 0 : planner->n_passed + 1;
-        planner->item = (planner->item + 1) % plan->n_items;
-        planner->round += planner->item == 0 ? 1 : 0;
+        pass_turn(planner, found);
         if (found) {
             return begin_batch(planner, &batch);
         }

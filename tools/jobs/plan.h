@@ -50,6 +50,9 @@ struct plan {
                        const struct outcome *outcome);
     /* Called some times a second. It may end the driver. */
     void (*turn)(struct plan *self, struct driver *driver);
+    /* All batches of an item come before those of the next. A worker is shared
+     * only by items with the same request, so fewer are started. */
+    bool is_item_by_item;
     bool hang_ends_batch;     /* its later seeds are not run */
     bool is_foreign;          /* the executable is not this command itself */
     uint32_t shard, shards;   /* only the batches of this part, from 1 */

@@ -35,6 +35,7 @@ const struct option_row plan_rows[] = {
      .value = "I/N",
      .type = &shard_type,
      .preset = "1/1",
+     .commands = "test sweep",
      .help = "Run part I, from 1, of N: every Nth batch of seeds. The parts "
              "run independently; 'raftsim merge' joins their reports."},
     {.name = "max-wall-time",

@@ -6,10 +6,12 @@ command_sources += files(
   'remark_counts.c',
   'report.c',
   'report_difference.c',
+  'report_drawn.c',
   'report_figures.c',
   'report_json.c',
   'report_short.c',
   'report_situations.c',
   'report_waits.c',
   'result_json.c',
+  'samples_json.c',
 )

@@ -7,6 +7,7 @@
 
 struct failure;
 struct replay;
+struct sim_json_writer;
 
 /* Room for what is wrong with a run. */
 #define REPORT_PROBLEM_SIZE 512u
@@ -27,6 +28,7 @@ struct report {
     const struct replay *replay; /* of a failure, or NULL */
     const struct sim_remarks
         *remarks;    /* what it did not test; NULL: not known */
+    const struct sim_samples *samples; /* NULL: none were taken */
     bool strict;     /* for which it fails */
     bool is_allowed; /* it failed, and --allow waives that */
 };
@@ -99,6 +101,13 @@ void report_print_remarks(const struct sim_remarks *remarks, FILE *out);
 
 /* The column of figures (report_figures.c). */
 void report_print_figures(const struct report *report, FILE *out);
+
+/* What the seed drew (report_drawn.c): as lines of that column, as comments at
+ * the head of a trace, and as a member of the line of JSON. */
+void report_print_drawn(const struct sim_scenario *scenario, FILE *out);
+void report_trace_drawn(const struct sim_scenario *scenario, FILE *out);
+void report_put_drawn(struct sim_json_writer *json,
+                      const struct sim_scenario *scenario);
 
 /* What clients felt: a part of it (report_waits.c). */
 void report_print_waits(const struct sim_result *result, FILE *out);

@@ -238,6 +238,7 @@ void report_print_figures(const struct report *report, FILE *out)
     const struct sim_result *r = &outcome->result;
     char text[REPORT_NUMBER_SIZE];
     print_cluster(out, scenario);
+    report_print_drawn(scenario, out);
     print_lacks(out, report);
     print_label(out, "virtual time");
     fprintf(out, "%s in %s steps\n", sim_seconds(r->time_us).text,

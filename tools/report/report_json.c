@@ -13,6 +13,7 @@
 #include "tools/report/features.h"
 #include "tools/report/report.h"
 #include "tools/report/result_json.h"
+#include "tools/report/samples_json.h"
 
 static void put_reads(struct sim_json_writer *json,
                       const struct sim_read_counts *reads)
@@ -335,6 +336,10 @@ void report_print_json(const struct report *report, FILE *out)
     put_properties(json, report, result);
     if (!report->options->is_brief) {
         put_situations(json, result);
+        report_put_drawn(json, report->scenario);
+    }
+    if (report->samples != NULL) {
+        samples_json_put(json, "samples", report->samples);
     }
     put_end(json, report);
     print_line(json, report->repeat, out);

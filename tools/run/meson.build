@@ -3,7 +3,10 @@ command_sources += files(
   'death.c',
   'draws.c',
   'guide.c',
+  'key_path.c',
   'request.c',
   'runner.c',
+  'settings.c',
+  'values.c',
   'without.c',
 )

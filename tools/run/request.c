@@ -13,6 +13,7 @@
 #include "tools/cli/quoting.h"
 #include "tools/load/node.h"
 #include "tools/run/adapt.h"
+#include "tools/run/settings.h"
 #include "tools/run/without.h"
 
 /* --- the types of its options --------------------------------------------- */
@@ -138,18 +139,35 @@ static bool read_allow(const struct option_row *row, const char *text,
     return is_known;
 }
 
-static void write_allow(const void *field, struct arguments *values)
+static void write_list(const void *field, struct arguments *values)
 {
     option_list.write(field, values);
 }
 
-static void release_allow(void *field)
+static void release_list(void *field)
 {
     arguments_free(field);
 }
 
 const struct option_type request_allow = {
-    .read = read_allow, .write = write_allow, .release = release_allow};
+    .read = read_allow, .write = write_list, .release = release_list};
+
+static bool read_set(const struct option_row *row, const char *text,
+                     void *field)
+{
+    struct sim_text problem = {0};
+    struct key_path path;
+    cJSON *value = settings_read(text, &path, &problem);
+    bool good = value != NULL
+                    ? option_list.read(row, text, field)
+                    : options_refuse(row->name, text, "%s", problem.bytes);
+    cJSON_Delete(value);
+    free(problem.bytes);
+    return good;
+}
+
+const struct option_type request_set = {
+    .read = read_set, .write = write_list, .release = release_list};
 
 /* Beyond these, the times of a usual scenario leave the range of the format. */
 #define MIN_TIMEOUT_US UINT64_C(1000)
@@ -290,9 +308,13 @@ static char *adapt(const struct run_request *request, char *bytes, size_t *size)
     return bytes;
 }
 
-char *run_request_edit(const struct run_request *request, char *bytes,
-                       size_t *size)
+char *run_request_edit(const struct run_request *request, const char *path,
+                       char *bytes, size_t *size)
 {
+    bytes = settings_apply(&request->set, path, bytes, size);
+    if (bytes == NULL) {
+        return NULL;
+    }
     if (request->portable || request->election_timeout_us > 0) {
         bytes = adapt(request, bytes, size);
     }
@@ -303,7 +325,19 @@ char *run_request_read(const struct run_request *request, const char *path,
                        size_t *size)
 {
     char *bytes = input_read(path, size);
-    return bytes != NULL ? run_request_edit(request, bytes, size) : NULL;
+    return bytes != NULL ? run_request_edit(request, path, bytes, size) : NULL;
+}
+
+bool run_request_check(const struct run_request *request, const char *path)
+{
+    size_t size = 0;
+    char *bytes = run_request_read(request, path, &size);
+    struct sim_scenario *scenario =
+        bytes != NULL ? input_parse(path, bytes, size, NULL) : NULL;
+    bool good = scenario != NULL;
+    sim_scenario_free(scenario);
+    free(bytes);
+    return good;
 }
 
 /* --- command lines -------------------------------------------------------- */

@@ -20,6 +20,7 @@ struct run_request {
     struct option_number seed; /* not given: the scenario's own */
     const char *node;          /* NULL: builtin, or that of a saved failure */
     const struct sim_node_type *type; /* of that node; see run_request_load() */
+    struct arguments set;             /* see settings.h */
     bool rules;
     bool portable;                /* see adapt.h */
     uint64_t election_timeout_us; /* to scale times to; 0: they stay */
@@ -37,12 +38,12 @@ struct run_request {
     uint64_t max_alike;
     bool strict;
     const char *trace; /* a path; or NULL */
-    bool verbose, json, brief, quiet;
+    bool verbose, json, brief, samples, quiet;
 };
 
 /* The types that only a request has, named after their fields. */
 extern const struct option_type request_node, request_without, request_draws,
-    request_seeds, request_allow, request_election_timeout;
+    request_seeds, request_set, request_allow, request_election_timeout;
 
 /* Help pages and command lines have the options in this order. */
 static const struct option_row run_request_rows[] = {
@@ -67,12 +68,25 @@ static const struct option_row run_request_rows[] = {
              "command line, with a space in it: 'python3 my_raft.py'. See "
              "'raftsim help nodes' (default: 'builtin'; for a saved failure, "
              "the one that failed)."},
+    {.name = "set",
+     .value = "KEY=VALUE",
+     .type = &request_set,
+     .offset = offsetof(struct run_request, set),
+     .hint = HINT_KEY,
+     .reach = REACH_REPEATS,
+     .commands = "run check test sweep shrink explain view measure compare "
+                 "hunt",
+     .help = "Change a key of each scenario, as if its file said so. KEY is a "
+             "path such as raft.election_timeout or faults.0.at; VALUE is JSON "
+             "that needs no quotation marks, such as 300ms, 150ms..300ms or "
+             "[1,2], or null to remove the key. May be given several times. "
+             "See 'raftsim help measure'."},
     {.name = "rules",
      .abbreviations = {"r", "ru"},
      .type = &option_flag,
      .offset = offsetof(struct run_request, rules),
      .reach = REACH_REPEATS,
-     .commands = "run test sweep shrink explain view compare hunt",
+     .commands = "run test sweep shrink explain view measure compare hunt",
      .help = "Expect each scenario to keep the rules of the paper too, as "
              "\"keeps_rules\": true in its \"expect\" does: a run fails at the "
              "first step that breaks one. Defects are found in far fewer "
@@ -92,7 +106,7 @@ static const struct option_row run_request_rows[] = {
      .type = &option_flag,
      .offset = offsetof(struct run_request, portable),
      .reach = REACH_REPEATS,
-     .commands = "run sweep shrink explain view",
+     .commands = "run sweep shrink explain view measure",
      .help = "Expect only what every correct Raft does, as 'raftsim test' "
              "does. The counts and deadlines of \"expect\" are dropped, all "
              "steps are optional, and \"keeps_promises\" is set. Messages stay "
@@ -245,11 +259,18 @@ static const struct option_row run_request_rows[] = {
      .commands = "run",
      .help = "With --json: leave out coverage, latencies and the longest wait, "
              "which makes the runs faster."},
+    {.name = "samples",
+     .type = &option_flag,
+     .offset = offsetof(struct run_request, samples),
+     .reach = REACH_WORKERS,
+     .commands = "run",
+     .help = "With --json: add each single wait that 'raftsim measure' makes "
+             "its figures from."},
     {.name = "quiet",
      .letter = 'q',
      .type = &option_flag,
      .offset = offsetof(struct run_request, quiet),
-     .commands = "run test sweep",
+     .commands = "run test sweep measure",
      .help = "Print only failures and the final verdict, and no progress."},
     {0},
 };
@@ -285,13 +306,18 @@ bool run_request_fits_failure(const struct run_request *request,
 
 /* Takes over the text of a scenario, and returns it as it is to be run. The
  * request is written into the text, so that saved failures and the scenario's
- * hash in a report carry it. A text that is not valid stays as it is. */
-char *run_request_edit(const struct run_request *request, char *bytes,
-                       size_t *size);
+ * hash in a report carry it. A text that is not valid stays as it is. NULL,
+ * after saying why on stderr, if --set does not fit the scenario at `path`. */
+char *run_request_edit(const struct run_request *request, const char *path,
+                       char *bytes, size_t *size);
 
 /* input_read(), and then that. */
 char *run_request_read(const struct run_request *request, const char *path,
                        size_t *size);
+
+/* Whether the scenario at `path` can be run as the request says; false after
+ * saying why on stderr. */
+bool run_request_check(const struct run_request *request, const char *path);
 
 /* The command line of a worker, to be freed: EXECUTABLE COMMAND --json, the
  * options that `command` ("run", "replay") takes, and -- FILE... if there are

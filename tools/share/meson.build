@@ -4,8 +4,8 @@
 # The command prints its own pages, so a cross build goes without them, unless it
 # can run what it builds.
 manual = {
-  '1': ['', 'build-go', 'check', 'check-history', 'compare', 'explain', 'help', 'hunt', 'merge', 'replay',
-    'run', 'shrink', 'sweep', 'test', 'view'],
+  '1': ['', 'build-go', 'check', 'check-history', 'compare', 'explain', 'help', 'hunt',
+    'measure', 'merge', 'replay', 'run', 'shrink', 'sweep', 'test', 'view'],
   '5': ['scenario'],
   '7': ['nodes', 'properties', 'protocol', 'rules', 'situations'],
 }

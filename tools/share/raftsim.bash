@@ -26,5 +26,10 @@ _raftsim()
         esac
     done < <("$program" help --complete -- \
         "${COMP_WORDS[@]:1:COMP_CWORD}" 2>/dev/null)
+    # A key of a scenario goes on, with a further key or with its value.
+    if [[ ${COMPREPLY[0]-} == *[.=] ]]; then
+        compopt -o nospace 2>/dev/null
+    fi
+    return 0
 }
 complete -F _raftsim raftsim

@@ -10,12 +10,15 @@
 #include "tools/cli/option_types.h"
 #include "tools/cli/scenario_files.h"
 #include "tools/commands/check/check_remarks.h"
+#include "tools/run/request.h"
 
 struct command {
+    struct run_request request;
     bool json;
 };
 
 static const struct option_row options[] = {
+    {.group = run_request_rows, .offset = offsetof(struct command, request)},
     {.name = "json",
      .letter = 'j',
      .type = &option_flag,
@@ -83,7 +86,7 @@ static void print_json(const char *path, int error,
     sim_json_writer_clear(&json);
 }
 
-static enum exit_code check(const char *path, bool json)
+static enum exit_code check(const struct command *command, const char *path)
 {
     struct sim_scenario_problems problems = {0};
     struct sim_scenario_problems places = {0};
@@ -91,12 +94,16 @@ static enum exit_code check(const char *path, bool json)
     size_t size = 0;
     char *text = input_read(path, &size);
     int error = text == NULL ? errno : 0;
+    if (text != NULL) {
+        text = run_request_edit(&command->request, path, text, &size);
+        error = text == NULL ? EINVAL : 0;
+    }
     struct sim_scenario *scenario =
         text != NULL ? input_try(text, size, NULL, &problems) : NULL;
     if (scenario != NULL) {
         check_remarks(text, size, &remarks, &places);
     }
-    if (json) {
+    if (command->json) {
         print_json(path, error, &problems, &remarks, &places);
     } else if (scenario != NULL) {
         printf("%s: ok%s\n", input_name(path),
@@ -123,7 +130,7 @@ static enum exit_code cmd_check(const struct command_line *line)
             ? EXIT_AS_EXPECTED
             : EXIT_BAD_INPUT;
     for (size_t i = 0; i < files.count; i++) {
-        enum exit_code one = check(files.argv[i], command->json);
+        enum exit_code one = check(command, files.argv[i]);
         code = one > code ? one : code;
     }
     arguments_free(&files);

@@ -7,7 +7,6 @@
 
 #include "tools/cli/atomic_file.h"
 #include "tools/cli/help.h"
-#include "tools/cli/input.h"
 #include "tools/cli/output.h"
 #include "tools/cli/scenario_files.h"
 #include "tools/cli/self.h"
@@ -84,11 +83,9 @@ static bool check_scenarios(const struct command *command)
                            "stream such as standard input does not allow; "
                            "save it to a file first");
         }
-        struct sim_scenario *scenario = input_scenario(path, NULL);
-        if (scenario == NULL) {
+        if (!run_request_check(&command->compare.request, path)) {
             return false;
         }
-        sim_scenario_free(scenario);
     }
     return true;
 }

@@ -150,7 +150,10 @@ static const struct sim_key_type *type_at(const char *path, bool of_items)
 cJSON *schema_across_keys(const struct sim_key_type *type)
 {
     for (size_t i = 0; i < sizeof across / sizeof *across; i++) {
-        if (type == type_at(across[i].path, across[i].of_items)) {
+        const struct sim_key_type *own =
+            type_at(across[i].path, across[i].of_items);
+        if (type == own ||
+            (type->form == SIM_FORM_DISTRIBUTION && type->keys == own->keys)) {
             return parse(across[i].schema);
         }
     }

@@ -2,20 +2,18 @@
 
 /* Each stands beside its code, and is known nowhere else. */
 extern const struct help_topic help_build_go, help_check, help_check_history,
-    help_compare, help_explain, help_help, help_hunt, help_merge, help_nodes,
-    help_properties, help_protocol, help_replay, help_rules, help_run,
-    help_scenario, help_schema, help_shrink, help_situations, help_sweep,
-    help_template, help_test, help_view;
+    help_compare, help_explain, help_help, help_hunt, help_measure, help_merge,
+    help_nodes, help_properties, help_protocol, help_replay, help_rules,
+    help_run, help_scenario, help_schema, help_shrink, help_situations,
+    help_sweep, help_template, help_test, help_view;
 
 const struct help_topic *const help_topics[] = {
-    &help_test,       &help_run,      &help_check,
-    &help_sweep,      &help_merge,    &help_replay,
-    &help_shrink,     &help_explain,  &help_view,
-    &help_compare,    &help_hunt,     &help_check_history,
-    &help_build_go,   &help_help,     &help_nodes,
-    &help_protocol,   &help_scenario, &help_schema,
-    &help_properties, &help_rules,    &help_situations,
-    &help_template,   NULL,
+    &help_test,          &help_run,        &help_check,    &help_sweep,
+    &help_merge,         &help_replay,     &help_shrink,   &help_explain,
+    &help_view,          &help_measure,    &help_compare,  &help_hunt,
+    &help_check_history, &help_build_go,   &help_help,     &help_nodes,
+    &help_protocol,      &help_scenario,   &help_schema,   &help_properties,
+    &help_rules,         &help_situations, &help_template, NULL,
 };
 
 _Static_assert(sizeof help_topics / sizeof(void *) <= HELP_MAX_TOPICS,

@@ -75,7 +75,8 @@ void hunt__free_grounds(struct hunt *hunt);
 
 /* --- scenarios (scenarios.c) ---------------------------------------------- */
 
-bool hunt__read_scenario(struct hunt_scenario *scenario, const char *path);
+bool hunt__read_scenario(struct hunt_scenario *scenario,
+                         const struct run_request *request, const char *path);
 
 /* Which of its nemeses there were in the run that gave a mutant away. */
 void hunt__draw(const struct hunt_scenario *scenario,

@@ -90,7 +90,8 @@ static bool can_read_scenarios(const struct mechanical_options *options)
     bool good = true;
     for (uint32_t i = 0; good && i < options->n_scenarios; i++) {
         struct hunt_scenario scenario = {0};
-        good = hunt__read_scenario(&scenario, options->scenarios[i]);
+        good = hunt__read_scenario(&scenario, &options->request,
+                                   options->scenarios[i]);
         hunt__free_scenario(&scenario);
     }
     return good;

@@ -53,11 +53,12 @@ static void name_nemeses(struct hunt_scenario *scenario,
     cJSON_Delete(root);
 }
 
-bool hunt__read_scenario(struct hunt_scenario *scenario, const char *path)
+bool hunt__read_scenario(struct hunt_scenario *scenario,
+                         const struct run_request *request, const char *path)
 {
     uint64_t seed = HUNT_SEED_DISTANCE;
     scenario->path = sim_strdup(path);
-    scenario->text = input_read(path, &scenario->size);
+    scenario->text = run_request_read(request, path, &scenario->size);
     if (scenario->text == NULL) {
         return false;
     }

@@ -7,7 +7,6 @@
 #include "tools/cli/arguments.h"
 #include "tools/cli/github.h"
 #include "tools/cli/help.h"
-#include "tools/cli/quoting.h"
 #include "tools/cli/scenario_files.h"
 #include "tools/commands/run/run.h"
 
@@ -64,6 +63,10 @@ static const char *conflict(const struct run *run)
         return "--strict cannot be combined with --without or --no-checks, "
                "which leave out what it asks for";
     }
+    if (request->samples && (!request->json || request->double_check > 0)) {
+        return "--samples needs --json, and cannot be combined with "
+               "--double-check";
+    }
     if (guide_conflict(request) != NULL) {
         return guide_conflict(request);
     }
@@ -104,7 +107,8 @@ static bool check_files(const struct run *run, int n_files)
 static void note_bad_file(struct run *run, const char *path,
                           const char *problem)
 {
-    char *check = quoting_command(run->program, "check", path);
+    char *check =
+        run_request_command(&run->request, run->program, "check", path);
     ending_add(run->ending, path, "", problem, check);
     free(check);
 }
@@ -136,7 +140,10 @@ static enum exit_code run_file(struct run *run, const char *const *files, int i)
             : draws_scenario(files[i], &text, seed, run->request.draws);
     if (scenario == NULL) {
         note_bad_file(run, files[i],
-                      bytes == NULL ? "cannot be read" : "not valid");
+                      bytes != NULL                ? "not valid"
+                      : run->request.set.count > 0 ? "cannot be read, or --set "
+                                                     "does not fit it"
+                                                   : "cannot be read");
         free(bytes);
         return runner_is_interrupted() ? EXIT_INTERRUPTED : EXIT_BAD_INPUT;
     }

@@ -53,6 +53,9 @@ bool run_open_trace(struct run *run);
  * returns what to exit with. */
 enum exit_code run_finish(struct run *run, enum exit_code code);
 
+/* Whether little more than the verdict of each run is printed. */
+bool run_is_brief(const struct run *run);
+
 /* Runs a scenario that is ready to run, and tells of it. `seed` is the one that
  * it was parsed with, from `text`. */
 enum exit_code run_scenario(struct run *run, const char *path,

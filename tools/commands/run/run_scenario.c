@@ -202,6 +202,11 @@ static bool waive(const struct run *run, const struct report *report,
     return is_allowed;
 }
 
+bool run_is_brief(const struct run *run)
+{
+    return run->request.json ? run->request.brief : run->many;
+}
+
 enum exit_code run_scenario(struct run *run, const char *path,
                             const struct input_text *text,
                             const struct sim_scenario *scenario, uint64_t seed)
@@ -210,15 +215,15 @@ enum exit_code run_scenario(struct run *run, const char *path,
     struct runner_outcome outcome;
     struct sim_difference difference = {.step = 0};
     struct sim_remarks remarks = {0};
+    struct sim_samples samples = {.commits = 0};
     simulation->seed = seed;
     run->runner.remarks = &remarks;
-    run->runner.is_brief =
-        (run->request.json ? run->request.brief : run->many) &&
-        !run->request.guided;
+    run->runner.is_brief = run_is_brief(run) && !run->request.guided;
     run->runner.trace = run->trace;
     if (run->trace != NULL && simulation->trace_format == SIM_TRACE_STORY) {
         fprintf(run->trace, "# %s, seed %" PRIu64 "\n", input_name(path),
                 simulation->seed);
+        report_trace_drawn(scenario, run->trace);
     }
     runner_catch_interrupt();
     bool bar = !run->many && !run->runner.verbose && !run->request.quiet;
@@ -231,10 +236,14 @@ enum exit_code run_scenario(struct run *run, const char *path,
                             .outcome = &outcome,
                             .remarks = &remarks,
                             .strict = run->request.strict && !run->many};
+    run->runner.samples = run->request.samples ? &samples : NULL;
     make_run(run, &report, bar ? &run->bar : NULL, &outcome, &difference);
+    report.samples = run->runner.samples;
+    run->runner.samples = NULL;
     if (outcome.trace_error != 0) {
         complain(run, run->request.trace, outcome.trace_error);
         sim_remarks_clear(&remarks);
+        sim_samples_clear(&samples);
         return EXIT_BAD_INPUT;
     }
     char *story = NULL;
@@ -264,6 +273,7 @@ enum exit_code run_scenario(struct run *run, const char *path,
     free(kept);
     free(story);
     sim_remarks_clear(&remarks);
+    sim_samples_clear(&samples);
     sim_difference_clear(&difference);
     return code;
 }

@@ -242,6 +242,9 @@ static bool read_all(struct tour *tour)
         }
         tour->taken[i] =
             sim_scenario_text_new(tour->texts[i].bytes, tour->texts[i].size);
+        if (!run_is_brief(tour->run) || tour->run->request.trace != NULL) {
+            sim_scenario_text_note_drawn(tour->taken[i]);
+        }
     }
     return true;
 }

@@ -216,8 +216,11 @@ static enum exit_code read_input(struct shrinking *shrinking, const char *path)
         /* First, because a portable scenario depends on its node. */
         code = choose_node(shrinking, NULL, path);
         if (code == EXIT_AS_EXPECTED) {
-            bytes = run_request_edit(&shrinking->request, bytes, &text.size);
-            code = find_failure(shrinking, path, bytes, text.size);
+            bytes =
+                run_request_edit(&shrinking->request, path, bytes, &text.size);
+            code = bytes != NULL
+                       ? find_failure(shrinking, path, bytes, text.size)
+                       : EXIT_BAD_INPUT;
         }
     } else if (run_request_fits_failure(&shrinking->request, path)) {
         code = take_artifact(shrinking, path, &text);

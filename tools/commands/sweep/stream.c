@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include "sim/base/hash.h"
+#include "sim/base/memory.h"
 #include "sim/base/text.h"
 #include "tools/cli/arguments.h"
 #include "tools/cli/atomic_file.h"
@@ -36,17 +37,27 @@ static char *path_of(const char *folder, const char *bytes, size_t size)
                       (uint32_t)(sim_hash_value(&hash) >> 32));
 }
 
+static struct sim_scenario *parse(const struct run_request *request,
+                                  const char *name, const char *bytes,
+                                  size_t size)
+{
+    char *copy = memcpy(sim_calloc(size + 1, 1), bytes, size);
+    copy = run_request_edit(request, name, copy, &size);
+    struct sim_scenario *scenario =
+        copy != NULL ? input_parse(name, copy, size, NULL) : NULL;
+    free(copy);
+    return scenario;
+}
+
 /* The path, to be freed; NULL if that failed. */
 static char *save(struct sweep_streams *streams, const char *name,
                   const struct run_request *request)
 {
     const char *folder = request->failures;
     size_t size = 0;
-    struct run_request unscaled = *request; /* each reader scales it */
-    unscaled.election_timeout_us = 0;
-    char *bytes = run_request_read(&unscaled, name, &size);
+    char *bytes = input_read(name, &size); /* each reader edits it */
     struct sim_scenario *scenario =
-        bytes != NULL ? input_parse(name, bytes, size, NULL) : NULL;
+        bytes != NULL ? parse(request, name, bytes, size) : NULL;
     char *path = NULL;
     if (scenario != NULL && make_folder(streams, folder)) {
         path = path_of(folder, bytes, size);

@@ -108,6 +108,29 @@ static bool has_scenarios(const struct test *test)
     return has;
 }
 
+static bool fits(const struct test *test, uint64_t place, const char *name)
+{
+    struct plan_item item = test_item(test, place, name);
+    bool good = run_request_check(&item.request, item.path);
+    free((char *)item.path);
+    return good;
+}
+
+/* Whether --set fits each scenario that may be run. */
+static bool fits_all(const struct test *test)
+{
+    struct arguments swarms = shipped_swarms();
+    bool good = true;
+    for (uint32_t i = 0; good && i + 1 < test_n_topics; i++) {
+        good = fits(test, i, test_topics[i].name);
+    }
+    for (size_t i = 0; good && i < swarms.count; i++) {
+        good = fits(test, test_n_topics, swarms.argv[i]);
+    }
+    arguments_free(&swarms);
+    return good;
+}
+
 /* False, after saying so on stderr, if the command line cannot be done. */
 static bool check(const struct test *test, const struct command_line *line)
 {
@@ -116,7 +139,9 @@ static bool check(const struct test *test, const struct command_line *line)
             "test", "test takes no file; name your Raft with --node, or run a "
                     "scenario with 'raftsim sweep'");
     }
-    return has_scenarios(test) && artifact_probe(test->request.failures) &&
+    return has_scenarios(test) &&
+           (test->request.set.count == 0 || fits_all(test)) &&
+           artifact_probe(test->request.failures) &&
            sweep_files_check(&test->files, FILE_VERDICT) &&
            (test->pages == NULL || sweep_pages_check(test->pages)) &&
            driver_can_afford(test->plan.n_workers);
@@ -130,6 +155,10 @@ static uint64_t hash_settings(const struct test *test)
     sim_hash_word(&hash, test->runs);
     sim_hash_word(&hash, test->start.given ? test->start.value : 1);
     sim_hash_word(&hash, test->request.rules);
+    for (size_t i = 0; i < test->request.set.count; i++) {
+        const char *word = test->request.set.argv[i];
+        sim_hash_bytes(&hash, (const uint8_t *)word, strlen(word) + 1);
+    }
     uint64_t sum = sim_hash_value(&hash);
     for (size_t i = 0; i < allow->count; i++) {
         struct sim_hash name = {0};

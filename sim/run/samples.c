@@ -1,0 +1,300 @@
+#include "sim/run/samples.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/memory.h"
+
+/* The leader that was elected last. */
+struct office {
+    uint32_t node; /* SIM_NONE: it has lost its place */
+    uint32_t life;
+    uint64_t term;       /* 0: there was none yet */
+    bool was_needless;   /* that it lost its place */
+    uint64_t struck_us;  /* since when no leader works; SIM_NEVER */
+    uint64_t last_index; /* of its log at that time */
+};
+
+struct sim_sampler {
+    struct sim_request_watcher watcher;
+    struct sim_cluster *cluster;
+    struct sim_clients *clients;
+    const struct sim_injector *injector;
+    const struct sim_faults *faults;
+    struct sim_samples *samples;
+    uint64_t seen_changes, seen_damages;
+    bool has_begun; /* there was a leader, or an answer */
+    struct office office;
+    uint64_t *faults_us; /* without an answer since, oldest first */
+    size_t n_faults, capacity;
+    uint64_t unanswered_us; /* when a client last stopped waiting in vain */
+    struct sim_histogram latencies;
+};
+
+void sim_sample_list_add(struct sim_sample_list *list, struct sim_sample sample)
+{
+    list->items = sim_grow(list->items, &list->capacity, list->count + 1,
+                           sizeof *list->items);
+    list->items[list->count++] = sample;
+}
+
+void sim_samples_clear(struct sim_samples *samples)
+{
+    for (size_t i = 0; i < SIM_SAMPLED_COUNT; i++) {
+        free(samples->waits[i].items);
+    }
+    *samples = (struct sim_samples){.commits = 0};
+}
+
+/* A wait from `since_us` until now. */
+static void add(struct sim_sampler *sampler, enum sim_sampled what,
+                uint64_t since_us, bool is_censored)
+{
+    sim_sample_list_add(&sampler->samples->waits[what],
+                        (struct sim_sample){sampler->cluster->now_us - since_us,
+                                            1, is_censored});
+}
+
+static void begin(struct sim_sampler *sampler)
+{
+    if (!sampler->has_begun) {
+        sampler->has_begun = true;
+        sampler->n_faults = 0;
+        sampler->office.struck_us = SIM_NEVER;
+    }
+}
+
+/* --- clients -------------------------------------------------------------- */
+
+static void close_faults(struct sim_sampler *sampler, uint64_t asked_us)
+{
+    size_t n = 0;
+    for (; n < sampler->n_faults && sampler->faults_us[n] <= asked_us; n++) {
+        add(sampler, SIM_SAMPLED_TO_ANSWER, sampler->faults_us[n], false);
+    }
+    sampler->n_faults -= n;
+    memmove(sampler->faults_us, sampler->faults_us + n,
+            sampler->n_faults * sizeof *sampler->faults_us);
+}
+
+/* A client that never gets its session has asked for no operation, but its wait
+ * must not go unseen. */
+static void note_request(struct sim_request_watcher *self,
+                         const struct sim_request_end *end)
+{
+    struct sim_sampler *sampler = (struct sim_sampler *)self;
+    uint64_t now_us = sampler->cluster->now_us;
+    if (!end->is_answered) {
+        add(sampler, SIM_SAMPLED_LATENCY, end->since_us, true);
+        sampler->unanswered_us = now_us;
+        return;
+    }
+    begin(sampler);
+    if (!end->is_session) {
+        sim_histogram_add(&sampler->latencies, now_us - end->since_us);
+    }
+    if (sampler->n_faults > 0) {
+        close_faults(sampler, end->asked_us);
+    }
+}
+
+/* --- leaders -------------------------------------------------------------- */
+
+static bool runs(const struct sim_cluster *cluster, uint32_t node)
+{
+    return sim_cluster_runs(cluster, node) &&
+           !sim_disk_is_hung(cluster->machines[node].disk);
+}
+
+static bool passes(const struct sim_network *network, uint32_t from,
+                   uint32_t to, enum sim_message_kind kind)
+{
+    return !sim_network_is_blocked(network, from, to) &&
+           !sim_network_is_held(network, from, to) &&
+           !sim_network_drops_all(network, from, to, kind);
+}
+
+/* Nodes that have gone on to a later term while the leader was struck do not
+ * make it work again. */
+static bool works(const struct sim_sampler *sampler)
+{
+    const struct sim_cluster *cluster = sampler->cluster;
+    const struct office *office = &sampler->office;
+    uint32_t leader = office->node;
+    struct sim_set reached = {0};
+    if (!runs(cluster, leader) ||
+        cluster->machines[leader].lives != office->life ||
+        sim_injector_is_stopping(sampler->injector, leader)) {
+        return false;
+    }
+    sim_set_add(&reached, leader);
+    for (uint32_t node = 1; node <= cluster->n; node++) {
+        bool has_left =
+            office->struck_us != SIM_NEVER &&
+            cluster->machines[node].view.hard_state.term > office->term;
+        if (node != leader && runs(cluster, node) && !has_left &&
+            passes(cluster->network, leader, node,
+                   SIM_MESSAGE_APPEND_REQUEST) &&
+            passes(cluster->network, node, leader,
+                   SIM_MESSAGE_APPEND_RESPONSE)) {
+            sim_set_add(&reached, node);
+        }
+    }
+    return sim_configuration_is_quorum(sim_cluster_members(cluster), &reached);
+}
+
+static uint64_t term_of_leader(const struct sim_cluster *cluster)
+{
+    return cluster->leader != SIM_NONE
+               ? cluster->machines[cluster->leader].view.hard_state.term
+               : 0;
+}
+
+static void strike(struct sim_sampler *sampler)
+{
+    if (sampler->office.struck_us == SIM_NEVER) {
+        sampler->office.struck_us = sampler->cluster->now_us;
+    }
+}
+
+static void look_at_office(struct sim_sampler *sampler)
+{
+    const struct sim_cluster *cluster = sampler->cluster;
+    struct office *office = &sampler->office;
+    const struct sim_machine *machine = &cluster->machines[office->node];
+    bool stays = term_of_leader(cluster) == office->term;
+    if (!works(sampler)) {
+        if (office->struck_us == SIM_NEVER) {
+            office->last_index = machine->view.last.index;
+        }
+        strike(sampler);
+    } else if (stays) {
+        office->struck_us = SIM_NEVER;
+    }
+    if (!stays) {
+        office->was_needless =
+            office->struck_us == SIM_NEVER &&
+            cluster->handed_term <= office->term &&
+            sim_set_has(&machine->members.voters, office->node);
+        office->node = SIM_NONE;
+    }
+}
+
+static void note_election(struct sim_sampler *sampler)
+{
+    const struct sim_cluster *cluster = sampler->cluster;
+    struct office *office = &sampler->office;
+    begin(sampler);
+    if (office->struck_us != SIM_NEVER) {
+        add(sampler, SIM_SAMPLED_TO_LEADER, office->struck_us, false);
+    }
+    sampler->samples->needless_elections += office->was_needless ? 1 : 0;
+    *office = (struct office){.node = cluster->leader,
+                              .life = cluster->machines[cluster->leader].lives,
+                              .term = term_of_leader(cluster),
+                              .struck_us = SIM_NEVER};
+    look_at_office(sampler);
+}
+
+/* --- the run -------------------------------------------------------------- */
+
+/* Several at one moment are one. */
+static void note_fault(struct sim_sampler *sampler)
+{
+    uint64_t now_us = sampler->cluster->now_us;
+    size_t n = sampler->n_faults;
+    if (n == 0 || (sampler->has_begun && sampler->faults_us[n - 1] < now_us)) {
+        sampler->faults_us = sim_grow(sampler->faults_us, &sampler->capacity,
+                                      n + 1, sizeof *sampler->faults_us);
+        sampler->faults_us[sampler->n_faults++] = now_us;
+    }
+    if (sampler->office.node == SIM_NONE) {
+        strike(sampler);
+    }
+}
+
+SIM_RARE static void look_closely(struct sim_sampler *sampler)
+{
+    uint64_t damages = sim_faults_damages(sampler->faults);
+    if (sampler->office.node != SIM_NONE) {
+        look_at_office(sampler);
+    }
+    if (term_of_leader(sampler->cluster) > sampler->office.term) {
+        note_election(sampler);
+    }
+    if (damages > sampler->seen_damages) {
+        sampler->seen_damages = damages;
+        note_fault(sampler);
+    }
+}
+
+void sim_sampler_look(struct sim_sampler *sampler, bool undone)
+{
+    uint64_t changes = sampler->cluster->roles + sampler->cluster->views +
+                       sim_faults_count(sampler->faults);
+    if (undone || changes != sampler->seen_changes) {
+        sampler->seen_changes = changes;
+        look_closely(sampler);
+    }
+}
+
+struct sim_sampler *sim_sampler_new(struct sim_cluster *cluster,
+                                    struct sim_clients *clients,
+                                    const struct sim_injector *injector,
+                                    const struct sim_faults *faults,
+                                    struct sim_samples *samples)
+{
+    struct sim_sampler *sampler = sim_calloc(1, sizeof *sampler);
+    *sampler = (struct sim_sampler){.watcher = {note_request},
+                                    .cluster = cluster,
+                                    .clients = clients,
+                                    .injector = injector,
+                                    .faults = faults,
+                                    .samples = samples,
+                                    .office.struck_us = SIM_NEVER};
+    sim_clients_watch_requests(clients, &sampler->watcher);
+    look_closely(sampler);
+    return sampler;
+}
+
+/* A run that never had a leader has waited for one from its start. A leader
+ * that commits new entries works, whatever it looks like. */
+static void end_office(struct sim_sampler *sampler)
+{
+    const struct office *office = &sampler->office;
+    bool is_struck = office->struck_us != SIM_NEVER;
+    bool commits = office->node != SIM_NONE &&
+                   sampler->cluster->committed > office->last_index;
+    if ((is_struck && !commits) || office->term == 0) {
+        add(sampler, SIM_SAMPLED_TO_LEADER, is_struck ? office->struck_us : 0,
+            true);
+    }
+}
+
+void sim_sampler_end(struct sim_sampler *sampler)
+{
+    if (sampler == NULL) {
+        return;
+    }
+    struct sim_samples *samples = sampler->samples;
+    struct sim_sample sample = {.is_censored = false};
+    samples->commits = sampler->cluster->committed;
+    samples->shows_leaders = sim_cluster_knows_leaders(sampler->cluster);
+    if (samples->shows_leaders) {
+        end_office(sampler);
+    }
+    sim_clients_unwatch_requests(sampler->clients);
+    /* Where no client has asked since a fault, no answer is missing. */
+    for (size_t i = 0; i < sampler->n_faults; i++) {
+        if (sampler->faults_us[i] < sampler->unanswered_us) {
+            add(sampler, SIM_SAMPLED_TO_ANSWER, sampler->faults_us[i], true);
+        }
+    }
+    for (size_t place = 0; sim_histogram_next(&sampler->latencies, &place,
+                                              &sample.us, &sample.count);) {
+        sim_sample_list_add(&samples->waits[SIM_SAMPLED_LATENCY], sample);
+    }
+    sim_histogram_clear(&sampler->latencies);
+    free(sampler->faults_us);
+    free(sampler);
+}

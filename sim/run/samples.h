@@ -1,0 +1,86 @@
+/* What one run contributes to a measurement: each wait by itself, not a sum.
+ * Only the scenario's duration is looked at, not the wait for progress after
+ * it. The run is the same without it.
+ *
+ * A leader *works* if it runs, and exchanges messages with a majority of voters
+ * that run; a disk that hangs counts as a node that does not run.
+ *
+ * To the next leader: from the moment at which the leader stops working, or a
+ * fault strikes while there is none, until a leader is elected. A leader that
+ * works again before it is replaced gives no sample.
+ *
+ * To the next answer: from each fault (see service.h) until a client has an
+ * answer to a request that it sent after the fault.
+ *
+ * Faults before the first leader, or the first answer, set the stage: they give
+ * a sample only if neither ever comes.
+ *
+ * Latency: from a client's first request for an operation until its answer.
+ *
+ * An election is needless if the leader before worked until it lost its place,
+ * and neither handed over nor was removed.
+ */
+#ifndef SIM_SAMPLES_H
+#define SIM_SAMPLES_H
+
+#include "sim/clients/histogram.h"
+#include "sim/clients/waits.h"
+#include "sim/faults/faults.h"
+
+/* So many waits took so long. */
+struct sim_sample {
+    uint64_t us;
+    uint64_t count;
+    bool is_censored; /* they had not ended by then, and were not seen to */
+};
+
+struct sim_sample_list {
+    struct sim_sample *items;
+    size_t count, capacity;
+};
+
+enum sim_sampled {
+    SIM_SAMPLED_TO_LEADER,
+    SIM_SAMPLED_TO_ANSWER,
+    SIM_SAMPLED_LATENCY, /* of answers, as exact as histogram.h */
+    SIM_SAMPLED_COUNT,
+};
+
+/* All zero: none. */
+struct sim_samples {
+    struct sim_sample_list waits[SIM_SAMPLED_COUNT];
+    uint64_t commits;
+    bool shows_leaders; /* else there is nothing about them */
+    uint64_t needless_elections;
+};
+
+void sim_sample_list_add(struct sim_sample_list *list,
+                         struct sim_sample sample);
+
+void sim_samples_clear(struct sim_samples *samples);
+
+struct sim_simulation;
+
+/* Before the first event: the run fills `samples`, which are whole once it has
+ * a verdict. (simulation.c) */
+void sim_simulation_sample(struct sim_simulation *simulation,
+                           struct sim_samples *samples);
+
+/* --- for the simulation --------------------------------------------------- */
+
+struct sim_sampler;
+
+/* All arguments outlive it. */
+struct sim_sampler *sim_sampler_new(struct sim_cluster *cluster,
+                                    struct sim_clients *clients,
+                                    const struct sim_injector *injector,
+                                    const struct sim_faults *faults,
+                                    struct sim_samples *samples);
+
+/* After each event; `undone`: a fault has ended in it. */
+void sim_sampler_look(struct sim_sampler *sampler, bool undone);
+
+/* Censors what is still open, and frees the sampler, which may be NULL. */
+void sim_sampler_end(struct sim_sampler *sampler);
+
+#endif

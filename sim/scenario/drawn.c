@@ -1,0 +1,87 @@
+/* What the seed drew, noted for the summary of a run. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/text.h"
+#include "sim/scenario/reader.h"
+
+static bool is_item_of(const struct sim_json *json,
+                       const struct sim_json_value *item, const char *list)
+{
+    const struct sim_json_value *parent = &json->values[item->parent];
+    return item->parent != 0 && parent->parent == 0 &&
+           sim_json_same_key(sim_json_key(parent), list);
+}
+
+bool scenario__draws_time(struct scenario_reader *reader,
+                          const struct sim_json_value *value, uint64_t *us)
+{
+    const struct sim_json *json = &reader->json;
+    struct sim_keys keys;
+    if (value->kind != SIM_JSON_OBJECT ||
+        !is_item_of(json, &json->values[value->parent], "faults")) {
+        return false;
+    }
+    sim_keys_list(scenario__faults.item->keys, &keys);
+    for (size_t i = 0; i < keys.count; i++) {
+        if (keys.rows[i]->type->form == SIM_FORM_DISTRIBUTION &&
+            sim_json_same_key(keys.names[i], sim_json_key(value))) {
+            scenario__read_drawn_time(reader, value, keys.rows[i], us);
+            return true;
+        }
+    }
+    return false;
+}
+
+static void note(struct scenario_reader *reader,
+                 const struct sim_json_value *value, const char *json,
+                 size_t size)
+{
+    struct sim_scenario *scenario = reader->scenario;
+    char *pointer = sim_json_pointer(&reader->json, value);
+    char *path = scenario__copy(reader, pointer + 1);
+    char *copy = scenario__take(reader, size + 1, 1);
+    for (char *at = strchr(path, '/'); at != NULL; at = strchr(at, '/')) {
+        *at = '.';
+    }
+    memcpy(copy, json, size);
+    scenario->drawn[scenario->n_drawn++] = (struct sim_drawn){path, copy};
+    free(pointer);
+}
+
+static void note_choice(struct scenario_reader *reader,
+                        const struct sim_json_value *value, uint64_t place)
+{
+    const struct sim_json_value *one =
+        scenario__alternative(reader, value, NULL);
+    while (one->place != place) {
+        one = sim_json_next(&reader->json, one);
+    }
+    note(reader, value, reader->json.text + one->begin, one->end - one->begin);
+}
+
+void scenario__note_drawn(struct scenario_reader *reader)
+{
+    const struct sim_json *json = &reader->json;
+    struct sim_scenario *scenario = reader->scenario;
+    scenario->drawn =
+        scenario__take(reader, json->n_values, sizeof *scenario->drawn);
+    for (size_t i = 1; i < json->n_values;) {
+        const struct sim_json_value *value = &json->values[i];
+        uint64_t number = 0;
+        i = value->following;
+        if (is_item_of(json, value, "nemeses") &&
+            !scenario->nemeses[value->place].enabled) {
+            continue;
+        }
+        if (scenario__draws(reader, value, &number)) {
+            note_choice(reader, value, number);
+        } else if (scenario__draws_time(reader, value, &number)) {
+            struct sim_words time =
+                sim_words("\"%s\"", sim_duration(number).text);
+            note(reader, value, time.text, strlen(time.text));
+        } else {
+            i = (size_t)(value - json->values) + 1;
+        }
+    }
+}

@@ -1,0 +1,50 @@
+/* What a measurement varies: columns of settings (tools/run/settings.h), of
+ * which each belongs to an axis. The columns of one axis change together; the
+ * axes make a grid. */
+#ifndef TOOLS_AXES_H
+#define TOOLS_AXES_H
+
+#include <cjson/cJSON.h>
+
+#include "tools/cli/options.h"
+
+/* More rows than this are read by no person, and fit in no page. */
+#define AXES_MAX_ROWS 1000u
+
+struct axes_column {
+    char *key;
+    struct arguments settings; /* KEY=VALUE; as many as all of its axis have */
+    bool follows;              /* it is on the axis of the column before */
+    bool is_telling;           /* see axes_find_telling() */
+};
+
+/* All zero: nothing is varied. */
+struct axes {
+    struct axes_column *columns;
+    size_t count, capacity;
+};
+
+/* The types of --vary and --with, whose field is the same struct axes. */
+extern const struct option_type axes_vary, axes_with;
+
+/* A column without settings; valid until the next one is added. */
+struct axes_column *axes_add(struct axes *axes, const char *key, bool follows);
+
+/* Of the grid, or any number above AXES_MAX_ROWS if it has more. */
+size_t axes_count_rows(const struct axes *axes);
+
+/* The setting of a column in a row of the grid; the first axis changes least
+ * often. */
+const char *axes_setting(const struct axes *axes, size_t row, size_t column);
+
+/* The part of it behind the key. */
+const char *axes_value(const struct axes *axes, size_t row, size_t column);
+
+/* The settings of a row as an object of JSON, to be deleted. */
+cJSON *axes_settings(const struct axes *axes, size_t row);
+
+/* Marks the columns that it takes to tell the rows apart, and the first of each
+ * axis. */
+void axes_find_telling(struct axes *axes);
+
+#endif

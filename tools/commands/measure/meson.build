@@ -1,0 +1,20 @@
+command_sources += files(
+  'axes.c',
+  'beside.c',
+  'cmd_measure.c',
+  'csv.c',
+  'help.c',
+  'json.c',
+  'measure.c',
+  'page.c',
+  'plot.c',
+  'screen.c',
+  'statistics.c',
+  'words.c',
+)
+command_sources += custom_target('measure_page_style',
+  input: 'page.css',
+  output: 'page_style.c',
+  command: [find_program('../../cli/embed.py'), '@INPUT@', 'measure_page_style'],
+  capture: true,
+)

@@ -1,0 +1,88 @@
+/* Figures from samples that may be censored, and that depend on each other
+ * within a run.
+ *
+ * Shares are the estimates of Kaplan and Meier: a censored sample counts as
+ * longer than it was seen to be, and its weight goes to all that are. Without
+ * censoring, a percentile is the least sample that so many do not exceed. A
+ * percentile that the samples which ended do not reach is only known to be
+ * above the longest sample.
+ *
+ * The interval of the median holds the values that a sign test does not reject
+ * at 5%. It assumes no distribution, and that only runs are independent: each
+ * run gives one score, its samples up to the value less half of all its
+ * samples, and the sum of the scores is held against the root of the sum of
+ * their squares (normal approximation, with a correction for continuity). With
+ * one sample a run, this is the usual interval between two order statistics, or
+ * one rank wider. It takes six runs.
+ */
+#ifndef TOOLS_STATISTICS_H
+#define TOOLS_STATISTICS_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+struct figure {
+    enum {
+        FIGURE_NONE,
+        FIGURE_EXACT,
+        FIGURE_ABOVE, /* censored samples say no more than that */
+    } kind;
+    uint64_t value;
+};
+
+enum statistic {
+    STATISTIC_MEDIAN,
+    STATISTIC_MEDIAN_LOW,
+    STATISTIC_MEDIAN_HIGH,
+    STATISTIC_P99,
+    STATISTIC_WORST,
+    STATISTIC_MEAN,
+    STATISTIC_COUNT,
+};
+
+/* A value that samples have, and its share of all. */
+struct mass {
+    uint64_t value;
+    double share;
+};
+
+/* All zero: there were no samples. */
+struct summary {
+    uint64_t n_samples, n_censored;
+    struct figure figures[STATISTIC_COUNT];
+    uint64_t worst_seed;
+    struct mass *masses; /* rising; owned */
+    size_t n_masses;
+    double beyond; /* the share that is above the worst sample */
+};
+
+struct pile_point;
+struct pile_entry;
+
+/* Samples as they come. All zero but for the first field: none yet. */
+struct pile {
+    bool lower_is_worse; /* then none may be censored */
+    struct pile_point *points;
+    size_t n_points, points_capacity;
+    uint32_t *slots; /* a hash table of the points */
+    size_t n_slots;
+    struct pile_entry *entries;
+    size_t n_entries, entries_capacity;
+    uint32_t n_groups;
+};
+
+/* Where samples come from. To bound the memory, several runs may be one group;
+ * groups are then what is taken as independent. */
+struct origin {
+    uint32_t group; /* from 0; it never falls */
+    uint64_t seed;
+};
+
+void pile_add(struct pile *pile, struct origin origin, uint64_t value,
+              uint64_t count, bool is_censored);
+
+/* Leaves the pile empty. */
+struct summary pile_summarize(struct pile *pile);
+
+#endif
