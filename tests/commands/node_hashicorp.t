@@ -25,7 +25,7 @@ See scenarios/hashicorp/README.md, which is about version 1.1.2. Later ones have
 
   $ ! grep -qs RequestPreVote /usr/share/gocode/src/github.com/hashicorp/raft/commands.go || exit 80
   $ run ../scenarios/hashicorp/*.json | tail -n 1
-  5 of 5 scenarios as expected
+  6 of 6 scenarios as expected
 
 ## A failure is saved, replayed, shrunk, explained and shown
 
