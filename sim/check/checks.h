@@ -183,6 +183,9 @@ const char *sim_check_headline(enum sim_check check);
  * may add to them. */
 struct sim_evidence *sim_checker_evidence(struct sim_checker *checker);
 
+/* The same for a violation that is about to be reported; NULL if one was. */
+struct sim_evidence *sim_checker_new_evidence(struct sim_checker *checker);
+
 /* Clients were not served, or not well: `check` is one of the checks of
  * Progress that say so, and `text` is the whole sentence. */
 void sim_checker_unserved(struct sim_checker *checker, enum sim_check check,

@@ -110,7 +110,7 @@ static const char *const headlines[SIM_CHECK_COUNT] = {
         "Node {a} closed a session that is not open",
     [SIM_CHECK_CLOSED_DIFFERENT_SESSION] = "Node {a} closed the wrong session",
     [SIM_CHECK_WRONG_COMMAND_STATUS] =
-        "Node {a} misjudged whether entry {entry} is a duplicate",
+        "Node {a} misjudged the session of entry {entry}",
     [SIM_CHECK_LOGGED_WITHOUT_REQUEST] =
         "Entry {entry} is in a log, but was never accepted",
     [SIM_CHECK_LOGGED_DIFFERENT_REQUEST] =

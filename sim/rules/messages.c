@@ -336,7 +336,7 @@ static const struct sim_rule rules[] = {
     {"durable_first", SIM_SAFETY, REC_OF_MESSAGE,
      "A server updates its term, vote and log on stable storage before it "
      "answers (paper, Figure 2).",
-     .fault = "sends a promise before it is on disk",
+     .fault = "relies on what is not on its disk yet",
      .message = leaves_too_early},
     {"acknowledges_match", SIM_SAFETY, REC_OF_MESSAGE,
      "A follower acknowledges only entries that its log shares with the "

@@ -108,6 +108,10 @@ static void fail(struct sim_audit *audit, const struct trial *trial)
                               .count = 1,
                               .stalls = true,
                               .waited_us = audit->began_us - audit->due_us};
+    struct sim_evidence *evidence = sim_checker_new_evidence(cluster->checker);
+    sim_show_words(evidence, "with nothing broken, it did not", trial->what);
+    sim_show_node(evidence, "the node", audit->node);
+    sim_show_number(evidence, "attempts", audit->attempts);
     sim_checker_unserved(cluster->checker, trial->check, words);
 }
 

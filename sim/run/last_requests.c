@@ -103,5 +103,8 @@ void sim_last_requests_deadline(struct sim_last_requests *last, uint64_t number)
         .count = 1,
         .stalls = true};
     sim_checker_set_time(cluster->checker, cluster->step, cluster->now_us);
+    sim_show_words(sim_checker_new_evidence(cluster->checker),
+                   "a client asked in vain",
+                   sim_probe_request_name(last->request));
     sim_checker_unserved(cluster->checker, SIM_CHECK_CLIENTS_NOT_SERVED, text);
 }

@@ -93,6 +93,8 @@ static void look_at_elections(struct sim_served *served)
                  "nothing has changed since %s.",
                  elections, sim_seconds(from_us).text,
                  sim_seconds(served->since_us).text);
+        sim_show_number(sim_checker_new_evidence(cluster->checker),
+                        "leaders elected", elections);
         fail(served, SIM_CHECK_LEADERS_DO_NOT_STAY, SIM_TOPIC_MANY_ELECTIONS,
              served->since_us, text);
     }
@@ -121,6 +123,8 @@ static void look_at_clients(struct sim_served *served)
                  sim_seconds(unserved.since_us).text);
         bool reads = unserved.request == SIM_REQUEST_READ ||
                      unserved.request == SIM_REQUEST_READ_LEASE;
+        sim_show_words(sim_checker_new_evidence(cluster->checker),
+                       "no client gets a", requests[unserved.request]);
         fail(served, SIM_CHECK_CLIENTS_NOT_SERVED,
              reads ? SIM_TOPIC_FEW_READS : SIM_TOPIC_FEW_COMMITS,
              unserved.since_us > served->since_us ? unserved.since_us

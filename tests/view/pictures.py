@@ -25,10 +25,14 @@ CANDIDATE_ASKS = """
   && document.querySelectorAll('#cluster .letter').length > 2"""
 
 
-def save(page, name):
-    """Writes what the window shows."""
+def save(page, name, part="body"):
+    """Writes what the window shows of an element."""
     page.evaluate("new Promise((done) => setTimeout(done, 300))")
-    picture = page.call("Page.captureScreenshot")["data"]
+    width, height = page.evaluate(
+        f"[innerWidth, Math.min(document.querySelector('{part}').offsetHeight, 800)]"
+    )
+    clip = {"x": 0, "y": 0, "width": width, "height": height, "scale": 1}
+    picture = page.call("Page.captureScreenshot", clip=clip)["data"]
     (TOP / "tools/view" / name).write_bytes(base64.b64decode(picture))
 
 
@@ -56,8 +60,8 @@ def show_playground(page, build):
     page.evaluate("document.getElementById('play').click()")
     page.evaluate("document.querySelector('main').hidden = true;"
                   "document.getElementById('tools').hidden = true")
-    labels.resize(page, 1240, 690)
-    save(page, "playground/playground.png")
+    labels.resize(page, 1240, 720)
+    save(page, "playground/playground.png", "header")
 
 
 def main():

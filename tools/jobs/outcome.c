@@ -61,6 +61,8 @@ static bool read_failure(const cJSON *line, const char *verdict,
     copy_text(line, "problem", failure->problem, sizeof failure->problem);
     copy_text(difference != NULL ? difference : violation, "text",
               failure->detail, sizeof failure->detail);
+    copy_text(violation, "headline", failure->headline,
+              sizeof failure->headline);
     const cJSON *unmet = json_member(line, "unmet");
     copy_text(cJSON_GetArrayItem(unmet, cJSON_GetArraySize(unmet) - 1), "text",
               failure->unmet, sizeof failure->unmet);

@@ -127,7 +127,8 @@ function ofLog(past, step, before, after) {
   }
   const entry = step.entry || after.log;
   const leads = after.role === "leader" || before.role === "leader" && before.term === after.term;
-  const verb = had > shared ? `replaces ${range(shared + 1, had)}, stores` : leads ? "appends" : "stores";
+  const adds = leads ? "appends" : "stores";
+  const verb = had > shared ? `replaces ${range(shared + 1, had)}, ${adds}` : adds;
   const first = step.entry && !step.breach ? index[entry] : shared + 1;
   const change = kind[entry] === past.CONFIGURATION && leads ? ofChange(past, entry) : "";
   return [`${verb} ${range(first, index[entry])} of `, termChip(term[entry]), change];
@@ -177,7 +178,8 @@ function phrasesOf(past, step, after) {
   const last = past.run.entries.index[after.log];
   const read = `${step.lease ? "lease " : ""}read`;
   return {
-    start: () => ["restarts in ", termChip(after.term), ` with its log up to ${last}`],
+    start: () => [step.before ? "restarts in " : "starts in ", termChip(after.term),
+      ` with its log up to ${last}`],
     crash: () => ["crashes"],
     role: () => ofRole(before, after),
     vote: () => after.vote > 0
@@ -185,13 +187,16 @@ function phrasesOf(past, step, after) {
       : ["has no vote in ", termChip(after.term)],
     log: () => ofLog(past, step, before, after),
     commit: () => ofCommit(past, before, after),
-    apply: () => [applies > 0 ? `applies ${range(from, from + applies - 1)}` : ofSnapshot({ ...step, writes_snapshot: 0 })],
+    apply: () => applies > 0
+      ? [`applies ${range(from, from + applies - 1)}`]
+      : [`restores the state after ${step.restores}`],
     snapshot: () => [ofSnapshot(step)],
     question: () => [`gets a ${read} of client ${client}`],
     answer: () => [`answers client ${client}'s ${read} as ${after.role}`],
     breach: () => ofInput(step),
     message: () => (sent ? [`sends ${sent.to}: ${contentOf(sent)}, `, termChip(sent.term)] : []),
-    state: () => [`${after.role} in `, termChip(after.term), `, log ${last}, committed ${after.commit}`],
+    state: () => [`${after.role} in `, termChip(after.term),
+      `, log ${last}, committed ${after.commit}`],
   };
 }
 

@@ -48,13 +48,17 @@ function failedRow({ explanation, past }, evidence, rows) {
     : until_us === undefined && step.step === last && step.node > 0 &&
       (violation?.nodes.includes(step.node) ?? true));
   if (found !== undefined && found.tags.length === 0) {
+    /* What a new leader appends comes after the fact. */
+    found.step = found.step.about.includes("role") ? { ...found.step, about: ["role"] } : found.step;
     return found;
   }
   const caption = contract ? CONTRACT : sentenceOf(explanation, evidence).text;
-  const time_us = Math.max(until_us ?? violation?.time_us ?? run_time_us, ...rows.map(({ step }) => step.time_us));
+  const time_us = Math.max(until_us ?? violation?.time_us ?? run_time_us,
+    ...rows.map(({ step }) => step.time_us));
   const record = past.stepRecords[run_steps] ?? -1;
   const node = violation?.nodes[0] ?? (contract && record >= 0 ? past.run.records.node[record] : 0);
-  const step = { step: run_steps, time_us, node: found?.step.node ?? node, breach: false, text: caption, about: [] };
+  const step = { step: run_steps, time_us, node: found?.step.node ?? node, breach: false,
+    text: caption, about: [] };
   if (found === undefined && node > 0 && past.run.records.node[record] === node) {
     rows.push({ step, number: 0, tags: [], caption: wordsOfInput(past, record) });
   }
@@ -69,9 +73,11 @@ function failedRow({ explanation, past }, evidence, rows) {
  * @param {Evidence} evidence
  */
 function beginningOf({ reigns }, { failure, cause }) {
-  const stall_us = failure.from_us === undefined ? 0 : Math.min(failure.from_us, cause?.step.time_us ?? Infinity);
+  const stall_us = failure.from_us === undefined
+    ? 0 : Math.min(failure.from_us, cause?.step.time_us ?? Infinity);
   return reigns.flat().reduce(
-    (latest, { role, from_us }) => (role === "leader" && from_us <= stall_us ? Math.max(latest, from_us) : latest), 0,
+    (latest, { role, from_us }) =>
+      (role === "leader" && from_us <= stall_us ? Math.max(latest, from_us) : latest), 0,
   );
 }
 
@@ -83,7 +89,7 @@ function beginningOf({ reigns }, { failure, cause }) {
 function rowsOf(scene, evidence) {
   const { steps, cause } = evidence;
   /** @type {Row[]} */
-  const rows = steps.map((step, i) => ({ step, number: i + 1, tags: [] }));
+  const rows = steps.map((step, i) => ({ step: { ...step, made: [] }, number: i + 1, tags: [] }));
   if (cause !== null) {
     /* A step that changes nothing is told by what it fails to do. */
     const caption = `${cause.step.about}` === "breach" ? cause.headline : undefined;
@@ -93,12 +99,17 @@ function rowsOf(scene, evidence) {
     rows.sort((a, b) => a.step.time_us - b.step.time_us);
   }
   failedRow(scene, evidence, rows).tags.push(scene.explanation.violation ? "violation" : "failure");
-  /* Single messages go first, then faults, each from the earliest on. */
+  /* Single messages go first, then faults, each from the earliest on. Where no step is to
+   * blame for a violation, a fault is. */
+  const ofFault = cause === null && evidence.failure.until_us === undefined ? 3 : 1;
   /** @param {Row} row */
   const worth = ({ step, tags }) => tags.length > 0 ? 4 : step.breach || step.operation ? 3
-    : step.sent ? 0 : step.node === 0 ? 1 : 2;
+    : step.sent ? 0 : step.node === 0 ? ofFault : 2;
   const since_us = beginningOf(scene, evidence);
-  const recent = rows.filter((row) => row.step.time_us >= since_us || worth(row) > 2);
+  /* The logs show how the followers stand at the end. */
+  const recent = rows
+    .filter((row) => row.step.time_us >= since_us || worth(row) > 2)
+    .filter(({ step }) => !step.about.includes("state") || step.after?.role === "leader");
   const faults = recent.filter((row) => worth(row) === 1);
   const told = recent.filter((row) => !faults.slice(0, -MOST_FAULTS).includes(row));
   const spare = [...told].sort((a, b) => worth(a) - worth(b)).slice(0, -MOST_STEPS);
@@ -119,12 +130,14 @@ function extraLogs(scene, { before, received, sent, about, breach }, state) {
   const { past } = scene;
   /** @type {LogRow[]} */
   const above = [];
-  if (breach && received?.kind === "append_request" && (about.includes("log") || about.includes("commit"))) {
+  if (breach && received?.kind === "append_request" &&
+    (about.includes("log") || about.includes("commit"))) {
     const log = past.entryAt(received.log, received.place_index + received.entries);
     const request = { ...state, log, disk: log, commit: received.commit };
     above.push({ state: request, name: `request from ${received.from}`, first: received.place_index });
   }
-  if (before && about.includes("log") && before.log !== state.log && (above.length > 0 || !past.holds(state.log, before.log))) {
+  if (before && about.includes("log") && before.log !== state.log &&
+    (above.length > 0 || !past.holds(state.log, before.log))) {
     above.push({ state: before, name: `${state.node} before` });
   }
   const disk = { state: { ...state, log: state.disk }, name: `disk of ${state.node}` };
@@ -143,7 +156,8 @@ function logsOf(scene, finding, marked, step, width) {
   const { past } = scene;
   const states = finding.nodes.flatMap((state) => state ?? []);
   const leaders = states.filter(({ role }) => role === "leader").sort((a, b) => b.term - a.term);
-  const near = [step.node, step.received?.from, step.sent?.to, leaders[0]?.node, ...(scene.explanation.violation?.nodes ?? [])];
+  const near = [step.node, step.received?.from, step.sent?.to, leaders[0]?.node,
+    ...(scene.explanation.violation?.nodes ?? [])];
   /* Below the logs of the cause, those of the nodes that take part are enough. */
   const { cause, failure } = scene.evidence ?? {};
   const isBrief = finding === failure && indexesOf(cause?.exhibits ?? []).length > 0;
@@ -162,7 +176,8 @@ function logsOf(scene, finding, marked, step, width) {
     const note = `commit index ${state.commit} \u00b7 applied ${state.applied}${snapshot}`;
     return [...above, { state, blamed: true, note }, ...below];
   });
-  const ruling = step.before ?? states.find(({ node }) => node === step.node) ?? leaders[0] ?? states[0];
+  const own = states.find(({ node }) => node === step.node);
+  const ruling = step.before ?? own ?? leaders[0] ?? states[0];
   const members = countedBy(finding.exhibits) ?? past.membersOf(ruling?.log ?? 0);
   return logGrid(past, rows, members, marked, width);
 }
@@ -173,7 +188,8 @@ function logsOf(scene, finding, marked, step, width) {
  * @param {Scene} scene
  * @param {Step} step
  */
-function ownIndexes({ past }, { about, after, applies = 0, applies_from = 0, restores, writes_snapshot }) {
+function ownIndexes({ past }, step) {
+  const { about, after, applies = 0, applies_from = 0, restores, writes_snapshot } = step;
   return [
     about.includes("apply") && applies > 0 ? applies_from + applies - 1 : 0,
     about.includes("snapshot") ? restores || writes_snapshot || 0 : 0,
@@ -196,15 +212,22 @@ function trafficOf({ past }, from_us, until_us) {
     if (messages.left_us[i] >= from_us && messages.left_us[i] <= until_us) {
       const kind = names.message[messages.kind[i]];
       const isLost = messages.arrived[i] === 0 && messages.end_us[i] > 0;
-      const name = nameOf({ kind, granted: messages.granted[i] > 0, entries: messages.entries[i] }) + (isLost ? ", lost" : "");
+      const name = nameOf({ kind, granted: messages.granted[i] > 0, entries: messages.entries[i] })
+        + (isLost ? ", lost" : "");
       const sum = kinds.get(name) ?? { from: new Set(), to: new Set(), count: 0 };
-      kinds.set(name, { from: sum.from.add(messages.from[i]), to: sum.to.add(messages.to[i]), count: sum.count + 1 });
+      kinds.set(name, { from: sum.from.add(messages.from[i]), to: sum.to.add(messages.to[i]),
+        count: sum.count + 1 });
     }
   }
   /** @param {Set<number>} nodes */
-  const list = (nodes) => (nodes.size > 9 ? `${nodes.size} nodes` : [...nodes].sort((a, b) => a - b).join(" "));
-  const rows = [...kinds].sort(([, a], [, b]) => b.count - a.count).slice(0, 6).flatMap(([name, { from, to, count }]) =>
-    [make("b", `${count.toLocaleString("en")} \u00d7`), make("span", name), make("span", `${list(from)} \u2192 ${list(to)}`)]);
+  const list = (nodes) =>
+    nodes.size > 9 ? `${nodes.size} nodes` : [...nodes].sort((a, b) => a - b).join(" ");
+  const commonest = [...kinds].sort(([, a], [, b]) => b.count - a.count).slice(0, 6);
+  const rows = commonest.flatMap(([name, { from, to, count }]) => [
+    make("b", `${count.toLocaleString("en")} \u00d7`),
+    make("span", name),
+    make("span", `${list(from)} \u2192 ${list(to)}`),
+  ]);
   return make("div.traffic", ...(rows.length > 0 ? rows : [make("span"), make("span", "no messages")]));
 }
 
@@ -223,7 +246,8 @@ function bodyOf(scene, finding, step, width, hasLogs) {
   }
   const named = indexesOf(exhibits);
   const marked = named.length > 0 || exhibits.length > 0 ? named : ownIndexes(scene, step);
-  return [factsOf(exhibits), hasLogs && marked.length > 0 ? logsOf(scene, finding, marked, step, width) : ""];
+  const logs = hasLogs && marked.length > 0 ? logsOf(scene, finding, marked, step, width) : "";
+  return [factsOf(exhibits), logs];
 }
 
 /**
@@ -233,7 +257,8 @@ function bodyOf(scene, finding, step, width, hasLogs) {
  * @param {...(string | Node)} body
  */
 function card(name, where, headline, ...body) {
-  return make(`section.card.${name}`, make("div.where", tag(name), where), headline && make("h2", headline), ...body);
+  const title = headline === "" ? "" : make("h2", headline);
+  return make(`section.card.${name}`, make("div.where", tag(name), where), title, ...body);
 }
 
 /**
@@ -247,9 +272,11 @@ function causeCard(scene, cause, width) {
   const way = message === undefined ? "" : make(
     "p.letter", `${step.sent ? `sends to ${message.to}` : `gets from ${message.from}`}: ${contentOf(message)}, `,
     termChip(message.term),
-    message.kind === "append_request" ? `, after entry ${message.place_index}, commit index ${message.commit}` : "",
+    message.kind === "append_request"
+      ? `, after entry ${message.place_index}, commit index ${message.commit}` : "",
   );
-  return card("cause", secondsOf(step.time_us), headline, way, ...bodyOf(scene, cause, step, width, true));
+  return card("cause", secondsOf(step.time_us), headline, way,
+    ...bodyOf(scene, cause, step, width, true));
 }
 
 /**
@@ -264,17 +291,21 @@ function failureCard(scene, evidence, { step }, width) {
   const { failure, cause } = evidence;
   const name = violation ? "violation" : "failure";
   const headline = contract ? CONTRACT : sentenceOf(explanation, evidence).text;
-  const what = violation ? `of ${violation.property.replaceAll("_", " ")}` : secondsOf(step.time_us);
+  const what = violation
+    ? `property: ${violation.property.replaceAll("_", " ")}`
+    : secondsOf(step.time_us);
   const { from_us, until_us } = failure;
   if (from_us !== undefined && until_us !== undefined) {
-    const way = violation ? in_the_way : unmetOf(explanation)[0]?.in_the_way;
+    const details = cause === null ? violation?.text : undefined;
+    const way = violation ? in_the_way ?? details : unmetOf(explanation)[0]?.in_the_way;
     const span = `for ${durationOf(until_us - from_us)}, from ${secondsOf(from_us)}`;
     const hasLogs = cause === null || indexesOf(cause.exhibits).length === 0;
     return card(
-      name, violation ? `${what}, ${span}` : span, headline,
+      name, violation ? `${what}; ${span}` : span, headline,
       way && (cause === null || way.length < 160) ? make("p.way", way) : "",
       factsOf(failure.exhibits), trafficOf(scene, from_us, until_us),
-      hasLogs ? logsOf(scene, failure, indexesOf(failure.exhibits), { ...step, node: 0, time_us: until_us - 1 }, width) : "",
+      hasLogs ? logsOf(scene, failure, indexesOf(failure.exhibits),
+        { ...step, node: 0, time_us: until_us - 1 }, width) : "",
     );
   }
   /* What the cause has shown is not shown twice. */
@@ -286,7 +317,8 @@ function failureCard(scene, evidence, { step }, width) {
   const logs = ({ nodes }) => `${nodes.map((state) => state?.log)}`;
   const hasLogs = cause === null || indexesOf(told).length === 0 || logs(cause) !== logs(failure);
   const body = isTold && cause !== null ? [] : bodyOf(scene, failure, step, width, hasLogs);
-  return card(name, what, body.length > 0 || contract ? headline : "", contract ? make("p.way", contract) : "", ...body);
+  return card(name, what, body.length > 0 || contract ? headline : "",
+    contract ? make("p.way", contract) : "", ...body);
 }
 
 /**

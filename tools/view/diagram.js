@@ -304,7 +304,8 @@ export class Diagram {
         paintChosen(pen, scene, [message], 3, true);
         /** @type {[number, number]} */
         const middle = [(line.x0 + line.x1) / 2 + 8, (line.y0 + line.y1) / 2];
-        scene.labels.write(pen, `vote of old term ${vote.term}`, [middle], scene.theme.wrong, scene.theme.paper);
+        scene.labels.write(pen, `vote of old term ${vote.term}`, [middle], scene.theme.wrong,
+          scene.theme.paper);
       }
     }
   }

@@ -69,7 +69,8 @@ function tallyOf(tally, all) {
 function membersOf(members, all, other) {
   /** @type {[keyof Members, string][]} */
   const groups = [
-    ["voters", "voters"], ["old_voters", "old voters"], ["learners", "learners"], ["witnesses", "witnesses"],
+    ["voters", "voters"], ["old_voters", "old voters"], ["learners", "learners"],
+    ["witnesses", "witnesses"],
   ];
   return make("div.groups", ...groups.flatMap(([key, name]) => {
     const [own, others] = [members[key], (other ?? members)[key]];
@@ -95,7 +96,8 @@ function valueOf(exhibit, exhibits) {
   switch (exhibit.kind) {
   case "entry":
     return exhibit.index === 0 ? [make("b", "no entry")]
-      : [make("b", `entry ${exhibit.index}`), ...(exhibit.term > 0 ? [" of ", termChip(exhibit.term)] : [])];
+      : [make("b", `entry ${exhibit.index}`),
+        ...(exhibit.term > 0 ? [" of ", termChip(exhibit.term)] : [])];
   case "no_entry":
     return [make("b", `no entry ${exhibit.index}`)];
   case "term":
@@ -111,7 +113,8 @@ function valueOf(exhibit, exhibits) {
   case "words":
     return [make("b", exhibit.words)];
   case "hard_state":
-    return [termChip(exhibit.term), make("b", exhibit.vote > 0 ? ` vote for ${exhibit.vote}` : " no vote")];
+    return [termChip(exhibit.term),
+      make("b", exhibit.vote > 0 ? ` vote for ${exhibit.vote}` : " no vote")];
   case "nodes":
     return [make("span.nodes", ...exhibit.nodes.map((node) => nodeChip(node)))];
   case "members":
@@ -169,8 +172,9 @@ function placesOf(operations) {
 export function barsOf(operations, verdict, width) {
   const sorted = [...operations].sort((a, b) => a.called_us - b.called_us);
   const places = placesOf(sorted);
-  /** @param {Operation} one */
-  const shown = (one) => (one.kind === "read" || one.succeeded === false && one.seen ? one.seen : one.value) ?? "";
+  /** @param {Operation} operation */
+  const shown = ({ kind, succeeded, seen, value }) =>
+    (kind === "read" || (succeeded === false && seen) ? seen : value) ?? "";
   const values = [...new Set(sorted.map(shown))];
   const rows = sorted.map((operation, i) => {
     const { from, to } = places[i];
@@ -178,7 +182,9 @@ export function barsOf(operations, verdict, width) {
     const deed = deedOf(operation);
     const fitsIn = (/** @type {string} */ text) => text.length * 8.5 + 8 < (to - from) * width;
     const fits = fitsIn(deed);
-    const bar = tint(make("div.bar", fits ? deed : fitsIn(shown(operation)) ? shown(operation) : ""), shown(operation) === "" ? 0 : values.indexOf(shown(operation)) + 1);
+    const value = shown(operation);
+    const bar = make("div.bar", [deed, value].find(fitsIn) ?? "");
+    tint(bar, value === "" ? 0 : values.indexOf(value) + 1);
     bar.style.marginLeft = `${100 * from}%`;
     bar.style.width = `${100 * (to - from)}%`;
     bar.title = `${called_us / 1e6} s to ${answered_us === undefined ? "the end" : `${answered_us / 1e6} s`}`;
@@ -188,8 +194,10 @@ export function barsOf(operations, verdict, width) {
       "div.who", isWrong ? make("b.wrong", `\u2715 ${verdict}: `) : "",
       `client ${client}`, fits ? "" : make("b", ` ${deed}`), where,
     );
-    return make(isWrong ? "div.operation.first" : "div.operation", make("div.line", make("i"), words), bar);
+    return make(isWrong ? "div.operation.first" : "div.operation",
+      make("div.line", make("i"), words), bar);
   });
   rows.forEach((row, i) => row.style.setProperty("--from", `${100 * places[i].from}%`));
-  return make("div.operations", ...rows, make("div.arrow", `key ${operations[0].key}, in the order of time \u2192`));
+  return make("div.operations", ...rows,
+    make("div.arrow", `key ${operations[0].key}, in the order of time \u2192`));
 }

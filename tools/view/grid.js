@@ -20,7 +20,7 @@ import { make } from "view/dom";
  */
 
 /** The room of a row's name, and of what follows its entries, in pixels. */
-const [NAME, END] = [128, 66];
+const [NAME, END] = [128, 60];
 
 /**
  * "old voter", "learner"; "" for a voter among voters.
@@ -96,11 +96,13 @@ function nameOf({ state, name, blamed }, members) {
   if (name !== undefined) {
     return make("div.name.extra", name);
   }
-  const role = state.role === "down" ? "down" : `${state.role.replace("pre-candidate", "pre-vote")} t${state.term}`;
+  const role = state.role === "down"
+    ? "down" : `${state.role.replace("pre-candidate", "pre-vote")} t${state.term}`;
   return make(
     "div.name",
     nodeChip(state.node, blamed ? "blamed" : "plain"),
-    make("span", make(state.role === "leader" ? "b" : "span", role), make("small", standingOf(members, state.node))),
+    make("span", make(state.role === "leader" ? "b" : "span", role),
+      make("small", standingOf(members, state.node))),
   );
 }
 
@@ -118,8 +120,9 @@ export function logGrid(past, rows, members, marked, width) {
   const named = marked.filter((at) => at > 0);
   const own = rows.flatMap(({ state, blamed }) => (blamed ? [index[state.log]] : []));
   const committed = Math.max(0, ...rows.map(({ state }) => state.commit)) || last;
-  const wanted = [...new Set(named.length > 0 ? [...named, ...own] : [last, Math.min(committed, last)])];
-  const room = width - NAME - END - 14 * (wanted.length - 1);
+  const wanted = [...new Set(named.length > 0
+    ? [...named, ...own] : [last, Math.min(committed, last)])];
+  const room = width - NAME - END - 6 * `${last}`.length - 14 * (wanted.length - 1);
   const columns = columnsOf(wanted, last, Math.min(Math.max(Math.floor(room / cell), 3), 13));
   /** 0 stands for indexes that are left out. */
   const places = columns.flatMap((at, i) => (i > 0 && at > columns[i - 1] + 1 ? [0, at] : [at]));
@@ -130,7 +133,9 @@ export function logGrid(past, rows, members, marked, width) {
   const used = new Set();
   const grid = make(
     "div.grid",
-    make("div.name.extra", "index"), ...places.map((at) => cellOf(at, make("small", `${at || "\u2026"}`))), make("div"),
+    make("div.name.extra", "index"),
+    ...places.map((at) => cellOf(at, make("small", `${at || "\u2026"}`))),
+    make("div"),
   );
   for (const row of rows) {
     const end = index[row.state.log];

@@ -176,7 +176,8 @@ class Sequence {
         this.#putBeside(captions[i], step, widths[i]);
       }
     });
-    captions.map(textWidthOf).forEach((width, i) => captions[i].style.setProperty("width", `${width}px`));
+    captions.map(textWidthOf).forEach((width, i) =>
+      captions[i].style.setProperty("width", `${width}px`));
     this.ys = elements.map((row) => row.offsetTop + row.offsetHeight / 2);
     this.top = heads.offsetHeight;
     this.bottom = place.offsetHeight;
@@ -282,8 +283,12 @@ class Sequence {
     const { arrived_us = step.time_us } = message;
     const [x1, x2] = [this.x(message.from), this.x(message.to)];
     const arrives = arrived_us < step.time_us ? Math.max(this.y(arrived_us), this.top + 22) : y;
-    const target = this.rows.findIndex((row) => row.step.node === message.to && row.step.time_us === message.arrived_us);
-    const y2 = !isSent ? arrives : target >= 0 && this.ys[target] > y ? this.ys[target] : y + (step.made ? 52 : 26);
+    const target = this.rows.findIndex((row) =>
+      row.step.node === message.to && row.step.time_us === message.arrived_us);
+    const reaches = target >= 0 && this.ys[target] > y
+      ? this.ys[target]
+      : y + (message === step.sent ? 26 : 52);
+    const y2 = isSent ? reaches : arrives;
     const y1 = isSent ? y : Math.min(this.y(message.made_us, message.from), y2 - 10);
     const angle = Math.atan2(y2 - y1, x2 - x1);
     const short = message.lost ? Math.abs(x2 - x1) * 0.35 : 8;

@@ -66,6 +66,7 @@ static void put_finding(struct sim_json_writer *json,
     sim_json_put_number(json, "place", example->place);
     sim_json_put_seed(json, "seed", example->seed);
     sim_json_put_number(json, "steps", example->steps);
+    put_known(json, "headline", example->headline);
     sim_json_put_text(json, "text", example->text);
     put_known(json, "saved", example->saved);
     put_known(json, "shrunk", example->shrunk);
@@ -182,6 +183,7 @@ static bool read_finding(struct test_verdict *verdict, const cJSON *item)
             &finding.runs[topic]);
     }
     example->scenario = copy_of(item, "scenario");
+    example->headline = copy_of(item, "headline");
     example->text = copy_of(item, "text");
     example->rule = copy_of(item, "rule");
     example->saved = copy_of(item, "saved");

@@ -139,6 +139,11 @@ void test_print_cause(const struct test_verdict *verdict,
             result == TEST_DEVIATES ? " from the paper" : "",
             failure_check_name(&cause->id), text.bytes);
     text.size = 0;
+    if (cause->example.headline != NULL) {
+        fputs("    ", out);
+        terminal_print(out, TERMINAL_TITLE, cause->example.headline);
+        fputc('\n', out);
+    }
     sim_text_put(&text, cause->example.text);
     print_paragraph(&text, out);
     if (rule != NULL && !cause->is_allowed) {

@@ -144,6 +144,9 @@ static void take_run(struct test *test, uint64_t place, const char *name,
                     .scenario = sim_strdup(name),
                     .text = sentence_of(outcome),
                     .rule = id->rule[0] != '\0' ? sim_strdup(id->rule) : NULL}};
+    if (id->type == FAILURE_VIOLATION) {
+        finding.example.headline = sim_strdup(outcome->failure->headline);
+    }
     const char *note = test_topics[topic_at(place)].note;
     if (note != NULL) {
         char *sentence = finding.example.text;

@@ -33,6 +33,7 @@ enum test_result test_result_of(const struct failure *failure)
 static void free_example(struct test_example *example)
 {
     free(example->scenario);
+    free(example->headline);
     free(example->text);
     free(example->rule);
     free(example->saved);

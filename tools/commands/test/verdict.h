@@ -32,6 +32,7 @@ struct test_example {
     uint64_t place; /* of the scenario in the plan */
     uint64_t steps, seed;
     char *scenario;              /* its name */
+    char *headline;              /* of a violation */
     char *text;                  /* one sentence */
     char *rule;                  /* whose breach led there */
     char *saved, *shrunk, *page; /* paths */

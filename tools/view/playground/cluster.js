@@ -103,13 +103,15 @@ export class Cluster {
     const { radius } = this;
     const { x, y } = this.#placeOf(node);
     const hasWords = radius >= WITH_WORDS;
-    const server = draw("g", { class: "server", "data-server": node, transform: `translate(${x} ${y})` });
+    const server = draw("g", { class: "server", "data-server": node,
+      transform: `translate(${x} ${y})` });
     const small = { class: "state", "font-size": radius * 0.26, display: hasWords ? "" : "none" };
     server.append(
       draw("circle", { class: "track", r: radius + TIMER }),
       draw("circle", { class: "timer", r: radius + TIMER, pathLength: 1, transform: "rotate(-90)" }),
       draw("circle", { class: "body", r: radius }),
-      draw("text", { class: "number", y: radius * (hasWords ? -0.2 : 0.3), "font-size": radius * (hasWords ? 0.5 : 0.85) }, `${node}`),
+      draw("text", { class: "number", y: radius * (hasWords ? -0.2 : 0.3),
+        "font-size": radius * (hasWords ? 0.5 : 0.85) }, `${node}`),
       draw("text", { ...small, y: radius * 0.22 }),
       draw("text", { ...small, y: radius * 0.58 }),
     );
@@ -121,7 +123,8 @@ export class Cluster {
     const { nodes, size } = this;
     const side = Math.min(size.width, size.height);
     const apart = Math.sin(Math.PI / Math.max(nodes, 3));
-    this.radius = Math.max(Math.min(LARGEST, side / 8.5, ((side / 2) * apart) / (1 + apart) - TIMER - 8), 4);
+    const touching = ((side / 2) * apart) / (1 + apart);
+    this.radius = Math.max(Math.min(LARGEST, side / 8.5, touching - TIMER - 8), 4);
     this.links = [];
     for (let a = 1; a <= nodes; a++) {
       for (let b = a + 1; b <= nodes; b++) {

@@ -72,7 +72,8 @@ class Playground {
     }));
     const menu = /** @type {HTMLSelectElement} */ (get("scenarios"));
     const names = Object.keys(this.shipped);
-    menu.append(new Option(`All ${names.length} scenarios`, ""), ...names.map((name) => new Option(name)));
+    menu.append(new Option(`All ${names.length} scenarios`, ""),
+      ...names.map((name) => new Option(name)));
     menu.addEventListener("change", () => this.open(menu.value));
     addEventListener("resize", () => this.show());
     const editor = /** @type {HTMLTextAreaElement} */ (get("text"));
