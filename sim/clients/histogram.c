@@ -69,8 +69,8 @@ bool sim_histogram_next(const struct sim_histogram *histogram, size_t *place,
 {
     for (size_t step = *place; step < histogram->n; step++) {
         if (histogram->counts[step] > 0) {
-            *us = step + 1 < histogram->n ? end_of(step)
-                                          : histogram->longest_us;
+            *us =
+                step + 1 < histogram->n ? end_of(step) : histogram->longest_us;
             *count = histogram->counts[step];
             *place = step + 1;
             return true;

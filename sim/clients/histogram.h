@@ -23,8 +23,9 @@ void sim_histogram_add(struct sim_histogram *histogram, uint64_t us);
 uint64_t sim_histogram_quantile(const struct sim_histogram *histogram,
                                 uint32_t per_thousand);
 
-/* The next step that has durations in it, from `*place` on, which is 0 at first:
- * their number, and the longest that they can be. False after the last. */
+/* The next step that has durations in it, from `*place` on, which is 0 at
+ * first: their number, and the longest that they can be. False after the last.
+ */
 bool sim_histogram_next(const struct sim_histogram *histogram, size_t *place,
                         uint64_t *us, uint64_t *count);
 

@@ -137,7 +137,8 @@ struct sim_request_end {
     bool is_answered;
 };
 
-/* Hears of each, also where waits are ignored. Derive from it to add context. */
+/* Hears of each, also where waits are ignored. Derive from it to add context.
+ */
 struct sim_request_watcher {
     void (*note)(struct sim_request_watcher *self,
                  const struct sim_request_end *end);

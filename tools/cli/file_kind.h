@@ -13,10 +13,10 @@ enum file_kind {
     FILE_SHRUNK, /* a scenario that was shrunk */
     FILE_HUNT,
     FILE_COMPARISON,
-    FILE_FAILURE, /* that was saved */
-    FILE_RUNS,    /* what 'raftsim run --json' prints */
-    FILE_VIEW,    /* a page of 'raftsim view' */
-    FILE_VERDICT, /* a report of 'raftsim test', in JSON */
+    FILE_FAILURE,  /* that was saved */
+    FILE_RUNS,     /* what 'raftsim run --json' prints */
+    FILE_VIEW,     /* a page of 'raftsim view' */
+    FILE_VERDICT,  /* a report of 'raftsim test', in JSON */
     FILE_MEASURED, /* the figures of 'raftsim measure', in JSON */
     FILE_MEASURED_CSV,
     FILE_MEASURED_PAGE,

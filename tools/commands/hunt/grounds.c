@@ -16,8 +16,8 @@ static bool place_scenario(struct hunt *hunt, const char *path, uint32_t *place)
         }
     }
     hunt->n_scenarios++; /* to be freed in any case */
-    return hunt__read_scenario(&hunt->scenarios[*place],
-                               &hunt->options.request, path);
+    return hunt__read_scenario(&hunt->scenarios[*place], &hunt->options.request,
+                               path);
 }
 
 /* The ground with these scenarios, in this order. */
