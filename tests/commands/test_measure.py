@@ -164,6 +164,8 @@ class Figures(unittest.TestCase):
         self.assertEqual(told["censored"], sum(sample[1] for sample in everything))
         self.assertIn(longest, runs[int(told["worst_seed"]) - 1])
         wanted = figures(runs)
+        if name.startswith("to_") and told["censored"]:
+            wanted["worst"] = None
         if sign < 0:
             wanted["median_low"], wanted["median_high"] = (
                 wanted["median_high"], wanted["median_low"])

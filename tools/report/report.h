@@ -27,10 +27,10 @@ struct report {
     const char *kept;    /* the file that keeps it, or NULL */
     const struct replay *replay; /* of a failure, or NULL */
     const struct sim_remarks
-        *remarks;    /* what it did not test; NULL: not known */
+        *remarks; /* what it did not test; NULL: not known */
     const struct sim_samples *samples; /* NULL: none were taken */
-    bool strict;     /* for which it fails */
-    bool is_allowed; /* it failed, and --allow waives that */
+    bool strict;                       /* for which it fails */
+    bool is_allowed;                   /* it failed, and --allow waives that */
 };
 
 enum exit_code report_exit_code(const struct report *report);

@@ -369,6 +369,8 @@ struct arguments values_guess(const char *text)
     }
     guess_units(&guesses, text);
     guess_range(&guesses, text);
-    arguments_add(&guesses, "[%s]", text);
+    if (text[0] != '"') {
+        arguments_add(&guesses, "[%s]", text);
+    }
     return guesses;
 }

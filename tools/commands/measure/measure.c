@@ -173,11 +173,18 @@ static void take_samples(struct row *row, struct origin origin,
     }
 }
 
+/* A run that has not recovered may be the worst, however short its wait was.
+ * The same is not said of latencies, of which nearly each run leaves some open.
+ */
 static void summarize(struct row *row)
 {
     for (size_t i = 0; i < QUANTITY_COUNT; i++) {
+        struct summary *summary = &row->summaries[i];
         if (row->piles[i].n_points > 0) {
-            row->summaries[i] = pile_summarize(&row->piles[i]);
+            *summary = pile_summarize(&row->piles[i]);
+        }
+        if (summary->n_censored > 0 && i != SIM_SAMPLED_LATENCY) {
+            summary->figures[STATISTIC_WORST].kind = FIGURE_ABOVE;
         }
     }
 }
