@@ -218,6 +218,13 @@ Its text does not tell causes apart.
   FAILED: 1 cause in 3 runs
   [3]
 
+## A failure of the kit in a thread ends the process, and does not leave it waiting
+
+  $ changed 's/^    def campaign.*/&\n        os.close(2); raise ConnectionError/'
+  $ RAFTSIM_PRINTS=1 node=./mine.py run first-election | unwrap | pick -o 'ended with exit code 1' | uniq
+  ended with exit code 1
+  [3]
+
 ## A mistake in the class says what to write
 
   $ glue '/election_timeout/d'

@@ -13,6 +13,7 @@ import random
 import sys
 from _thread import allocate_lock, start_new_thread
 from collections.abc import Callable, Iterable
+from os import _exit
 from typing import Any
 
 from . import problems
@@ -233,9 +234,19 @@ class Scheduler:
             baton.release()
         else:
             try:
-                start_new_thread(self.work, ([task],))
+                start_new_thread(self.work_or_end, ([task],))
             except RuntimeError as error:
                 problems.mistake(f"this machine allows no more threads: {error}")
+
+    def work_or_end(self, slot: list[Task]) -> None:
+        """If the kit itself fails, as when raftsim is gone and standard error with it,
+        the other threads would wait for ever."""
+        try:
+            self.work(slot)
+        except BaseException as error:
+            problems.show(error)
+        finally:
+            _exit(1)
 
     def work(self, slot: list[Task]) -> None:
         """A real thread runs task after task. It never ends, because its clean-up
