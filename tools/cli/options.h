@@ -49,8 +49,8 @@ enum option_reach {
 
 /* An option, or a group of them. A row that is all zero ends a list of rows. */
 struct option_row {
-    const char *name;  /* "seed" */
-    char letter;       /* 's'; 0: none */
+    const char *name; /* "seed" */
+    char letter;      /* 's'; 0: none */
     /* Abbreviations that a release took, and that a later option would make
      * ambiguous. */
     const char *abbreviations[OPTIONS_MAX_ABBREVIATIONS];

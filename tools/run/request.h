@@ -48,6 +48,7 @@ extern const struct option_type request_node, request_without, request_draws,
 /* Help pages and command lines have the options in this order. */
 static const struct option_row run_request_rows[] = {
     {.name = "seed",
+     .abbreviations = {"s", "se"},
      .letter = 's',
      .value = "N",
      .type = &option_number,
@@ -270,7 +271,7 @@ static const struct option_row run_request_rows[] = {
      .letter = 'q',
      .type = &option_flag,
      .offset = offsetof(struct run_request, quiet),
-     .commands = "run test sweep measure",
+     .commands = "run test sweep",
      .help = "Print only failures and the final verdict, and no progress."},
     {0},
 };

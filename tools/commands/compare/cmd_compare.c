@@ -31,6 +31,7 @@ static const struct option_row rows[] = {
      .help = "An implementation to compare, as for 'raftsim run'. Give this "
              "option once for each implementation. See 'raftsim help nodes'."},
     {.name = "seeds",
+     .abbreviations = {"s", "se"},
      .value = "A..B",
      .type = &option_seeds,
      .offset = offsetof(struct command, seeds),

@@ -32,6 +32,7 @@ static const char *const starts[] = {"git", NULL};
 
 static const struct option_row options[] = {
     {.name = "seeds",
+     .abbreviations = {"se"},
      .value = "A..B",
      .type = &option_seeds,
      .offset = offsetof(struct command, seeds),
