@@ -23,14 +23,15 @@ type install struct {
 }
 
 func (t *transport) call(to raft.ServerID, m *raftsim.Message, args, reply interface{}) error {
-	m.Body, _ = raftsim.Encode(args)
+	m.Body = encode(args)
 	got := t.node.Call(number(string(to)), m, 0)
 	if got == nil {
 		return raftsim.ErrNoReply
 	} else if got.Body == nil {
 		return errors.New(got.Text)
 	}
-	return raftsim.Decode(got.Body, reply)
+	decode(got.Body, reply)
+	return nil
 }
 
 func (t *transport) AppendEntries(to raft.ServerID, _ raft.ServerAddress,
@@ -82,10 +83,10 @@ func unpack(m *raftsim.Message) (rpc raft.RPC) {
 		rpc.Command = new(raft.TimeoutNowRequest)
 	case "install_request":
 		var request install
-		must(raftsim.Decode(m.Body, &request))
+		decode(m.Body, &request)
 		return raft.RPC{Command: request.InstallSnapshotRequest, Reader: bytes.NewReader(request.Data)}
 	}
-	must(raftsim.Decode(m.Body, rpc.Command))
+	decode(m.Body, rpc.Command)
 	return rpc
 }
 
@@ -111,6 +112,6 @@ func (t *transport) serve(_ int, m *raftsim.Message) *raftsim.Message {
 	case *raft.InstallSnapshotResponse:
 		reply = raftsim.Message{Kind: "install_response", Term: r.Term, Granted: r.Success, Match: m.LastIndex}
 	}
-	reply.Body, _ = raftsim.Encode(response.Response)
+	reply.Body = encode(response.Response)
 	return &reply
 }

@@ -6,7 +6,7 @@ const (
 	// A step must not cost as much as the log is long. So it compares so many entries
 	// at the end, and goes back as far as they differ. Only a wrong Raft changes an
 	// entry and keeps the later ones; for that, each step compares so many others.
-	comparedEntries = 32
+	comparedEntries = 12
 
 	// From so many uncommitted entries on, a command is not logged again.
 	longBacklog = 32

@@ -157,11 +157,17 @@ func (w *wire) appendPacket(line []byte, p *packet) []byte {
 
 // numberIn returns the number after the first such key.
 func numberIn(line []byte, key string) (value int64) {
-	_, rest, _ := bytes.Cut(line, []byte(key))
+	rest := line[bytes.Index(line, []byte(key))+len(key):]
 	for i := 0; i < len(rest) && rest[i] >= '0' && rest[i] <= '9'; i++ {
 		value = value*10 + int64(rest[i]-'0')
 	}
 	return value
+}
+
+// textIn returns what follows the first such key, up to a quote.
+func textIn(line []byte, key string) []byte {
+	text := line[bytes.Index(line, []byte(key))+len(key):]
+	return text[:bytes.IndexByte(text, '"')]
 }
 
 // parse reads the frequent inputs without encoding/json.
@@ -171,9 +177,10 @@ func (in *input) parse(line []byte) error {
 		in.Input = "timer"
 	case bytes.HasPrefix(line, []byte(`{"input":"synced"`)):
 		in.Input, in.Sync = "synced", uint64(numberIn(line, `"sync":`))
+	case bytes.HasPrefix(line, []byte(`{"input":"command"`)):
+		in.Input, in.Command = "command", string(textIn(line, `,"command":"`))
 	case bytes.HasPrefix(line, []byte(`{"input":"message"`)):
-		_, text, _ := bytes.Cut(line, []byte(packetKey))
-		text, _, _ = bytes.Cut(text, []byte(`"`))
+		text := textIn(line, packetKey)
 		w := wire{make([]byte, base64.RawStdEncoding.DecodedLen(len(text))), true}
 		if _, err := base64.RawStdEncoding.Decode(w.b, text); err != nil {
 			return err
