@@ -410,10 +410,6 @@ static void show_cause(const struct sim_recorder *rec,
                        sim_message_kind_name(cause->message));
         sim_show_node(evidence, "from", cause->other);
         sim_show_node(evidence, "to", cause->node);
-    } else if (kind == SIM_CAUSE_EXCHANGE_STATE) {
-        sim_show_entry(evidence, "whose log stays at",
-                       (struct sim_position){.index = cause->figures[0],
-                                             .term = cause->figures[1]});
     } else if (kind == SIM_CAUSE_REJECTING) {
         sim_show_nodes(evidence, "reject the leader's entries", &cause->nodes);
     }
@@ -424,11 +420,19 @@ static void show_causes(const struct sim_recorder *rec,
                         struct sim_evidence *evidence)
 {
     struct sim_set stuck = {{0}};
+    uint32_t receiver = SIM_NONE; /* of an exchange that repeats */
     for (size_t i = 0; i < diagnosis->count; i++) {
         const struct sim_cause *cause = &diagnosis->causes[i];
         if (cause->kind == SIM_CAUSE_LOG_STUCK ||
             cause->kind == SIM_CAUSE_LOG_END) {
             sim_set_add(&stuck, cause->node);
+        }
+        receiver = cause->kind == SIM_CAUSE_EXCHANGE ? cause->node : receiver;
+        if (cause->kind == SIM_CAUSE_EXCHANGE_STATE &&
+            cause->node == receiver) {
+            sim_show_entry(evidence, "whose log stays at",
+                           (struct sim_position){.index = cause->figures[0],
+                                                 .term = cause->figures[1]});
         }
         show_cause(rec, cause, evidence);
     }

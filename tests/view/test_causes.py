@@ -55,6 +55,10 @@ FAILURES = {
                     "for": "10ms"},
                    {"at": "90ms", "crash": 1}],
     },
+    "many-nodes": {
+        "nodes": 40, "duration": "200ms", "workload": {"clients": 0},
+        "faults": [FIRST], "expect": {"elections_at_most": 0, "progress_within": "never"},
+    },
     "stall": {
         "duration": "200ms", "workload": {"clients": 0},
         "faults": [FIRST, write("30ms", 1, "a"),

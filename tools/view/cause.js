@@ -228,7 +228,9 @@ function trafficOf({ past }, from_us, until_us) {
     make("span", name),
     make("span", `${list(from)} \u2192 ${list(to)}`),
   ]);
-  return make("div.traffic", ...(rows.length > 0 ? rows : [make("span"), make("span", "no messages")]));
+  const isCut = past.run.from_us > from_us || past.run.end_us < until_us;
+  const note = isCut ? "counted in the part of the run that this page has" : "no messages";
+  return make("div.traffic", ...rows, isCut || rows.length === 0 ? make("small", note) : "");
 }
 
 /**

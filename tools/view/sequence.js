@@ -28,7 +28,7 @@ const BESIDE = 15;
 /** Of a caption, on both sides together. */
 const PADDING = 19;
 
-const WIDEST_LANE = 130;
+const [NARROWEST_LANE, WIDEST_LANE] = [32, 130];
 
 /** Beyond so many nodes, only those that take part have a line. */
 const ALL_NODES = 7;
@@ -68,13 +68,18 @@ class Sequence {
     this.place = place;
     this.scene = scene;
     this.rows = rows;
-    const involved = new Set(rows.flatMap(({ step }) =>
-      [nodeOf(step), ...messagesOf(step).flatMap(({ from, to }) => [from, to])]));
-    const { nodes } = scene.past.run;
-    this.nodes = Array.from({ length: nodes }, (_, i) => i + 1)
-      .filter((node) => nodes <= ALL_NODES || involved.has(node));
     this.width = place.clientWidth;
     this.gutter = this.width < 480 ? 24 : 88;
+    const { nodes } = scene.past.run;
+    const steps = [...rows].reverse().sort((a, b) => b.tags.length - a.tags.length).map((row) => row.step);
+    const wanted = new Set([
+      ...steps.map(nodeOf),
+      ...steps.flatMap(messagesOf).flatMap(({ from, to }) => [from, to]),
+      ...Array.from({ length: nodes <= ALL_NODES ? nodes : 0 }, (_, i) => i + 1),
+    ]);
+    wanted.delete(0);
+    const room = Math.floor((this.width - this.gutter) / NARROWEST_LANE) - 1;
+    this.nodes = [...wanted].slice(0, room).sort((a, b) => a - b);
     this.picture = draw("svg", { "aria-hidden": "true" });
     this.notes = draw("svg", { "aria-hidden": "true" });
     this.labels = new Labels(this.width);
@@ -122,7 +127,8 @@ class Sequence {
     const { past } = this.scene;
     const isWorld = !this.nodes.includes(nodeOf(step));
     const words = caption === undefined ? captionOf(past, step) : [caption];
-    const label = make("span.caption", ...tags.map(tag), ...words);
+    const who = isWorld && step.node > 0 && caption === undefined ? `node ${step.node} ` : "";
+    const label = make("span.caption", ...tags.map(tag), who, ...words);
     const time = make("time", `${(step.time_us / 1e6).toFixed(3)} s`);
     const row = make("button.row", make("span.when", make("b", `${number || ""}`), time), label);
     row.classList.toggle("world", isWorld);
@@ -210,7 +216,9 @@ class Sequence {
     for (const wrong of [true, false]) {
       rows.forEach(({ step }, i) => {
         const late = lateVotesOf(step);
-        for (const message of messagesOf(step)) {
+        const seen = messagesOf(step).filter(({ from, to }) =>
+          this.nodes.includes(from) && this.nodes.includes(to));
+        for (const message of seen) {
           const isWrong = step.breach && (late.includes(message) || message.from === step.node);
           if (isWrong === wrong && (message === step.sent || !isSent(message))) {
             this.#paintMessage(message, step, ys[i], isWrong);
