@@ -177,12 +177,30 @@ This one votes for any log.
   replay raftsim replay raftsim-failures/elections-1-died.json --node 'sh ../tests/nodes/follower.sh'
   [3]
 
+## A waived crash does not waive an invalid answer
+
+  $ DOES='case $input in *\"nodes\":4*) echo nonsense ;; *) echo "{\"crashed\": \"Bad\"}" ;; esac; read -r x' \
+  >   check --node "$follower" --runs 14 --no-shrink --allow contract.program_crashed | causes
+  [1] BROKEN: contract.step_refused_input
+  [2] allowed: contract.program_crashed: Bad
+  FAILED: 1 cause in 14 runs; 1 check waived by --allow
+  [3]
+
 ## The time holds even if no run ends
 
   $ SECONDS=0; DOES='[ $n = 1 ] || sleep 60' raftsim test -q --node "$follower" --time 1s | tail -n 1
   UNDECIDED: 0 runs; * topics not reached (glob)
   [1]
   $ [ $SECONDS -lt 15 ]
+
+A shard does not pass then either.
+
+  $ check --time 1us --shard 2/2 --junit junit.xml | tail -n 1
+  UNDECIDED: 0 runs; the test was cut short
+  [1]
+  $ pick -o 'failures="[0-9]+"|<failure type="[a-z]+"' <junit.xml | uniq
+  failures="1"
+  <failure type="undecided"
 
 ## A run that is not reproducible is found
 

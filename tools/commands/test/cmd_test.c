@@ -217,8 +217,6 @@ static enum exit_code go(struct test *test, const char *program)
     begin(test);
     test_search(test);
     bool good = test_gather_evidence(test) && test->end != DRIVER_GIVEN_UP;
-    verdict->is_cut_short =
-        test->end == DRIVER_GIVEN_UP || test->end == DRIVER_INTERRUPTED;
     progress_bar_clear(&test->bar);
     if (!test->request.quiet) {
         progress_print_total(&test->progress, &test->bar, test->plan.n_workers);

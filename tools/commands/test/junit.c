@@ -80,6 +80,15 @@ char *test_verdict_junit(const struct test_verdict *verdict,
     for (uint32_t topic = 0; topic < test_n_topics; topic++) {
         add_topic(&cases, verdict, topic, program, &counts);
     }
+    if (test_verdict_is_undecided(verdict)) { /* it must not look green */
+        junit_begin_case(&cases, "test", "verdict");
+        sim_text_put(&cases,
+                     ">\n      <failure type=\"undecided\" message=\"no run "
+                     "ended, the test was cut short, or a shard is "
+                     "missing\"/>\n    </testcase>\n");
+        counts.cases++;
+        counts.failed++;
+    }
     junit_add_suite(&suites, "test", &cases, counts);
     return junit_file("test", &suites, counts);
 }

@@ -435,5 +435,10 @@ void test_search(struct test *test)
     uint64_t used = run_topics(test);
     run_swarms(test, test->runs > 0 ? test->runs - used : UINT64_MAX);
     test->progress.n_done = test_sum(test->verdict.runs);
+    /* A shard without runs passes only if it had none to make. */
+    test->verdict.is_cut_short =
+        test->end == DRIVER_GIVEN_UP || test->end == DRIVER_INTERRUPTED ||
+        (test->verdict.shards > 1 && test->progress.n_done == 0 &&
+         has_only(test, evidence_parts(test)));
     test_verdict_sort(&test->verdict);
 }

@@ -54,11 +54,18 @@ static int compare_examples(const struct test_example *a,
                                   : compare_numbers(a->seed, b->seed);
 }
 
+/* failure_equal() alone takes a refused input for any crash, for the sake of
+ * failures that earlier releases saved. */
+static bool is_same_check(const struct failure *a, const struct failure *b)
+{
+    return failure_equal(a, b) && strcmp(a->check, b->check) == 0;
+}
+
 void test_verdict_add(struct test_verdict *verdict, struct test_finding finding)
 {
     for (size_t i = 0; i < verdict->n_findings; i++) {
         struct test_finding *there = &verdict->findings[i];
-        if (!failure_equal(&there->id, &finding.id)) {
+        if (!is_same_check(&there->id, &finding.id)) {
             continue;
         }
         for (uint32_t topic = 0; topic < test_n_topics; topic++) {
