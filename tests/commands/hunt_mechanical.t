@@ -128,6 +128,8 @@ A scenario that raft/ itself fails would find every mutant.
   raftsim: --budget, --starts, --share, --once, --guided and --control need --mutants DIR; a mechanical mutant has one trial of --runs N
   $ refused raftsim hunt -b so --draw 1 --mutants .
   raftsim: --draw, --runs and --json are for mechanical mutants; leave out --mutants
+  $ refused raftsim hunt -b so --only x --json both --output both
+  raftsim: --json and --output both write to the same file; give each its own
   $ refused raftsim hunt -b so --only x --seed 2
   raftsim: --seed is that of a draw; add --draw N
   $ refused raftsim hunt -b so --draw 1 -s none.json

@@ -7,6 +7,7 @@
 
 #include "tools/cli/atomic_file.h"
 #include "tools/cli/help.h"
+#include "tools/cli/input.h"
 #include "tools/cli/output.h"
 #include "tools/cli/scenario_files.h"
 #include "tools/cli/self.h"
@@ -183,6 +184,12 @@ static const char *problem_of(const struct command_line *line)
         (command->mutants == NULL && command->draw == 0 &&
          command->only == NULL)) {
         return "hunt needs --mutants DIR or --draw N, and --build DIR";
+    }
+    if (command->json != NULL && command->output != NULL &&
+        (strcmp(command->json, command->output) == 0 ||
+         input_is_same_file(command->json, command->output))) {
+        return "--json and --output both write to the same file; give each its "
+               "own";
     }
     return problem_of_kind(command);
 }
