@@ -59,27 +59,46 @@ bool scenario__duration_range(const struct scenario_reader *reader,
     return *low <= *high;
 }
 
+static uint64_t read_place(struct scenario_reader *reader,
+                           const struct sim_json_value *value,
+                           const struct sim_json_value *list)
+{
+    int64_t place = 0;
+    if (!sim_json_integer(value, &place) || place < 0 ||
+        place >= (int64_t)list->n_values) {
+        sim_json_refuse(
+            &reader->json, value,
+            "this is not a position in the list of \"one_of\", counted from 0");
+        return 0;
+    }
+    return (uint64_t)place;
+}
+
 /* Which of the alternatives it is: what "drawn" says, or else the pointer of
- * the list draws (that of the value itself may have something else to draw). */
+ * the list draws (that of the value itself may have something else to draw),
+ * among all or among those that "drawn" lists. */
 static uint64_t drawn_place(struct scenario_reader *reader,
                             const struct sim_json_value *value,
                             const struct sim_json_value *list)
 {
     const struct sim_json_value *drawn =
         sim_json_member(&reader->json, value, "drawn");
-    int64_t place = 0;
+    if (drawn != NULL &&
+        (drawn->kind != SIM_JSON_LIST || drawn->n_values == 0)) {
+        return read_place(reader, drawn, list);
+    }
+    struct sim_prng prng = scenario__stream(reader, list);
     if (drawn == NULL) {
-        struct sim_prng prng = scenario__stream(reader, list);
         return sim_prng_below(&prng, list->n_values);
     }
-    if (!sim_json_integer(drawn, &place) || place < 0 ||
-        place >= (int64_t)list->n_values) {
-        sim_json_refuse(
-            &reader->json, drawn,
-            "this is not a position in the list of \"one_of\", counted from 0");
-        return 0;
+    uint64_t nth = sim_prng_below(&prng, drawn->n_values);
+    uint64_t place = 0;
+    const struct sim_json_value *each = sim_json_first(&reader->json, drawn);
+    for (; each != NULL; each = sim_json_next(&reader->json, each)) {
+        uint64_t own = read_place(reader, each, list);
+        place = each->place == nth ? own : place;
     }
-    return (uint64_t)place;
+    return place;
 }
 
 bool scenario__draws(struct scenario_reader *reader,

@@ -318,28 +318,49 @@ static void limit_values(cJSON *workload, uint64_t most)
     }
 }
 
-/* A scenario may name any node that its smallest cluster has. */
+/* Other keys may name the nodes of the largest alternative, so that stays in
+ * the list, where no seed draws it. */
+static void limit_draws(cJSON *nodes, double most)
+{
+    cJSON *list = member(nodes, "one_of");
+    const cJSON *drawn = member(nodes, "drawn");
+    int count = cJSON_GetArraySize(list);
+    double smallest = SIM_MAX_NODES;
+    double largest = 0;
+    FOR_EACH_DRAW(each, nodes)
+    {
+        smallest = each->valuedouble < smallest ? each->valuedouble : smallest;
+        largest = each->valuedouble > largest ? each->valuedouble : largest;
+    }
+    if (drawn != NULL || smallest > most || largest <= most) {
+        return; /* there is no choice, or no need */
+    }
+    cJSON *places = cJSON_AddArrayToObject(nodes, "drawn");
+    for (int i = 0; i < count; i++) {
+        cJSON *each = cJSON_GetArrayItem(list, i);
+        if (each->valuedouble > most) {
+            cJSON_SetNumberValue(each, most);
+        }
+        cJSON_AddItemToArray(places, cJSON_CreateNumber(i));
+    }
+    cJSON_AddItemToArray(list, cJSON_CreateNumber(largest));
+}
+
 static void limit_nodes(cJSON *scenario, struct program_limits limits)
 {
     cJSON *nodes = member(scenario, "nodes");
     double least = (double)limits.min_nodes;
-    double most = (double)limits.max_nodes;
-    bool can_shrink = false;
     if (nodes == NULL && limits.min_nodes > sim_key_find("nodes")->usual) {
         cJSON_AddNumberToObject(scenario, "nodes", least);
     }
     FOR_EACH_DRAW(each, nodes)
     {
-        can_shrink =
-            can_shrink || (cJSON_IsNumber(each) && each->valuedouble <= most);
-    }
-    FOR_EACH_DRAW(each, nodes)
-    {
         if (cJSON_IsNumber(each) && each->valuedouble < least) {
             cJSON_SetNumberValue(each, least);
-        } else if (can_shrink && each->valuedouble > most) {
-            cJSON_SetNumberValue(each, most);
         }
+    }
+    if (cJSON_IsObject(nodes) && limits.max_nodes > 0) {
+        limit_draws(nodes, (double)limits.max_nodes);
     }
 }
 

@@ -48,7 +48,8 @@ static const struct help_line values[] = {
     {"one_of",
      "{\"one_of\": [v, v, ...]} replaces a single value or a distribution "
      "anywhere under a top-level key that takes it: each seed draws one of the "
-     "values. With \"drawn\": 1 beside it, every seed uses the second. one_of "
+     "values. With \"drawn\": 1 beside it, every seed uses the second, and "
+     "with [0, 2] the first or the third. one_of "
      "cannot choose which nodes members lists, and cannot be used in message "
      "rules."},
     {NULL, NULL},

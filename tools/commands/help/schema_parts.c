@@ -92,8 +92,10 @@ cJSON *schema_of_choice(void)
         " 'additionalProperties': false, 'properties': {"
         "  'one_of': {'description': 'Each seed draws one of these values.',"
         "   'type': 'array', 'minItems': 1},"
-        "  'drawn': {'type': 'integer', 'minimum': 0, 'description':"
-        "   'Every seed gets the value at this position, counted from 0.'}}}");
+        "  'drawn': {'type': ['integer', 'array'], 'minimum': 0, 'minItems': 1,"
+        "   'items': {'type': 'integer', 'minimum': 0}, 'description':"
+        "   'Every seed gets the value at this position, counted from 0, or"
+        " draws from those at a list of positions.'}}}");
 }
 
 /* --- across keys ---------------------------------------------------------- */
