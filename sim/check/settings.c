@@ -11,6 +11,7 @@ struct peer {
     uint64_t sent_us;  /* the last message, or else when it became a member */
     uint64_t heard_us; /* its last answer of any kind; 0: none */
     uint64_t asked_us; /* the latest that a message of its may answer */
+    bool is_opaque;    /* it has sent a message that cannot be read */
     bool has_answered; /* since it became one, by acknowledging entries; */
     uint64_t answered_us, match_index;
     uint64_t joined_index; /* the end of the leader's log then */
@@ -42,7 +43,7 @@ struct node {
     struct sim_set heard; /* since it last heard from a majority, */
     uint64_t unheard_us;  /* and for how long its timers have run since */
     uint32_t heir; /* of the transfer that it accepted in this step; SIM_NONE */
-    struct peer *peers;   /* by node */
+    struct peer *peers; /* by node */
 };
 
 struct sim_settings {
@@ -392,11 +393,11 @@ static void check_new_voters(struct sim_settings *settings,
     for (uint32_t id = sim_set_next(&added, SIM_NONE); id != SIM_NONE;
          id = sim_set_next(&added, id)) {
         const struct peer *peer = &node->peers[id];
+        bool is_near = peer->match_index >= peer->joined_index &&
+                       node->now_us - peer->answered_us <=
+                           2 * node->options->election_timeout_max_us;
         bool caught_up = sim_set_has(&node->members.learners, id) &&
-                         peer->has_answered &&
-                         peer->match_index >= peer->joined_index &&
-                         node->now_us - peer->answered_us <=
-                             2 * node->options->election_timeout_max_us;
+                         (peer->has_answered ? is_near : peer->is_opaque);
         if (fails(settings, !caught_up)) {
             sim_show_index(&settings->checker->evidence,
                            "the new voter has up to", peer->match_index);
@@ -548,6 +549,13 @@ static void take_message(struct node *node, const struct sim_observation *seen)
         sim_set_add(&node->pre_votes, from);
     } else if (message->kind == SIM_MESSAGE_TIMEOUT_NOW) {
         node->may_campaign = true;
+    } else if (message->kind == SIM_MESSAGE_OTHER) {
+        /* If it starts a campaign, it may have been either of those. */
+        peer->is_opaque = true;
+        node->may_campaign =
+            node->may_campaign ||
+            (seen->after->hard_state.term > seen->before->hard_state.term &&
+             seen->after->role != SIM_FOLLOWER);
     } else if (from == seen->after->leader &&
                message->term == seen->after->hard_state.term &&
                (message->kind == SIM_MESSAGE_APPEND_REQUEST ||

@@ -212,6 +212,54 @@ Node 2 names node 1 for ever. That one knows no leader, and a client then tries 
   $ check large-messages
   "verdict":"as_expected"
 
+## It is not accused of what messages of the kind "other" hide
+
+This one names its votes, but not its pre-votes.
+
+  $ sed '/^encode = /,$d' ../tools/nodes/template.py >pre.py
+  $ cat >>pre.py <<END
+  > class Node(Node):
+  >     def on_timer(self, event):
+  >         if self.role == "leader" or "ignores" in sys.argv:
+  >             return super().on_timer(event)
+  >         self.wait()
+  >         for n in self.others:
+  >             self.send(n, "other", asks=True)
+  >     def on_other(self, sender, m):
+  >         if m["asks"]:
+  >             self.send(sender, "other", asks=False)
+  >         elif self.role == "follower":
+  >             super().on_timer(m)
+  > END
+  $ sed -n '/^encode = /,$p' ../tools/nodes/template.py | sed 's/"stays_alive"/"features": ["pre_vote"], &/' >>pre.py
+  $ story '"expect": {"keeps_promises": true}'
+  $ complete="'$python' -S pre.py" check ''
+  "verdict":"as_expected"
+  $ complete="'$python' -S pre.py" check ignores
+  "check":"settings_obeyed.pre_vote_ignored"
+  [1]
+
+Nor does raftsim see how far a learner has come.
+
+  $ story '"nodes": 4, "members": [1, 2, 3], "expect": {"keeps_promises": true},
+  > "faults": [{"at": "600ms", "add": 4, "joint": false}]'
+  $ check 'catch_up opaque'
+  "verdict":"as_expected"
+  $ check 'catch_up'
+  "verdict":"as_expected"
+  $ check 'catch_up promotes-early'
+  "check":"settings_obeyed.voter_not_caught_up"
+  [1]
+
+## "delete": false deletes nothing
+
+  $ story '"faults": []'
+  $ sed 's/^        answer = node.step(event)$/&; answer["store"] = [{"key": "state", "delete": False}]/' \
+  >   ../tests/nodes/complete.py >keeps.py
+  $ complete="'$python' -S keeps.py" run '' | unwrap | pick -o '/store/0: [^;]*' | uniq
+  /store/0: an object is not a change
+  [3]
+
 ## A commit that waits for raftsim's disk is not judged by later members
 
   $ story '"nodes": 2, "members": [1], "disk": {"fsync": "40ms"}, "raft": {"catch_up": true},
@@ -250,6 +298,14 @@ They are 1 to 2 s, and a leader is elected as soon as for any other node.
   > done
   5 nodes
   3 nodes
+
+A swarm names nodes that only its larger clusters have.
+
+  $ for seed in 1 2 3; do
+  >   raftsim run swarm --node "$complete small" --portable -s $seed --max-steps 1 2>&1 | pick -o 'not a node|cluster [0-9]+ nodes?'
+  > done | uniq
+  cluster 3 nodes
+  [1]
 
 ## Labels and texts of messages are in the trace
 

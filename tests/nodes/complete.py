@@ -15,6 +15,7 @@ VARIANTS = {
     "initial",  # it takes initial logs
     "joint", "leases", "first_entry", "members_at_commit",  # more that it declares
     "promises",  # it obeys the timeouts and limits of start
+    "catch_up",  # it promises to promote only learners that have caught up
     "small",  # it has at most three nodes
     "keeps-leader",  # once it is removed, it names its last leader for ever
 }
@@ -22,6 +23,7 @@ DEFECTS = {
     "forgets-vote", "forgets-term", "acks-early", "never-syncs", "splits-snapshot",
     "skips-entry", "restores-old", "commit-goes-back", "reads-at-once", "refuses-logged",
     "changes-at-once", "single-quorum", "long-lease", "large-messages",
+    "promotes-early",
 }
 ARGS = set(sys.argv[1:])
 assert ARGS <= VARIANTS | DEFECTS, ARGS - VARIANTS - DEFECTS
@@ -33,7 +35,8 @@ DECLARATION = {
     + ["members"] * ARGS.isdisjoint({"no-log", "no-role"})
     + sorted(ARGS & {"joint", "leases"}),
     "assumes": ["late_messages"] + sorted(ARGS & {"first_entry", "members_at_commit"}),
-    "promises": ["timeouts", "message_limits"] * ("promises" in ARGS),
+    "promises": ["timeouts", "message_limits"] * ("promises" in ARGS)
+    + sorted(ARGS & {"catch_up"}),
     "shows": [what for what in ("role", "vote", "log") if "no-" + what not in ARGS]
     + ["commit"] * ("no-log" not in ARGS),
     "storage": STORAGE,
@@ -407,6 +410,9 @@ class Node:
     def on_change(self, event):
         is_time = (self.changed <= self.commit and not self.members.get("old_voters")
                    and self.term_at(self.commit) == self.term)
+        if "catch_up" in ARGS and "promotes-early" not in ARGS:
+            is_time &= all(self.match.get(n, 0) >= self.changed
+                           for n in event["members"]["voters"] if n not in self.voters)
         if self.takes(is_time=is_time or "changes-at-once" in ARGS):
             self.answer["accepted"] = True
             old = {"old_voters": self.voters} if event["joint"] else {}

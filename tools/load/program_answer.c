@@ -71,7 +71,8 @@ static void take_change(const struct program_answer *answer,
     const struct sim_json_value *set = sim_json_member(json, value, "set");
     const struct sim_json_value *add = sim_json_member(json, value, "add");
     const struct sim_json_value *given = set != NULL ? set : add;
-    bool deletes = program__member(json, value, "delete") != NULL;
+    bool deletes = program__member(json, value, "delete") != NULL &&
+                   program__boolean(json, value, "delete");
     if (key == NULL || key->string == NULL ||
         (set != NULL) + (add != NULL) + deletes != 1) {
         sim_json_unfit(
