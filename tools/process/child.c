@@ -18,6 +18,7 @@
 #include <sys/prctl.h>
 #endif
 
+#include "sim/base/text.h"
 #include "tools/cli/command.h"
 #include "tools/cli/wall_clock.h"
 
@@ -243,6 +244,24 @@ uint64_t child_cpu_us(const struct child *child)
         return child->end.cpu_us;
     }
     return (uint64_t)time.tv_sec * 1000000u + (uint64_t)time.tv_nsec / 1000u;
+}
+
+uint64_t child_queued_us(const struct child *child)
+{
+    char line[96];
+    char *second = line;
+    FILE *file =
+        fopen(sim_words("/proc/%ld/schedstat", (long)child->pid).text, "re");
+    if (file == NULL) {
+        return 0;
+    }
+    bool is_read = fgets(line, sizeof line, file) != NULL;
+    fclose(file);
+    if (!is_read) {
+        return 0;
+    }
+    (void)strtoull(line, &second, 10);
+    return strtoull(second, NULL, 10) / 1000u;
 }
 
 /* --- its end -------------------------------------------------------------- */

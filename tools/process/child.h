@@ -96,6 +96,9 @@ void child_close(int *pipe);
 /* Its processor time until now; 0 where the system does not tell. */
 uint64_t child_cpu_us(const struct child *child);
 
+/* How long it has waited for a processor; 0 where the system does not tell. */
+uint64_t child_queued_us(const struct child *child);
+
 /* Kills it, if it is there, with its group. The first reason given becomes the
  * kind of its end. */
 void child_kill(struct child *child, enum child_end_kind reason);

@@ -68,7 +68,7 @@
 struct pool_limits {
     uint64_t cpu_us;       /* processor time of the worker in all */
     uint64_t silence_us;   /* wall time from its start, or from one line, to the
-                              next line */
+                              next line, without waits for a processor */
     uint64_t memory_bytes; /* its address space: beyond, it gets no more */
 };
 
