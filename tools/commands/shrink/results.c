@@ -35,7 +35,9 @@ static struct waits waits_of(const struct shrunk *shrunk)
     sim_scenario_free(scenario);
     sim_scenario_problems_free(&problems);
     free(text);
-    return waits.short_us < waits.whole_us ? waits : (struct waits){0, 0};
+    return waits.short_us < waits.whole_us && waits.whole_us != SIM_UNLIMITED
+               ? waits
+               : (struct waits){0, 0};
 }
 
 /* Makes its run again, with this wait. */

@@ -15,6 +15,10 @@
 #define TINY 100u
 #define PATIENCE_IF_SMALL 128u
 
+/* A node that misuses memory need not die in this process as it did in its own.
+ * Then so many seeds are tried for the same death. */
+#define SEEDS_OF_A_DEATH 16u
+
 /* So many runs are tried to be written down in the first round, and more with
  * the `patience`. */
 #define RUNS_TO_WRITE 4u
@@ -118,14 +122,19 @@ static bool reproduce(struct shrink *shrink, struct sim_recording *recording,
                       uint64_t steps)
 {
     struct shrunk *best = &shrink->best;
-    const struct trial trial = {.scenario = best->scenario,
-                                .seed = best->run.seed,
-                                .n_seeds = 1,
-                                .budget = SIM_UNLIMITED,
-                                .most_steps = SIM_UNLIMITED,
-                                .max_steps = SIM_UNLIMITED};
+    bool dies = shrink->trials.wanted.type == FAILURE_DIED;
+    struct trial trial = {.scenario = best->scenario,
+                          .seed = best->run.seed,
+                          .n_seeds = 1,
+                          .budget = SIM_UNLIMITED,
+                          .most_steps = SIM_UNLIMITED,
+                          .max_steps = SIM_UNLIMITED};
     uint64_t began_us = wall_clock_us();
-    if (!trials_run(&shrink->trials, &trial, &best->run)) {
+    bool found = trials_run(&shrink->trials, &trial, &best->run);
+    while (!found && dies && ++trial.seed - best->run.seed < SEEDS_OF_A_DEATH) {
+        found = trials_run(&shrink->trials, &trial, &best->run);
+    }
+    if (!found) {
         best->run.steps = best->run.all_steps = best->run.cost = steps;
         shrink->first = best->run;
         shrink->most_all_steps = steps;

@@ -189,17 +189,31 @@ static void measure(struct part *part, struct sim_simulation *simulation)
              : COST_OF_PROGRAMS + run->all_steps * COST_OF_A_PROGRAM_STEP);
 }
 
-/* A stall begins with the wait that was in vain. */
-static void find_stall(const struct sim_simulation *simulation,
+static bool stands_still(const struct sim_result *end)
+{
+    if (end->verdict != SIM_VERDICT_CONTRACT) {
+        return false;
+    }
+    enum sim_check check = sim_check_named(end->check);
+    return check == SIM_CHECK_TIME_STANDS_STILL ||
+           check == SIM_CHECK_TIMER_NEVER_ADVANCES;
+}
+
+/* A stall begins with the wait that was in vain, or with the moment that did
+ * not pass. */
+static void find_stall(struct sim_simulation *simulation,
                        const struct times *times, struct trial_result *run)
 {
     struct sim_question question;
     struct sim_diagnosis none;
     sim_simulation_diagnose(simulation, SIM_OBSTACLE_TO_PROGRESS, &question,
                             &none);
-    run->stalls = question.stalls;
-    if (run->stalls) {
+    run->stalls =
+        question.stalls || stands_still(sim_simulation_result(simulation));
+    if (question.stalls) {
         run->time_us = question.time.from_us - question.waited_us;
+    }
+    if (run->stalls) {
         run->steps = times->count;
         while (run->steps > 0 && times->us[run->steps - 1] >= run->time_us) {
             run->steps--;
@@ -382,6 +396,30 @@ static const struct part *run_parts(struct trials *trials, struct part *parts,
     return crowd.is_decided ? crowd.found : NULL;
 }
 
+/* The same. A node that misuses memory may fail only for what earlier runs left
+ * in its process, so such a run counts only if it fails alone as well. */
+static const struct part *run_and_confirm(struct trials *trials,
+                                          struct part *parts, uint32_t n)
+{
+    const struct part *found = run_parts(trials, parts, n);
+    if (found == NULL || found->runs == 1 ||
+        found->trial->goal == TRIAL_EVERY ||
+        program_is_type(trials->node_type)) {
+        return found;
+    }
+    struct trial again = *found->trial;
+    struct part *alone = child_share(sizeof *alone);
+    again.seed = found->result.seed;
+    *alone = (struct part){.trial = &again,
+                           .scenario = found->scenario,
+                           .budget = SIM_UNLIMITED,
+                           .until = 1};
+    bool fails = run_parts(trials, alone, 1) != NULL &&
+                 alone->result.steps == found->result.steps;
+    child_unshare(alone, sizeof *alone);
+    return fails ? found : NULL;
+}
+
 bool trials_run(struct trials *trials, const struct trial *trial,
                 struct trial_result *result)
 {
@@ -399,7 +437,7 @@ bool trials_run(struct trials *trials, const struct trial *trial,
                                  .from = trial->n_seeds * i / n,
                                  .until = trial->n_seeds * (i + 1) / n};
     }
-    const struct part *found = run_parts(trials, parts, n);
+    const struct part *found = run_and_confirm(trials, parts, n);
     if (found != NULL) {
         *result = found->result;
     }
@@ -422,7 +460,7 @@ const struct trial *trials_run_any(struct trials *trials,
                                        .until = each[i].n_seeds};
         n_valid += parts[n_valid].scenario != NULL ? 1 : 0;
     }
-    const struct part *found = run_parts(trials, parts, n_valid);
+    const struct part *found = run_and_confirm(trials, parts, n_valid);
     if (found != NULL) {
         *result = found->result;
         first = found->trial;
