@@ -72,7 +72,9 @@ uint64_t shrunk_rank(const struct shrunk *shrunk)
     static const uint64_t penalties[] = {
         [SHRINK_RANDOM] = 200, [SHRINK_SCRIPT] = 100, [SHRINK_CERTAIN] = 0};
     uint64_t factor = shrunk->form == SHRINK_CERTAIN ? 1 : 2;
-    return factor * shrunk_weight(shrunk) + penalties[shrunk->form];
+    uint64_t small = trial_weight(SHRINK_FEW_STEPS, SHRINK_FEW_ACTIONS);
+    return factor * shrunk_weight(shrunk) + penalties[shrunk->form] +
+           (shrunk_is_small(shrunk) ? 0 : 2 * small + penalties[SHRINK_RANDOM]);
 }
 
 void shrunk_assign(struct shrunk *to, const struct shrunk *from)

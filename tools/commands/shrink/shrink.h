@@ -110,7 +110,8 @@ uint64_t shrunk_weight(const struct shrunk *shrunk);
 
 bool shrunk_is_small(const struct shrunk *shrunk);
 
-/* Less is better. What needs its seed is of less use. */
+/* Less is better. What needs its seed is of less use, but a small one is
+ * better than any large one. */
 uint64_t shrunk_rank(const struct shrunk *shrunk);
 
 /* Makes `to` a copy of `from`. */
