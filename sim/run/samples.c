@@ -13,6 +13,8 @@ struct office {
     bool was_needless;   /* that it lost its place */
     uint64_t struck_us;  /* since when no leader works; SIM_NEVER */
     uint64_t last_index; /* of its log at that time */
+    bool saw_fault;      /* while it led */
+    uint64_t lost_us;    /* when it lost its place */
 };
 
 struct sim_sampler {
@@ -177,6 +179,7 @@ static void look_at_office(struct sim_sampler *sampler)
             cluster->handed_term <= office->term &&
             sim_set_has(&machine->members.voters, office->node);
         office->node = SIM_NONE;
+        office->lost_us = cluster->now_us;
     }
 }
 
@@ -210,6 +213,8 @@ static void note_fault(struct sim_sampler *sampler)
     }
     if (sampler->office.node == SIM_NONE) {
         strike(sampler);
+    } else {
+        sampler->office.saw_fault = true;
     }
 }
 
@@ -258,7 +263,8 @@ struct sim_sampler *sim_sampler_new(struct sim_cluster *cluster,
 }
 
 /* A run that never had a leader has waited for one from its start. A leader
- * that commits new entries works, whatever it looks like. */
+ * that commits new entries works, whatever it looks like. Slow or lossy links
+ * strike no leader, but may leave the cluster without one for good. */
 static void end_office(struct sim_sampler *sampler)
 {
     const struct office *office = &sampler->office;
@@ -268,6 +274,8 @@ static void end_office(struct sim_sampler *sampler)
     if ((is_struck && !commits) || office->term == 0) {
         add(sampler, SIM_SAMPLED_TO_LEADER, is_struck ? office->struck_us : 0,
             true);
+    } else if (office->node == SIM_NONE && office->saw_fault) {
+        add(sampler, SIM_SAMPLED_TO_LEADER, office->lost_us, true);
     }
 }
 

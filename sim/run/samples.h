@@ -7,7 +7,8 @@
  *
  * To the next leader: from the moment at which the leader stops working, or a
  * fault strikes while there is none, until a leader is elected. A leader that
- * works again before it is replaced gives no sample.
+ * works again before it is replaced gives no sample. If one that works loses
+ * its place after a fault, and no other ever comes, the wait is from that loss.
  *
  * To the next answer: from each fault (see service.h) until a client has an
  * answer to a request that it sent after the fault.

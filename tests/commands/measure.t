@@ -80,6 +80,16 @@ The samples of one run with these faults; a time stands for its tenths of a seco
   $ samples '{at:1s,crash:followers},{at:1.5s,pause:a node}' --set workload.clients=0
   to_leader:>10 to_answer: needless_elections:0
 
+## Nor has one that gave up on bad links, if no other comes
+
+  $ samples '{at:1s,link:{from:all,to:all,delay:2s}}' --set workload.clients=0
+  to_leader:>6 to_answer: needless_elections:0
+  $ measure --set workload.clients=0 --set expect.progress_within=never \
+  >   --set 'faults=[{at:1s,link:{from:all,to:all}}]' --vary faults.0.link.drop=1%,99% | rows
+  faults.0.link.drop runs not recovered failed
+  1% 8 0 0
+  99% 8 8 0
+
 ## Faults before the first leader count only if none comes
 
   $ samples '{at:10ms,crash:1}'

@@ -104,7 +104,8 @@ static void put_head(struct page *page)
     }
     if (measure_code(measurement) != EXIT_AS_EXPECTED) {
         put(page, "<p class=\"alarm\">Some runs <a href=\"#failures\">failed"
-                  "</a>. Their samples count as far as they came.</p>\n");
+                  "</a>. Their samples count as far as they came, unless their "
+                  "process died or hung.</p>\n");
     }
     put(page, "</header>\n");
 }
