@@ -229,9 +229,10 @@ bool program_stays_alive(const struct sim_node_type *type)
     return program_is_type(type) && ((const struct program *)type)->stays_alive;
 }
 
-struct program_limits program_limits(void)
+struct program_limits program_limits(const struct sim_node_type *type)
 {
-    return latest != NULL ? latest->limits : (struct program_limits){0};
+    return program_is_type(type) ? ((const struct program *)type)->limits
+                                 : (struct program_limits){0};
 }
 
 /* The names of its words without folders, as a name of a type can be: the end

@@ -27,13 +27,13 @@ bool program_is_type(const struct sim_node_type *type);
 /* Whether it is a program whose processes serve one run after another. */
 bool program_stays_alive(const struct sim_node_type *type);
 
-/* What the last program can bear, as it declares; 0: anything. */
+/* What a program can bear, as it declares; 0: anything. */
 struct program_limits {
     uint64_t min_nodes, max_nodes, max_commands, max_value_bytes;
     uint64_t timeouts_us; /* its own shortest and longest together */
 };
 
-struct program_limits program_limits(void);
+struct program_limits program_limits(const struct sim_node_type *type);
 
 /* Whether what nodes print on their standard error goes to this process's: not
  * if a run is only made again, to learn more of it. False at first. */

@@ -296,7 +296,7 @@ static char *adapt(const struct run_request *request, char *bytes, size_t *size)
     }
     if (request->portable && request->type != NULL) {
         adapt_make_portable(tree, request->type);
-        adapt_to_limits(tree, program_limits());
+        adapt_to_limits(tree, program_limits(request->type));
     }
     if (request->election_timeout_us > 0) {
         adapt_scale(tree, request->election_timeout_us);

@@ -317,7 +317,7 @@ static uint64_t round_us(uint64_t us)
  * if that cannot be found out. Every shard finds the same. */
 static uint64_t find_timeout_us(struct test *test)
 {
-    struct program_limits limits = program_limits();
+    struct program_limits limits = program_limits(test->type);
     if (limits.timeouts_us > 0 ||
         (limits.max_nodes > 0 && limits.max_nodes < PROBE_NODES)) {
         return 0; /* the first has a clock that fits, the second cannot run it
