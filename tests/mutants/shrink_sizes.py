@@ -1,0 +1,227 @@
+#!/usr/bin/env python3
+"""Measures how small `raftsim shrink` makes failures that it was not developed with:
+the first failure of each mechanical mutant of a draw, and a failure of each check
+that `raftsim test` sees fail in the packaged libraries.
+
+Each is shrunk with one job, and interrupted after --seconds of processor time, so a
+busy machine does not change the result. A result counts as small only if, run again, it
+fails in the same way and takes no more steps than its failure. Exits with 1 if fewer
+than --share of them are small."""
+
+import argparse
+import ctypes
+import json
+import os
+import re
+import shlex
+import signal
+import statistics
+import subprocess
+import sys
+import tempfile
+import time
+from dataclasses import dataclass
+from pathlib import Path
+
+MOST_STEPS = 300
+MOST_ACTIONS = 12
+
+PR_SET_CHILD_SUBREAPER = 36
+
+# The runs of `raftsim test` for each library.
+LIBRARIES = {"etcd": 1000, "libraft": 1000, "hashicorp": 300, "pysyncobj": 40}
+
+# For a result that claims to need no seed; `shrink` has tried none of the last two.
+SEEDS = [1, 77777, 123456789]
+
+
+@dataclass
+class Row:
+    name: str
+    check: str
+    before: int
+    steps: int
+    actions: int
+    needs_seed: bool
+    seconds: float
+    problem: str
+
+    def is_small(self):
+        return (self.steps <= MOST_STEPS and self.actions <= MOST_ACTIONS
+                and not self.problem)
+
+
+def call(*words):
+    """Standard output of a command whose runs may fail."""
+    done = subprocess.run([str(word) for word in words], capture_output=True, text=True)
+    if done.returncode not in (0, 1, 3):
+        sys.exit(f"{shlex.join(done.args)}: exit code {done.returncode}\n{done.stderr}")
+    return done.stdout
+
+
+def read(path):
+    return json.loads(path.read_text(encoding="utf-8"))
+
+
+def save_failure(raftsim, scenario, seed, node, folder):
+    """Of one run, or None. A sweep survives a node that dies."""
+    call(raftsim, "sweep", scenario, "--seeds", f"{seed}..{seed}", "--node", node,
+         "--failures", folder, "--max-wall-time", "10s" if ".so" in node else "10m")
+    return next(folder.glob("*.json"), None)
+
+
+def can_be_shrunk(path):
+    """A run that hangs cannot."""
+    failure = read(path)["failure"]
+    return failure["what"] not in ("died", "not_repeatable") or "SIG" in failure["kind"]
+
+
+def failures_of_mutants(raftsim, options, folder):
+    report = folder / "hunt.json"
+    if not report.exists():
+        call(raftsim, "hunt", "--draw", options.draw, "--seed", options.seed, "--runs",
+             "30", "-j", "1", "--build", folder / "drawn", "--json", report)
+    for mutant in read(report)["mutants"]:
+        if mutant["result"] in ("found", "died"):
+            words = shlex.split(mutant["command"])
+            saved = folder / "failures" / mutant["name"]
+            path = next(saved.glob("*.json"), None) or save_failure(
+                raftsim, words[2], words[words.index("--seed") + 1],
+                words[words.index("--node") + 1], saved)
+            if path is not None:
+                yield mutant["name"], path
+
+
+def failures_of_library(raftsim, library, folder):
+    saved = folder / "failures" / library
+    if not saved.exists():
+        call(raftsim, "test", "--node", library, "--runs", LIBRARIES[library], "-j", "1",
+             "--no-shrink", "--failures", saved)
+    return [(f"{library} {path.stem}", path) for path in sorted(saved.glob("*.json"))]
+
+
+def children_seconds():
+    times = os.times()
+    return times.children_user + times.children_system
+
+
+def processor_seconds(pid):
+    """With those of the children that it has waited for."""
+    fields = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()
+    return sum(map(int, fields[11:15])) / os.sysconf("SC_CLK_TCK")
+
+
+def shrink(raftsim, path, node, small, limit):
+    """What it says, and its processor time. That includes the programs of nodes, which
+    outlive their parents and are then waited for here."""
+    ctypes.CDLL(None).prctl(PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0)
+    began = children_seconds()
+    with subprocess.Popen([raftsim, "shrink", path, "--node", node, "-j", "1", "--time",
+                           "1h", "-o", small], stderr=subprocess.PIPE, text=True) as run:
+        while (ended := os.waitpid(-1, os.WNOHANG)[0]) != run.pid:
+            if children_seconds() - began + processor_seconds(run.pid) >= limit:
+                run.send_signal(signal.SIGINT)
+                break
+            time.sleep(0 if ended else 0.05)
+        said = run.communicate()[1]
+    return said, children_seconds() - began
+
+
+def check_of(saved):
+    failure = saved["failure"]
+    return failure.get("rule") or failure.get("check") or failure["what"]
+
+
+def problem_of(raftsim, saved, small):
+    """What is wrong with a result, seen by running it."""
+    scenario = read(small)
+    for seed in [scenario["seed"]] if "seed" in scenario else SEEDS:
+        with tempfile.TemporaryDirectory() as folder:
+            path = save_failure(raftsim, small, seed, saved["node"], Path(folder))
+            again = path and read(path)
+        if not again:
+            return f"seed {seed} does not fail"
+        if check_of(again) != check_of(saved):
+            return f"seed {seed} fails differently"
+        if "steps" in saved and saved["steps"] < again["steps"]:
+            return f"seed {seed} takes {again['steps']} steps, not {saved['steps']}"
+    return ""
+
+
+def measure(raftsim, name, path, folder, limit):
+    saved = read(path)
+    small = folder / f"{name}.json"
+    said, seconds = shrink(raftsim, path, saved["node"], small, limit)
+    sizes = re.search(r"from (\d+) steps? to (\d+).* and (\d+) action", said)
+    if sizes is None:
+        steps = saved.get("steps", 0)
+        return Row(name, check_of(saved), steps, steps, 0, True, seconds,
+                   said.strip().rpartition(": ")[2])
+    return Row(name, check_of(saved), *map(int, sizes.groups()), "seed" in read(small),
+               seconds, problem_of(raftsim, saved, small))
+
+
+def summary(title, rows):
+    def median(field):
+        return statistics.median_low(getattr(row, field) for row in rows)
+
+    return (f"| {title} | {len(rows)} | {sum(row.is_small() for row in rows)} | "
+            f"{sum(not row.needs_seed for row in rows)} | {median('before')} | "
+            f"{median('steps')} | {median('actions')} | {median('seconds'):.1f} |")
+
+
+def measure_all(options, folder):
+    """The rows, by their source."""
+    raftsim = options.build.resolve() / "tools/raftsim"
+    sources = {}
+    if options.draw > 0:
+        sources["mutants"] = failures_of_mutants(raftsim, options, folder)
+    for library in options.library:
+        sources[library] = failures_of_library(raftsim, library, folder)
+    print("| failure | check | steps | left | actions | seed | seconds | |\n"
+          "|---|---|---:|---:|---:|---|---:|---|")
+    groups = {}
+    for title, failures in sources.items():
+        for name, path in failures:
+            if not can_be_shrunk(path) or not re.search(options.only, name):
+                continue
+            row = measure(raftsim, name, path, folder, options.seconds)
+            groups.setdefault(title, []).append(row)
+            print(f"| {name} | {row.check} | {row.before} | {row.steps} | {row.actions} "
+                  f"| {'needed' if row.needs_seed else 'any'} | {row.seconds:.1f} "
+                  f"| {row.problem or ('' if row.is_small() else 'large')} |", flush=True)
+    return groups
+
+
+def main():
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("build", type=Path, help="the build folder")
+    parser.add_argument("--draw", type=int, default=0, metavar="N",
+                        help="so many mechanical mutants, of which about half fail")
+    parser.add_argument("--seed", type=int, default=1, help="of the draw")
+    parser.add_argument("--library", nargs="+", default=[], choices=LIBRARIES)
+    parser.add_argument("--only", default="", metavar="REGEX", help="of the names")
+    parser.add_argument("--seconds", type=float, default=60)
+    parser.add_argument("--share", type=int, default=90, metavar="PERCENT")
+    parser.add_argument("--keep", type=Path, metavar="DIR",
+                        help="keep failures and results here, and reuse the failures")
+    options = parser.parse_args()
+    signal.signal(signal.SIGINT, signal.default_int_handler)  # ignored in the background
+    with tempfile.TemporaryDirectory() as temporary:
+        folder = (options.keep or Path(temporary)).resolve()
+        (folder / "failures").mkdir(parents=True, exist_ok=True)
+        groups = measure_all(options, folder)
+    rows = [row for group in groups.values() for row in group]
+    if not rows:
+        sys.exit("there is no failure to shrink; see --draw and --library")
+    print("\n| | failures | end small | need no seed | median steps | left | actions "
+          "| seconds |\n|---|---:|---:|---:|---:|---:|---:|---:|")
+    groups["all"] = rows
+    groups[f"all of over {MOST_STEPS} steps"] = [r for r in rows if r.before > MOST_STEPS]
+    print("\n".join(summary(title, group) for title, group in groups.items() if group))
+    enough = 100 * sum(row.is_small() for row in rows) >= options.share * len(rows)
+    return 0 if enough else 1
+
+
+if __name__ == "__main__":
+    sys.exit(main())
