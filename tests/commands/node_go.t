@@ -158,6 +158,9 @@ Without raftsim, whose patience a loaded machine could exhaust first.
   $ GOPATH=$PWD/libraries run idle.json --node ./mine | pick '^raftsim:|EXPECTED'
   raftsim: its modules are not downloaded, so it was built with the libraries in GOPATH and /usr/share/gocode
   AS EXPECTED
+  $ echo 'package logger; import _ "example.invalid/rotate"' >libraries/src/example.invalid/logger/logger.go
+  $ GOPATH=$PWD/libraries refused build mine | tail -n 1
+  Neither GOPATH nor /usr/share/gocode has "example.invalid/rotate".
 
 ## What cannot be built is explained
 

@@ -161,6 +161,12 @@ Here each package is a module.
   $ passes snapshots src
   AS EXPECTED
 
+With a CondInstallSnapshot of its own kind, no snapshot is taken, and a note says so.
+
+  $ sed -i 's/CondInstallSnapshot(epoch, /&id, /' src/raft/replication.go
+  $ raftsim build-go src 2>&1 | pick 'note:'
+  note: CondInstallSnapshot is not the lab's func(int, int, []byte) bool, so snapshots are not tested
+
 ## Since 2025 the persister is in the tester's package, whose modules are not needed
 
   $ copy src; mkdir src/tester1 src/raftapi; mv src/raft src/raft1
@@ -184,15 +190,20 @@ Here each package is a module.
   $ sed -i 's|"6.5840/labrpc"|&; "6.5840/raftapi"; "6.5840/tester1"|; s/\*Persister/*tester.Persister/
   >     s/) \*Raft {/) raftapi.Raft { tester.Annotate("starts")/' src/raft1/raft.go
 
-Its snapshot is also behind a pointer, which is nil at first.
+Its snapshot is also behind a pointer, which is nil at first. Its Snapshot has a result, and its requests
+for votes also carry the commit index, which is not to be taken for the last index.
 
+  $ sed -i 's/^func (r \*Raft) Snapshot(.*) {/func (r *Raft) Snapshot(i int, b []byte) bool { r.trim(i, b); return true }\n&/
+  >     s/Snapshot(index/trim(index/' src/raft1/raft.go
+  $ sed -i 's/^\tSize, TopEpoch/\tSettled, Size, TopEpoch/; s/r.me, r.end()/r.me, r.settled, r.end()/' src/raft1/election.go
   $ sed -i 's/^\tdurable$/&; snapshot *Image/; s/^\tr.settled, r.delivered = r.Cut, r.Cut/&; r.note()/
   >     s/^\tr.Cut, r.CutEpoch, r.image = .*/&; r.note()/
   >     $a func (r *Raft) note() { if r.Cut > 0 { r.snapshot = &Image{Cut: r.Cut} } }' src/raft1/raft.go
   $ passes snapshots src/raft1
   AS EXPECTED
-  $ pick '^snapshot-index' <errors
+  $ pick '^(snapshot|last)-index' <errors
   snapshot-index snapshot.Cut
+  last-index Elect: Size
 
 ## A field that is not found is asked for, and can be named
 

@@ -12,6 +12,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"syscall"
 	"time"
@@ -37,12 +38,22 @@ func (j *job) build() error {
 	}
 	err := j.attempt()
 	if errors.As(err, new(goError)) {
-		return first
+		return withMissing(first, err)
 	} else if err == nil {
 		fmt.Fprintf(os.Stderr, "raftsim: its modules are not downloaded, so it was built with the "+
 			"libraries in GOPATH and %s\n", debianLibraries)
 	}
 	return err
+}
+
+// withMissing names the package that the fallback lacks. Go's complaint about
+// modules names any that is not downloaded, also one that is installed as source.
+func withMissing(first, fallback error) error {
+	missing := regexp.MustCompile(`cannot find package ("[^"]+")`).FindStringSubmatch(fallback.Error())
+	if missing == nil || !regexp.MustCompile(`GOPROXY=off|go\.sum`).MatchString(first.Error()) {
+		return first
+	}
+	return fmt.Errorf("%w\nNeither GOPATH nor %s has %s.", first, debianLibraries, missing[1])
 }
 
 func (j *job) attempt() error {

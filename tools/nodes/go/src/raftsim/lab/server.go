@@ -27,11 +27,6 @@ type api interface {
 	Start(command interface{}) (index, term int, leads bool)
 }
 
-// Since 2021.
-type snapshotter interface {
-	Snapshot(index int, snapshot []byte)
-}
-
 // In 2021 and 2022.
 type installer interface {
 	CondInstallSnapshot(term, index int, snapshot []byte) bool
@@ -76,6 +71,32 @@ func (s *server) start(id, servers int, call func(to int, method string, args, r
 func (s *server) whenMade() api {
 	<-s.made
 	return s.api
+}
+
+// snapshotMisfit tells how the Raft differs from the interface for snapshots that
+// the labs have since 2021; "" if it has that.
+func (s *server) snapshotMisfit() string {
+	_, asks := s.whenMade().(installer)
+	take := s.raft.MethodByName("Snapshot")
+	if !take.IsValid() || take.Type().NumIn() != 2 ||
+		take.Type().In(0) != reflect.TypeOf(0) || take.Type().In(1) != reflect.TypeOf([]byte(nil)) {
+		return "there is no Snapshot(int, []byte)"
+	}
+	for _, name := range []string{"SnapshotValid", "Snapshot", "SnapshotTerm", "SnapshotIndex"} {
+		if _, has := s.applyCh.Type().Elem().FieldByName(name); !has {
+			return "ApplyMsg has no " + name
+		}
+	}
+	if !asks && s.raft.MethodByName("CondInstallSnapshot").IsValid() {
+		return "CondInstallSnapshot is not the lab's func(int, int, []byte) bool"
+	}
+	return ""
+}
+
+// takeSnapshot calls Snapshot. Like the lab's tester, it ignores any result.
+func (s *server) takeSnapshot(index int, snapshot []byte) {
+	reflect.ValueOf(s.whenMade()).MethodByName("Snapshot").Call(
+		[]reflect.Value{reflect.ValueOf(index), reflect.ValueOf(snapshot)})
 }
 
 // saved returns the persister's slices of bytes. Its methods differ between the

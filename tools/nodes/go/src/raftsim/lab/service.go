@@ -72,7 +72,7 @@ func (s *service) take(d delivery) {
 
 // isHarmlessRepeat is for the labs before 2021, whose tester takes a command again.
 func (s *service) isHarmlessRepeat(d delivery) bool {
-	if _, isLater := s.whenMade().(snapshotter); isLater {
+	if s.snapshotMisfit() == "" {
 		return false
 	}
 	log := s.logOf(s.raft)
@@ -113,7 +113,7 @@ func (s *service) snapshot() {
 		s.terms[s.applied.index] = s.applied.term
 	}
 	s.stuck = "; the service is in Snapshot(), and does not read applyCh meanwhile"
-	s.whenMade().(snapshotter).Snapshot(s.number, s.applied.bytes())
+	s.takeSnapshot(s.number, s.applied.bytes())
 	s.stuck = ""
 }
 

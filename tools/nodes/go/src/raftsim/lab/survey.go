@@ -29,6 +29,7 @@ type survey struct {
 	anchor      string
 	anchorIndex uint64
 	commands    int
+	parting     string // a command that cuts off whoever receives it
 
 	seesLog            bool            // logOf is right
 	campaigns          map[string]bool // shapes of calls before the first leader
@@ -242,11 +243,24 @@ func (s *survey) round(compacts bool) bool {
 	if at := marks[2]; compacts && at.index > 0 && marks[3].index > 0 {
 		s.compact(at)
 	}
+	if s.seesLog {
+		s.part()
+	}
 	for _, m := range s.members {
 		m.cut = true
 	}
 	s.timeout = append(s.timeout, s.timeouts(followers)...)
 	return true
+}
+
+// part leaves the followers with an entry that is not committed. Otherwise a
+// candidate's last index could not be told from its commit index.
+func (s *survey) part() {
+	s.commands++
+	s.parting = fmt.Sprint("command ", s.commands)
+	go s.leader.Start(command(s.parting))
+	s.await(time.Second, s.all(func(m *member) bool { return m.cut || m == s.leader }))
+	s.parting = ""
 }
 
 // compact has all that have applied an entry before the anchor take a snapshot.
@@ -257,7 +271,7 @@ func (s *survey) compact(at mark) {
 		saved, _ := m.savedMark()
 		s.sample(snapshotIndex, "", m.raft, saved.index)
 		if m.applied > at.number {
-			go m.api.(snapshotter).Snapshot(at.number, at.bytes())
+			go m.takeSnapshot(at.number, at.bytes())
 			time.Sleep(100 * time.Millisecond)
 			s.sample(snapshotIndex, "", m.raft, at.index)
 		}
@@ -291,7 +305,8 @@ func (s *survey) run(create interface{}) error {
 	rounds(6, false)
 	s.findMethods()
 	s.VotesOnce = s.refusesWithinTerm()
-	if _, has := s.leader.api.(snapshotter); !has {
+	if misfit := s.leader.snapshotMisfit(); misfit != "" {
+		s.notes = append(s.notes, misfit+", so snapshots are not tested")
 		return s.checkGiven()
 	}
 	s.report()

@@ -40,9 +40,22 @@ func (s *survey) call(from, to *member, name string, args, reply interface{}) bo
 	}
 	to.heard, to.asked = time.Now(), time.Time{}
 	answer := encode(s.deliver(x).Interface())
+	if s.parting != "" && carries(sent, s.parting) {
+		to.cut = true
+		return false
+	}
 	time.Sleep(time.Millisecond)
 	decode(answer, reply)
 	return true
+}
+
+func carries(args reflect.Value, command string) bool {
+	for _, entries := range holdings(args) {
+		if _, has := entries.positions[command]; has {
+			return true
+		}
+	}
+	return false
 }
 
 // hasSlice is true of a request that can carry entries, so it is not for votes.
