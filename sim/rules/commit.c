@@ -50,6 +50,23 @@ static bool applies_late(const struct rule_step *s)
             rec__assumes(s->rec, s->r->node, SIM_ASSUMES_LATE_MESSAGES));
 }
 
+/* Where a leader may show late what it learned as a follower, or learn it from
+ * a message that cannot be read, only the first commit must be by counting. */
+static bool repeats_commit(const struct rule_step *s)
+{
+    if (!rec__assumes(s->rec, s->r->node, SIM_ASSUMES_LATE_MESSAGES)) {
+        return false;
+    }
+    for (uint32_t i = s->record; i-- > 0;) {
+        const struct rec_record *r = rec__get(s->rec, i);
+        if (r->kind == REC_STEP &&
+            r->view.commit_index >= s->after->commit_index) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* --- leaders ------------------------------------------------------------- */
 
 /* The members that count are those of before the step; those of what the leader
@@ -79,7 +96,8 @@ static bool commits_by_minority(const struct rule_step *s)
     }
     struct sim_set set =
         rec__acknowledged(rec, s->record, s->after->commit_index);
-    if (is_quorum(rec, s->record, &set) || applies_late(s)) {
+    if (is_quorum(rec, s->record, &set) || applies_late(s) ||
+        repeats_commit(s)) {
         return false;
     }
     sim_show_entry(s->evidence, "it commits",
@@ -107,6 +125,7 @@ static bool commits_old_term(const struct rule_step *s)
     }
     uint64_t term = rec__last_committed(s->rec, s->record).term;
     return term != s->after->hard_state.term && !applies_late(s) &&
+           !repeats_commit(s) &&
            rules__say(s->how, ", though that is an entry of term %" PRIu64,
                       term) &&
            sim_show_entry(s->evidence, "it commits",

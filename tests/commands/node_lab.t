@@ -76,6 +76,8 @@ A Raft with the interface of the MIT 6.5840 labs: tools/nodes/go/LAB.md.
   AS EXPECTED
   $ passes snapshots './lab no-op,leads-late'
   AS EXPECTED
+  $ passes elections './lab asks-commit,bare-heartbeat'
+  AS EXPECTED
   $ scenario '"nodes": 3, "workload": {"rate": "20/s"}' >calm.json
   $ raftsim run calm.json --node './lab early-cut,trusts-commit' | tail -n 1
   AS EXPECTED
@@ -210,7 +212,7 @@ for votes also carry the commit index, which is not to be taken for the last ind
 This log keeps each command in a list.
 
   $ refused raftsim build-go "$lab" --field vote | tail -1
-  raftsim: --field vote: write MEANING=NAME, where MEANING is one of log, entry-term, vote, commit, snapshot-index, term, last-index, last-term, prev-index, prev-term, leader-commit, granted, success, match
+  raftsim: --field vote: write MEANING=NAME, where MEANING is one of log, log-end, entry-term, vote, commit, snapshot-index, term, last-index, last-term, prev-index, prev-term, leader-commit, granted, success, match
   $ refused raftsim build-go "$lab" --field vote=ballot | tail -1
   raftsim: --field vote=ballot: there is no such field among delivered, durable.Choice, durable.Cut, durable.CutEpoch, durable.Epoch, durable.Tail[0].Epoch, durable.Tail[0].What, me, role, settled
   $ copy src
@@ -223,3 +225,19 @@ This log keeps each command in a list.
   AS EXPECTED
   $ raftsim build-go "$lab" --field commit=delivered 2>&1 | pick '^commit'
   commit delivered
+
+## A slice with leftovers behind the log's end needs that end named
+
+That field is not taken for the commit index.
+
+  $ copy src
+  $ sed -i 's/^\tdurable$/&; room []record; free int/; s/^func (r \*Raft) save() {/&; r.spill()/
+  >     s/^\tr.settled, r.delivered = r.Cut, r.Cut/&; r.spill()/
+  >     $a func (r *Raft) spill() { if r.free = r.end() + 1; r.free > 1 { r.room = append(r.after(r.Cut), record{Epoch: 1}) } }
+  >     ' src/raft/raft.go
+  $ raftsim build-go src --field log=room --field log-end=free -o lab 2>&1 | pick '^(log|commit)'
+  log room
+  log-end free
+  commit settled
+  $ passes snapshots ./lab
+  AS EXPECTED

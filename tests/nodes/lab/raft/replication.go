@@ -42,7 +42,29 @@ func (r *Raft) lead() {
 		r.Tail = append(r.Tail, record{Epoch: r.Epoch})
 		r.save()
 	}
+	if asksCommit {
+		r.eachPeer(r.catchUp)
+	}
 	go r.beat(r.Epoch)
+}
+
+// catchUp is safe because a leader has all entries that earlier terms committed.
+func (r *Raft) catchUp(peer int) {
+	var known Batch
+	if r.peers[peer].Call("Raft.Tell", &Verdict{}, &known) {
+		r.mu.Lock()
+		defer r.mu.Unlock()
+		if r.role == leader && known.Epoch <= r.Epoch {
+			r.settle(known.Settled)
+		}
+	}
+}
+
+// Tell answers with the term and the commit index.
+func (r *Raft) Tell(_ *Verdict, known *Batch) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	known.Epoch, known.Settled = r.Epoch, r.settled
 }
 
 func (r *Raft) leads(epoch int) bool { return r.role == leader && r.Epoch == epoch }
@@ -78,6 +100,9 @@ func (r *Raft) replicate(peer, epoch int) bool {
 	}
 	next := r.next[peer]
 	method, request, end := r.request(next - 1)
+	if batch, is := request.(*Batch); is && skipsKnownTerm && r.match[peer] == end && batch.After == end {
+		batch.AfterEpoch = -1
+	}
 	r.mu.Unlock()
 
 	var receipt Receipt
@@ -151,7 +176,8 @@ func (r *Raft) Extend(batch *Batch, receipt *Receipt) {
 		return
 	}
 	// What the snapshot covers is committed, so it is the leader's, too.
-	if batch.After > r.end() || batch.After >= r.Cut && r.epochAt(batch.After) != batch.AfterEpoch {
+	isChecked := batch.After >= r.Cut && batch.AfterEpoch >= 0
+	if batch.After > r.end() || isChecked && r.epochAt(batch.After) != batch.AfterEpoch {
 		receipt.Outcome, receipt.Retry = differs, r.retryFrom(batch.After)
 		return
 	}

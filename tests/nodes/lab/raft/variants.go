@@ -33,6 +33,8 @@ var (
 	votesOnce      = has("new-terms-only") // it votes only as it enters a term, and does not save that
 	repeats        = has("repeats")        // it delivers entry 1 twice, which the tester allowed before 2021
 	trustsCommit   = has("trusts-commit")  // a follower's commit index is ahead of what it may apply
+	asksCommit     = has("asks-commit")    // a new leader takes over its followers' commit index
+	skipsKnownTerm = has("bare-heartbeat") // a heartbeat has no term for an entry that the follower has
 	cutsEarly      = has("early-cut")      // a follower drops entry 1 just before it delivers it
 )
 

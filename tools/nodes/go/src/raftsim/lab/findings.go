@@ -19,6 +19,7 @@ type meaning struct {
 
 var (
 	theLog        = &meaning{"log", "the log", "log|entr", 0, false}
+	logEnd        = &meaning{"log-end", "the log's last index", "", 0, false}
 	entryTerm     = &meaning{"entry-term", "an entry's term", "term", 0.8, false}
 	theVote       = &meaning{"vote", "the vote", "vote", 0.8, false}
 	commitIndex   = &meaning{"commit", "the commit index", "commit", 0.999, false}
@@ -33,7 +34,7 @@ var (
 	success       = &meaning{"success", "whether entries are taken", "succe", 0.75, true}
 	matchIndex    = &meaning{"match", "the last index that is taken", "match|next", 0.9, false}
 
-	meanings = []*meaning{theLog, entryTerm, theVote, commitIndex, snapshotIndex, requestTerm, lastIndex,
+	meanings = []*meaning{theLog, logEnd, entryTerm, theVote, commitIndex, snapshotIndex, requestTerm, lastIndex,
 		lastTerm, prevIndex, prevTerm, leaderCommit, granted, success, matchIndex}
 )
 
@@ -165,6 +166,7 @@ func (f *findings) summary() (lines []string) {
 		}
 	}
 	add(theLog, "", f.Log)
+	add(logEnd, "", f.End)
 	add(entryTerm, "", f.EntryTerm)
 	add(theVote, "", f.Vote)
 	add(commitIndex, "", f.Commit)

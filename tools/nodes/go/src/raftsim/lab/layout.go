@@ -17,6 +17,7 @@ type layout struct {
 	Vote      *place
 	Commit    *place
 	Log       *place
+	End       *place // the last index, if Log may have leftovers behind it
 	EntryTerm *place // in an element of Log
 	Command   *place // likewise
 	Snapshot  *place // the index of its last entry
@@ -91,6 +92,9 @@ func (l *layout) logOf(raft reflect.Value) log {
 	view.last = view.snapshot
 	if n := l.Log.length(raft) - view.dummies; n > 0 {
 		view.last += uint64(n)
+	}
+	if end := l.End.number(raft); l.End != nil && end >= view.snapshot && end < view.last {
+		view.last = end
 	}
 	return view
 }

@@ -209,6 +209,7 @@ func (n *node) call(to int, method string, args, reply interface{}) bool {
 		n.vote(m.Term, n.sim.ID)
 	case m.Kind == "append_request":
 		n.led = m.Term
+		n.completeHeartbeat(m, args)
 	}
 	n.reach(m.Term)
 	got := n.sim.Call(to, m, time.Duration(n.chance.Intn(2))*2*n.Timeout[1])
@@ -216,6 +217,20 @@ func (n *node) call(to int, method string, args, reply interface{}) bool {
 		decode(got.Body, reply)
 	}
 	return got != nil
+}
+
+// completeHeartbeat is for a leader that gives -1 as the term of an entry that it
+// knows the follower to have. The follower is still held to having that entry.
+func (n *node) completeHeartbeat(m *raftsim.Message, args interface{}) {
+	given := n.Methods[m.Label].LogTerm
+	if term, _ := scalar(given.in(reflect.ValueOf(args))); m.Entries > 0 || term+given.Add >= 0 {
+		return
+	}
+	if log := n.logOf(n.raft); log.has(m.PrevIndex) {
+		m.PrevTerm = log.entry(m.PrevIndex).Term
+	} else {
+		m.PrevTerm = n.terms[m.PrevIndex]
+	}
 }
 
 // reach keeps up with the term while GetState cannot tell it.

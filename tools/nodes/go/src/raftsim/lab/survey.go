@@ -23,6 +23,7 @@ type survey struct {
 	findings
 	members []*member
 	leader  *member // of the last round
+	rounds  int
 	timeout []time.Duration
 
 	// A command whose index in the log is known. Start may count otherwise.
@@ -227,6 +228,7 @@ func (s *survey) propose() (at mark) {
 	}
 	s.anchor, s.anchorIndex = text, at.index
 	s.sample(commitIndex, "", leader.raft, at.index)
+	s.sample(logEnd, "", leader.raft, at.index)
 	return at
 }
 
@@ -243,8 +245,8 @@ func (s *survey) round(compacts bool) bool {
 	if at := marks[2]; compacts && at.index > 0 && marks[3].index > 0 {
 		s.compact(at)
 	}
-	if s.seesLog {
-		s.part()
+	if s.rounds++; s.rounds%2 == 1 { // not always, or the two would differ by a constant
+		s.part(marks[3])
 	}
 	for _, m := range s.members {
 		m.cut = true
@@ -253,14 +255,16 @@ func (s *survey) round(compacts bool) bool {
 	return true
 }
 
-// part leaves the followers with an entry that is not committed. Otherwise a
-// candidate's last index could not be told from its commit index.
-func (s *survey) part() {
+// part leaves all with an entry that is not committed. Otherwise a last index
+// could not be told from a commit index.
+func (s *survey) part(committed mark) {
 	s.commands++
 	s.parting = fmt.Sprint("command ", s.commands)
 	go s.leader.Start(command(s.parting))
 	s.await(time.Second, s.all(func(m *member) bool { return m.cut || m == s.leader }))
-	s.parting = ""
+	if s.parting = ""; committed.index > 0 {
+		s.sample(commitIndex, "", s.leader.raft, committed.index)
+	}
 }
 
 // compact has all that have applied an entry before the anchor take a snapshot.
@@ -299,6 +303,9 @@ func (s *survey) run(create interface{}) error {
 	s.EntryTerm, s.Commit = s.find(entryTerm, ""), s.find(commitIndex, "")
 	if s.EntryTerm == nil {
 		return s.withoutLog()
+	}
+	if s.given[logEnd] != "" { // a field that looks like it may be a copy that is kept up lazily
+		s.End = s.find(logEnd, "")
 	}
 	s.report()
 	s.seesLog = true
