@@ -81,7 +81,7 @@ struct sim_program {
     enum sim_storage storage;
     bool hides_vote; /* it is concluded from messages, where they can be read */
     bool hides_log;  /* what it applies stands in for it */
-    bool takes_initial; /* it can be started from /initial */
+    bool takes_initial;   /* it can be started from /initial */
     uint64_t timeouts_us; /* its own shortest and longest together; 0: none */
 
     /* Directly after create(). True if the node has recovered from its own

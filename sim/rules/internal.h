@@ -23,7 +23,7 @@ struct rule_step {
     const struct rec_message *input; /* NULL: it is not a message */
     struct rule_request request;
     const struct rec_machine *machine;
-    struct sim_text *how; /* see sim_rules_check_record() */
+    struct sim_text *how;          /* see sim_rules_check_record() */
     struct sim_evidence *evidence; /* of a breach; NULL: not asked for */
 };
 

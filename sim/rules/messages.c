@@ -257,8 +257,8 @@ static bool repeats_in_vain(const struct rule_step *s, uint32_t number)
         }
         const struct rec_message *answer = answer_to(rec, sent, last->made);
         bool accepts = answer != NULL && answer->message.granted;
-        granted += accepts ? 1 : 0;
-        rejected += answer != NULL && !accepts ? 1 : 0;
+        granted += accepts;
+        rejected += answer != NULL && !accepts;
         if (sent->message.kind != SIM_MESSAGE_APPEND_REQUEST ||
             sent->message.term != last->message.term ||
             sent->message.place.index != last->message.place.index ||

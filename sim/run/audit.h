@@ -45,9 +45,9 @@ struct sim_audit {
     uint64_t
         attempt_us; /* when it began; if it is not open, when the next does */
     uint64_t attempt_elections;
-    uint64_t mark;  /* an index, a count or a number, as the trial needs it */
+    uint64_t mark;    /* an index, a count or a number, as the trial needs it */
     uint64_t read_us; /* a read after a write: when it was sent; SIM_NEVER */
-    bool was_taken; /* a read: the node did not reject it at once */
+    bool was_taken;   /* a read: the node did not reject it at once */
     struct sim_action request; /* to the operator, */
     uint64_t refusals;         /* who had counted so many before */
 

@@ -49,7 +49,7 @@ The lines of causes, without the numbers that depend on the swarms.
 
   $ for topic in ../scenarios/test/*.json; do
   >   [[ $topic == */probe.json || $topic == */figure-8.json ]] ||
-  >     raftsim run "$topic" --seeds 1..3 --json | pick -o '"nodes":[0-9]+' | xargs
+  >     raftsim run "$topic" --seeds 1..3 --json | pick -o '"nodes":[0-9]+' | uniq | xargs
   > done | sort -u
   nodes:3 nodes:4 nodes:5
   $ slow; raftsim run ../scenarios/test --seeds 1..15 --strict -q

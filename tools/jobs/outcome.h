@@ -19,13 +19,13 @@
 struct outcome_failure {
     struct failure id; /* a hang is a death too: failure_is_hang() */
     int exit_code;     /* of the worker, with DEATH_EXIT */
-    char problem[OUTCOME_PROBLEM_SIZE]; /* "... was violated in step 8" */
+    char problem[OUTCOME_PROBLEM_SIZE];  /* "... was violated in step 8" */
     char headline[OUTCOME_PROBLEM_SIZE]; /* of a violation */
-    char detail[OUTCOME_DETAIL_SIZE];   /* what the checker says of it; or how
-                                           two runs of it differ */
-    char unmet[OUTCOME_PROBLEM_SIZE];   /* the last unmet expectation, which is
-                                           the rule if one was broken */
-    char draws[DRAWS_SIZE];             /* as a request has them */
+    char detail[OUTCOME_DETAIL_SIZE];    /* what the checker says of it; or how
+                                            two runs of it differ */
+    char unmet[OUTCOME_PROBLEM_SIZE];    /* the last unmet expectation, which is
+                                            the rule if one was broken */
+    char draws[DRAWS_SIZE];              /* as a request has them */
     char *last_steps; /* before a death, lines; NULL: nobody has asked */
 };
 

@@ -52,7 +52,7 @@ struct camera {
     struct runner_guest base;
     struct sim_json_writer records;
     struct sim_json_writer evidence; /* empty without a story */
-    uint64_t limit; /* of the page, in bytes */
+    uint64_t limit;                  /* of the page, in bytes */
     uint64_t from_us, to_us, whole_us;
 };
 
