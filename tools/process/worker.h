@@ -14,11 +14,11 @@ struct pool_text {
 
 struct pool_worker {
     struct child child;
-    uint64_t heard_us;     /* wall time of its latest line, or of its start */
+    uint64_t heard_us; /* wall time of its latest line, or of its start */
     uint64_t silent_since_us; /* `heard_us` when `queued_us` was read */
     uint64_t queued_us;       /* see child_queued_us() */
-    struct pool_text text; /* of its standard output */
-    char *complaint;       /* POOL_COMPLAINT_SIZE bytes and a zero */
+    struct pool_text text;    /* of its standard output */
+    char *complaint;          /* POOL_COMPLAINT_SIZE bytes and a zero */
     size_t complaint_size;
 };
 
