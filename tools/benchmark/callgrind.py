@@ -13,7 +13,8 @@ import subprocess
 import tempfile
 
 # The C library chooses its copying and comparing by the processor it finds. With
-# these off it chooses the same on each, so that counts can be compared.
+# these off it chooses the same on each, so that counts can be compared. Meson's
+# tests have it fill all memory that it gives out, which is turned off as well.
 TUNABLES = "glibc.cpu.hwcaps=-AVX512F,-AVX512VL,-AVX2,-ERMS,-FSRM"
 
 SECONDS = 600
@@ -90,7 +91,7 @@ def run(command, *options, within="measured*"):
             text=True,
             check=False,
             timeout=SECONDS,
-            env={**os.environ, "GLIBC_TUNABLES": TUNABLES},
+            env={**os.environ, "GLIBC_TUNABLES": TUNABLES, "MALLOC_PERTURB_": "0"},
         )
         if done.returncode != 0:
             raise RuntimeError("valgrind: " + done.stderr.strip()[-2000:])
