@@ -4,57 +4,7 @@
 #include <stdlib.h>
 
 #include "sim/base/memory.h"
-#include "sim/check/internal.h"
-
-/* What a leader has exchanged with another node in its term. */
-struct peer {
-    uint64_t sent_us;  /* the last message, or else when it became a member */
-    uint64_t heard_us; /* its last answer of any kind; 0: none */
-    uint64_t asked_us; /* the latest that a message of its may answer */
-    bool is_opaque;    /* it has sent a message that cannot be read */
-    bool has_answered; /* since it became one, by acknowledging entries; */
-    uint64_t answered_us, match_index;
-    uint64_t joined_index; /* the end of the leader's log then */
-    /* Requests with entries that follow on each other, since its last answer:
-     */
-    uint64_t messages, bytes, next_index;
-};
-
-struct node {
-    const struct sim_node_options *options;
-    struct sim_configuration members;
-    bool saw_priorities; /* in this life */
-    sim_tip tip;
-    uint64_t now_us;
-    uint64_t pending_reads;
-    uint64_t write_id,
-        written_id;   /* the latest that it gave, and was told of */
-    uint64_t disk_us; /* since when it has waited for the next of them */
-
-    uint32_t leader;          /* that it knows, */
-    uint64_t heard_leader_us; /* and when it last heard from one */
-    struct sim_set pre_votes; /* since it last campaigned */
-    bool may_campaign;        /* by those, or because a leader told it to */
-    uint64_t campaign_term;
-
-    /* As a leader: */
-    uint64_t timer_us;    /* its last timer, */
-    uint64_t beat_us;     /* and the last at which it sent something */
-    struct sim_set heard; /* since it last heard from a majority, */
-    uint64_t unheard_us;  /* and for how long its timers have run since */
-    uint32_t heir; /* of the transfer that it accepted in this step; SIM_NONE */
-    struct peer *peers; /* by node */
-};
-
-struct sim_settings {
-    struct sim_checker *checker;
-    const struct sim_node_type *type;
-    enum sim_property property;
-    uint32_t largest_command; /* in bytes, so far */
-    uint64_t open_sessions;   /* once this entry, */
-    uint64_t last_session;    /* which opens one, is applied */
-    struct node *nodes;       /* by node */
-};
+#include "sim/check/settings_internal.h"
 
 struct sim_settings *sim_settings_new(struct sim_checker *checker,
                                       const struct sim_node_type *type)
@@ -115,23 +65,6 @@ uint64_t sim_settings_lease_us(const struct sim_node_options *options)
     return timeout_us / fast * slow + timeout_us % fast * slow / fast;
 }
 
-static bool promises(const struct sim_settings *settings, uint32_t what)
-{
-    return (settings->type->promises & what) != 0;
-}
-
-static bool has(const struct sim_settings *settings, uint32_t feature)
-{
-    return (settings->type->features & feature) != 0;
-}
-
-/* Counts an evaluation; true if it is the first violation of the run. */
-static bool fails(struct sim_settings *settings, bool is_wrong)
-{
-    checker__count(settings->checker, settings->property);
-    return is_wrong && !settings->checker->violated;
-}
-
 static void hold_to_limit(struct sim_settings *settings, enum sim_check check,
                           uint32_t id, const char *what, uint64_t number,
                           const char *key, uint64_t limit)
@@ -160,202 +93,6 @@ static uint64_t payload_of(const struct sim_settings *settings,
         tip = index > first ? sim_log_tree_parent(tree, tip) : SIM_NO_TIP;
     }
     return bytes;
-}
-
-/* --- time ----------------------------------------------------------------- */
-
-/* A node of lower priority may wait for two of the shortest timeouts more. */
-static void check_deadline(struct sim_settings *settings,
-                           const struct sim_observation *seen,
-                           uint64_t deadline_us)
-{
-    const struct node *node = &settings->nodes[seen->node];
-    const struct sim_node_options *options = node->options;
-    bool leads = seen->after->role == SIM_LEADER;
-    uint64_t most_us = leads ? options->heartbeat_interval_us
-                             : options->election_timeout_max_us;
-    if (!sim_configuration_is_voter(&node->members, seen->node)) {
-        return;
-    }
-    if (!leads && node->saw_priorities) {
-        most_us += 2 * options->election_timeout_min_us;
-    }
-    if (fails(settings, deadline_us > node->now_us + most_us)) {
-        sim_show_duration(&settings->checker->evidence, "it sets its timer to",
-                          deadline_us - node->now_us);
-        sim_show_duration(&settings->checker->evidence, "allowed", most_us);
-        checker__violate(
-            settings->checker,
-            leads ? SIM_CHECK_HEARTBEAT_LATE : SIM_CHECK_TIMEOUT_TOO_LONG,
-            seen->node, SIM_NONE,
-            "node %" PRIu32
-            " sets its timer %s ahead, but \"%s\" allows for %s.",
-            seen->node, sim_duration(deadline_us - node->now_us).text,
-            leads ? "heartbeat_interval" : "election_timeout",
-            sim_duration(most_us).text);
-    }
-}
-
-static void check_patience(struct sim_settings *settings,
-                           const struct sim_observation *seen)
-{
-    const struct node *node = &settings->nodes[seen->node];
-    uint64_t waited_us = node->now_us - node->heard_leader_us;
-    if (seen->before->leader != SIM_NONE && seen->after->role != SIM_FOLLOWER &&
-        fails(settings, waited_us < node->options->election_timeout_min_us)) {
-        sim_show_duration(&settings->checker->evidence,
-                          "since it heard its leader", waited_us);
-        sim_show_duration(&settings->checker->evidence,
-                          "shortest election timeout",
-                          node->options->election_timeout_min_us);
-        checker__violate(
-            settings->checker, SIM_CHECK_TIMEOUT_TOO_SHORT, seen->node,
-            SIM_NONE,
-            "node %" PRIu32 " campaigns %s after it heard from its leader, but "
-            "\"election_timeout\" begins at %s.",
-            seen->node, sim_duration(waited_us).text,
-            sim_duration(node->options->election_timeout_min_us).text);
-    }
-}
-
-/* By its last timer, the leader had sent each member something within the
- * interval. Without memory it may drop messages. */
-static void check_heartbeats(struct sim_settings *settings, uint32_t id)
-{
-    const struct node *node = &settings->nodes[id];
-    struct sim_set members = sim_configuration_members(&node->members);
-    uint64_t interval_us = node->options->heartbeat_interval_us;
-    for (uint32_t to = sim_set_next(&members, SIM_NONE);
-         to != SIM_NONE && node->options->failed_allocations_ppm == 0;
-         to = sim_set_next(&members, to)) {
-        if (to != id && fails(settings, node->peers[to].sent_us + interval_us <
-                                            node->timer_us)) {
-            sim_show_duration(&settings->checker->evidence,
-                              "it sent nothing for",
-                              node->timer_us - node->peers[to].sent_us);
-            sim_show_duration(&settings->checker->evidence,
-                              "heartbeat interval", interval_us);
-            sim_show_node(&settings->checker->evidence, "to", to);
-            checker__violate(
-                settings->checker, SIM_CHECK_HEARTBEAT_LATE, id, to,
-                "leader %" PRIu32 " sent node %" PRIu32
-                " nothing for %s, but \"heartbeat_interval\" is %s.",
-                id, to,
-                sim_duration(node->timer_us - node->peers[to].sent_us).text,
-                sim_duration(interval_us).text);
-        }
-    }
-}
-
-/* Time counts only as far as heartbeats keep coming, so neither a pause nor a
- * role that is shown late is a reproach. A leader may look once an election
- * timeout, and just have missed the last answers. */
-static void check_quorum(struct sim_settings *settings, uint32_t id)
-{
-    struct node *node = &settings->nodes[id];
-    const struct sim_node_options *options = node->options;
-    uint64_t passed_us = node->now_us - node->beat_us;
-    node->beat_us = node->now_us;
-    node->unheard_us += passed_us < options->heartbeat_interval_us
-                            ? passed_us
-                            : options->heartbeat_interval_us;
-    sim_set_add(&node->heard, id);
-    if (sim_configuration_is_quorum(&node->members, &node->heard)) {
-        node->heard = (struct sim_set){{0}};
-        node->unheard_us = 0;
-    }
-    if (fails(settings,
-              node->unheard_us > 3 * options->election_timeout_max_us)) {
-        sim_show_tally(&settings->checker->evidence, "answered it",
-                       &node->heard, &node->members);
-        sim_show_duration(&settings->checker->evidence, "no majority for",
-                          node->unheard_us);
-        sim_show_duration(&settings->checker->evidence,
-                          "longest election timeout",
-                          options->election_timeout_max_us);
-        checker__violate(
-            settings->checker, SIM_CHECK_QUORUM_NOT_CHECKED, id, SIM_NONE,
-            "node %" PRIu32 " still leads after it has not heard from a "
-            "majority for %s, although \"check_quorum\" is on.",
-            id, sim_duration(node->unheard_us).text);
-    }
-}
-
-/* See SIM_PROMISES_STEPPING_DOWN: so many of the longest election timeouts. */
-#define DISK_PATIENCE 3u
-
-static void check_stepping_down(struct sim_settings *settings,
-                                const struct sim_observation *seen)
-{
-    uint32_t id = seen->node;
-    const struct node *node = &settings->nodes[id];
-    uint64_t waited_us =
-        node->write_id > node->written_id ? node->now_us - node->disk_us : 0;
-    bool hangs =
-        waited_us >= DISK_PATIENCE * node->options->election_timeout_max_us;
-    struct sim_set others =
-        sim_set_without(&node->members.voters, &node->members.witnesses);
-    struct sim_set answer = {{0}};
-    sim_set_remove(&others, id);
-    for (uint32_t from = 1; from <= settings->checker->n_nodes; from++) {
-        uint64_t heard_us = node->peers[from].heard_us;
-        if (from == id ||
-            (heard_us > 0 && node->now_us - heard_us <
-                                 node->options->election_timeout_min_us)) {
-            sim_set_add(&answer, from);
-        }
-    }
-    if (seen->after->role == SIM_LEADER) {
-        if (fails(settings, hangs && !sim_set_is_empty(&others))) {
-            sim_show_duration(&settings->checker->evidence,
-                              "no finished write for", waited_us);
-            sim_show_duration(&settings->checker->evidence,
-                              "longest election timeout",
-                              node->options->election_timeout_max_us);
-            checker__violate(
-                settings->checker, SIM_CHECK_LEADS_WITHOUT_DISK, id, SIM_NONE,
-                "node %" PRIu32 " still leads after its disk has finished no "
-                "write for %s, although \"check_quorum\" is on.",
-                id, sim_duration(waited_us).text);
-        }
-    } else if (fails(settings, !hangs &&
-                                   sim_set_has(&node->members.voters, id) &&
-                                   sim_configuration_is_quorum(&node->members,
-                                                               &answer))) {
-        sim_show_tally(&settings->checker->evidence, "answered it", &answer,
-                       &node->members);
-        checker__violate(settings->checker, SIM_CHECK_STEPS_DOWN_WITHOUT_CAUSE,
-                         id, SIM_NONE,
-                         "node %" PRIu32
-                         " steps down, although its disk works and a majority "
-                         "has answered it within the election timeout.",
-                         id);
-    }
-}
-
-static void take_timer(struct sim_settings *settings,
-                       const struct sim_observation *seen)
-{
-    struct node *node = &settings->nodes[seen->node];
-    bool leads_on =
-        seen->before->role == SIM_LEADER && seen->after->role == SIM_LEADER;
-    if (promises(settings, SIM_PROMISES_TIMEOUTS)) {
-        if (leads_on) {
-            check_heartbeats(settings, seen->node);
-        } else if (seen->before->role == SIM_FOLLOWER) {
-            check_patience(settings, seen);
-        }
-    }
-    if (leads_on && has(settings, SIM_FEATURE_CHECK_QUORUM) &&
-        node->options->check_quorum &&
-        (seen->kinds & sim_output_bit(SIM_OUTPUT_SEND)) != 0) {
-        check_quorum(settings, seen->node);
-    }
-    if (seen->before->role == SIM_LEADER && node->options->check_quorum &&
-        promises(settings, SIM_PROMISES_STEPPING_DOWN)) {
-        check_stepping_down(settings, seen);
-    }
-    node->timer_us = node->now_us;
 }
 
 /* --- what it takes -------------------------------------------------------- */
@@ -598,7 +335,7 @@ void sim_settings_step(struct sim_settings *settings,
     if (seen->message != NULL) {
         take_message(node, seen);
     } else if (seen->input->kind == SIM_INPUT_TIMER) {
-        take_timer(settings, seen);
+        settings__take_timer(settings, seen);
     } else if (seen->input->kind == SIM_INPUT_WRITTEN) {
         node->written_id = seen->input->written.write_id;
         node->disk_us = node->now_us;
@@ -620,8 +357,8 @@ void sim_settings_step(struct sim_settings *settings,
          i < seen->outputs->count && promises(settings, SIM_PROMISES_TIMEOUTS);
          i++) {
         if (seen->outputs->items[i].kind == SIM_OUTPUT_TIMER) {
-            check_deadline(settings, seen,
-                           seen->outputs->items[i].timer.deadline_us);
+            settings__check_deadline(settings, seen,
+                                     seen->outputs->items[i].timer.deadline_us);
         }
     }
 }

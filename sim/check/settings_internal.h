@@ -1,0 +1,82 @@
+/* What the checks of settings know of each node. */
+#ifndef SIM_CHECK_SETTINGS_INTERNAL_H
+#define SIM_CHECK_SETTINGS_INTERNAL_H
+
+#include "sim/check/internal.h"
+#include "sim/check/settings.h"
+
+/* What a leader has exchanged with another node in its term. */
+struct peer {
+    uint64_t sent_us;  /* the last message, or else when it became a member */
+    uint64_t heard_us; /* its last answer of any kind; 0: none */
+    uint64_t asked_us; /* the latest that a message of its may answer */
+    bool is_opaque;    /* it has sent a message that cannot be read */
+    bool has_answered; /* since it became one, by acknowledging entries; */
+    uint64_t answered_us, match_index;
+    uint64_t joined_index; /* the end of the leader's log then */
+    /* Requests with entries that follow on each other, since its last answer:
+     */
+    uint64_t messages, bytes, next_index;
+};
+
+struct node {
+    const struct sim_node_options *options;
+    struct sim_configuration members;
+    bool saw_priorities; /* in this life */
+    sim_tip tip;
+    uint64_t now_us;
+    uint64_t pending_reads;
+    uint64_t write_id,
+        written_id;   /* the latest that it gave, and was told of */
+    uint64_t disk_us; /* since when it has waited for the next of them */
+
+    uint32_t leader;          /* that it knows, */
+    uint64_t heard_leader_us; /* and when it last heard from one */
+    struct sim_set pre_votes; /* since it last campaigned */
+    bool may_campaign;        /* by those, or because a leader told it to */
+    uint64_t campaign_term;
+
+    /* As a leader: */
+    uint64_t timer_us;    /* its last timer, */
+    uint64_t beat_us;     /* and the last at which it sent something */
+    struct sim_set heard; /* since it last heard from a majority, */
+    uint64_t unheard_us;  /* and for how long its timers have run since */
+    uint32_t heir; /* of the transfer that it accepted in this step; SIM_NONE */
+    struct peer *peers; /* by node */
+};
+
+struct sim_settings {
+    struct sim_checker *checker;
+    const struct sim_node_type *type;
+    enum sim_property property;
+    uint32_t largest_command; /* in bytes, so far */
+    uint64_t open_sessions;   /* once this entry, */
+    uint64_t last_session;    /* which opens one, is applied */
+    struct node *nodes;       /* by node */
+};
+
+static inline bool promises(const struct sim_settings *settings, uint32_t what)
+{
+    return (settings->type->promises & what) != 0;
+}
+
+static inline bool has(const struct sim_settings *settings, uint32_t feature)
+{
+    return (settings->type->features & feature) != 0;
+}
+
+/* Counts an evaluation; true if it is the first violation of the run. */
+static inline bool fails(struct sim_settings *settings, bool is_wrong)
+{
+    checker__count(settings->checker, settings->property);
+    return is_wrong && !settings->checker->violated;
+}
+
+/* The node has set its timer, and its timer has fired (settings_timers.c). */
+void settings__check_deadline(struct sim_settings *settings,
+                              const struct sim_observation *seen,
+                              uint64_t deadline_us);
+void settings__take_timer(struct sim_settings *settings,
+                          const struct sim_observation *seen);
+
+#endif
