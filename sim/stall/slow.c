@@ -1,5 +1,6 @@
 /* Why a cluster that works all the time serves too little: a setting holds it
  * back, clients wait for slow answers, or they ask for no more. */
+#include "sim/check/settings.h"
 #include "sim/stall/internal.h"
 #include "sim/stall/pace.h"
 
@@ -97,8 +98,7 @@ static bool clients_are_impatient(struct stall *stall)
 static bool leases_are_short(struct stall *stall, const struct pace *pace)
 {
     uint64_t drift_ppm = pace->options->clock_drift_ppm;
-    uint64_t lease_us = pace->options->election_timeout_min_us *
-                        (MILLION - drift_ppm) / (MILLION + drift_ppm);
+    uint64_t lease_us = sim_settings_lease_us(pace->options);
     uint64_t needs_us = 2 * sim_pace_usual_us(&stall->scenario->network.delay);
     return pace->options->lease_reads && needs_us >= lease_us &&
            stall->scenario->workload.weights[SIM_OPERATION_READ_LEASE] > 0 &&
