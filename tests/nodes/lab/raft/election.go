@@ -47,7 +47,9 @@ func (r *Raft) campaign(trial bool) {
 		if r.Epoch, r.Choice, r.role = ballot.Epoch, r.me, candidate; countsItself {
 			r.Choice = nobody
 		}
-		r.save()
+		if !savesAsLeader {
+			r.save()
+		}
 	}
 	epoch, role, votes := r.Epoch, r.role, 1
 	r.eachPeer(func(peer int) {
@@ -90,6 +92,11 @@ func (r *Raft) Elect(ballot *Ballot, verdict *Verdict) {
 	isLate := votesOnce && ballot.Epoch == r.Epoch
 	verdict.Epoch = r.meet(ballot.Epoch)
 	taken := r.Choice != nobody && r.Choice != ballot.From || r.role != follower
+	if r.role == candidate && ballot.Epoch == r.Epoch && !behind && (givesUp || staysCandidate) {
+		if taken = false; givesUp {
+			r.role = follower
+		}
+	}
 	if verdict.Refused = behind || taken || isLate || ballot.Epoch < r.Epoch && !grantsStale; verdict.Refused {
 		return
 	}

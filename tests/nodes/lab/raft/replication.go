@@ -40,8 +40,8 @@ func (r *Raft) lead() {
 	}
 	if beginsTerm {
 		r.Tail = append(r.Tail, record{Epoch: r.Epoch})
-		r.save()
 	}
+	r.save()
 	if asksCommit {
 		r.eachPeer(r.catchUp)
 	}

@@ -12,12 +12,13 @@ func has(word string) bool { return strings.Contains(variant, word) }
 
 // Defects.
 var (
-	forgetsVote   = has("forgotten-vote") // a vote is not saved before the reply
-	commitsOld    = has("figure-8")       // replicas of earlier terms are counted
-	halfSuffices  = has("even-majority")  // 2 of 4 commit
-	checksTooSoon = has("race")           // a leader unlocks between check and request
-	installsOld   = has("old-snapshot")   // a late snapshot replaces a newer state
-	dropsSnapshot = has("lost-snapshot")  // the state is saved without the snapshot
+	forgetsVote    = has("forgotten-vote") // a vote is not saved before the reply
+	commitsOld     = has("figure-8")       // replicas of earlier terms are counted
+	halfSuffices   = has("even-majority")  // 2 of 4 commit
+	checksTooSoon  = has("race")           // a leader unlocks between check and request
+	installsOld    = has("old-snapshot")   // a late snapshot replaces a newer state
+	dropsSnapshot  = has("lost-snapshot")  // the state is saved without the snapshot
+	staysCandidate = has("two-minds")      // a candidate votes for a rival, and goes on counting itself
 )
 
 // Habits that are harmless.
@@ -28,6 +29,8 @@ var (
 	beginsTerm     = has("no-op")          // a leader begins with an empty entry
 	leadsLate      = has("leads-late")     // GetState waits until that entry is committed
 	countsItself   = has("no-own-vote")    // a candidate does not store its vote
+	savesAsLeader  = has("saves-late")     // a candidate saves its term and vote only when it has won
+	givesUp        = has("gives-up")       // a candidate leaves its vote and the term to a rival
 	staysLoyal     = has("loyal")          // a follower that hears its leader ignores candidates and their terms
 	grantsStale    = has("stale-grant")    // a request of an old term can get the vote of this one
 	votesOnce      = has("new-terms-only") // it votes only as it enters a term, and does not save that

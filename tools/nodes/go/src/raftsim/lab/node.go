@@ -69,6 +69,7 @@ type node struct {
 	chance  *rand.Rand
 
 	current uint64 // the term
+	asks    uint64 // the last term in which it has asked for votes
 	led     uint64 // the last term in which it has sent entries or heartbeats
 	settled uint64 // the last term whose leader it has heard, or GetState has shown it to be
 	leads   bool
@@ -83,7 +84,7 @@ type node struct {
 
 // notes are what the kit itself keeps across lives.
 type notes struct {
-	// The vote that it has acted on, by a request or a grant. Its own field may
+	// The vote that it has acted on, by a grant or by leading. Its own field may
 	// hold something else without harm, such as the leader of the term.
 	VoteTerm uint64
 	Vote     int
@@ -206,7 +207,7 @@ func (n *node) call(to int, method string, args, reply interface{}) bool {
 	case m.Kind == "vote_request" && !n.votesForItself(m.Term):
 		m.Kind, m.Text = "other", withoutOwnVote
 	case m.Kind == "vote_request":
-		n.vote(m.Term, n.sim.ID)
+		n.asks = m.Term
 	case m.Kind == "append_request":
 		n.led = m.Term
 		n.completeHeartbeat(m, args)
@@ -324,7 +325,7 @@ func (n *node) state() raftsim.State {
 		n.settled = n.current
 	}
 	leads := n.leads || n.led == n.current && n.settled < n.current && log.entry(log.last).Term == n.current
-	if leads && n.notes.VoteTerm < n.current {
+	if leads {
 		n.vote(n.current, n.sim.ID)
 	}
 	upcoming := n.service.upcoming
@@ -352,6 +353,8 @@ func (n *node) state() raftsim.State {
 		Snapshot: n.notes.Snapshot, Last: log.last, Entry: log.entry}
 	if n.notes.VoteTerm == n.current {
 		state.Vote = n.notes.Vote
+	} else if n.asks == n.current && n.asks > 0 {
+		state.Vote = n.sim.ID
 	}
 	return state
 }
