@@ -82,6 +82,29 @@ A Raft with the interface of the MIT 6.5840 labs: tools/nodes/go/LAB.md.
   $ raftsim run calm.json --node './lab early-cut,trusts-commit' | tail -n 1
   AS EXPECTED
 
+Nobody relies on a candidate's term and own vote until it leads. Nodes 1 and 2 campaign at once.
+
+  $ scenario '"nodes": 3, "workload": {"clients": 0}, "faults": [{"at": "0s", "isolate": 3, "for": "50ms"},
+  >     {"at": "0s", "expire_timer": 1}, {"at": "0s", "expire_timer": 2}]' >rivals.json
+  $ raftsim run rivals.json --node './lab gives-up' | tail -n 1
+  AS EXPECTED
+  $ raftsim run rivals.json --node './lab two-minds' | pick '^FAILED'
+  FAILED: one_vote_per_term was violated
+  [1]
+  $ scenario '"nodes": 3, "workload": {"clients": 0}, "faults": [{"at": "0s", "isolate": 1, "for": "50ms"},
+  >     {"at": "0s", "expire_timer": 1}, {"at": "1ms", "crash": 1, "for": "1ms"}]' >unsaved.json
+  $ raftsim run unsaved.json --node './lab saves-late' | tail -n 1
+  AS EXPECTED
+  $ passes crashes './lab saves-late,gives-up'
+  AS EXPECTED
+
+An empty entry is never delivered. On a slow network, it may be the last one when the wait for progress ends.
+
+  $ scenario '"nodes": 3, "workload": {"clients": 0}, "network": {"delay": {"uniform": ["1ms", "220ms"]}},
+  >     "expect": {"progress_within": "20s"}' >slow.json
+  $ raftsim sweep slow.json --seeds 1..40 -j 1 --node './lab no-op' 2>/dev/null | tail -n 1
+  40 of 40 runs as expected
+
 Node 1's request of term 1 arrives when node 3 has term 2 from node 2's entries, and no vote.
 
   $ scenario '"nodes": 5, "workload": {"clients": 0}, "faults": [
@@ -218,24 +241,25 @@ This log keeps each command in a list.
   $ copy src
   $ sed -i 's/^\tWhat  interface{}/\tWhat  []interface{}/; s/record{r.Epoch, command}/record{r.Epoch, []interface{}{command}}/
   >     s/\.What$/.What[0]/' src/raft/raft.go
-  $ refused raftsim build-go src | tail -1
-  raftsim: cannot find the log: no slice has structs with the commands; name it with --field log=NAME, or give --field log=none to check only what is applied
-  $ raftsim build-go src --field log=none -o lab 2>/dev/null
+  $ refused raftsim build-go src --field log=Tail | tail -1
+  raftsim: --field log=Tail: no slice of that name has structs with the commands
+  $ raftsim build-go src -o lab 2>&1 | pick 'note:'
+  note: no slice has structs with the commands, so only terms, leaders and what is applied are checked
   $ passes partitions ./lab
   AS EXPECTED
   $ raftsim build-go "$lab" --field commit=delivered 2>&1 | pick '^commit'
   commit delivered
 
-## A slice with leftovers behind the log's end needs that end named
+## A slice may have leftovers behind the log's end
 
-That field is not taken for the commit index.
+The field with that end is found, and is not taken for the commit index.
 
   $ copy src
   $ sed -i 's/^\tdurable$/&; room []record; free int/; s/^func (r \*Raft) save() {/&; r.spill()/
   >     s/^\tr.settled, r.delivered = r.Cut, r.Cut/&; r.spill()/
-  >     $a func (r *Raft) spill() { if r.free = r.end() + 1; r.free > 1 { r.room = append(r.after(r.Cut), record{Epoch: 1}) } }
+  >     $a func (r *Raft) spill() { rest := r.after(r.Cut); if r.free = r.end() + 1; len(rest) < len(r.room) { rest = append(rest, r.room[len(rest):]...) }; r.room = rest }
   >     ' src/raft/raft.go
-  $ raftsim build-go src --field log=room --field log-end=free -o lab 2>&1 | pick '^(log|commit)'
+  $ raftsim build-go src --field log=room -o lab 2>&1 | pick '^(log|commit)'
   log room
   log-end free
   commit settled

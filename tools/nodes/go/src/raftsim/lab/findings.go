@@ -19,7 +19,7 @@ type meaning struct {
 
 var (
 	theLog        = &meaning{"log", "the log", "log|entr", 0, false}
-	logEnd        = &meaning{"log-end", "the log's last index", "", 0, false}
+	logEnd        = &meaning{"log-end", "the log's last index", "last|next|len", 0.999, false}
 	entryTerm     = &meaning{"entry-term", "an entry's term", "term", 0.8, false}
 	theVote       = &meaning{"vote", "the vote", "vote", 0.8, false}
 	commitIndex   = &meaning{"commit", "the commit index", "commit", 0.999, false}

@@ -3,7 +3,6 @@ package lab
 import (
 	"encoding/base64"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"reflect"
 	"time"
@@ -14,6 +13,7 @@ import (
 const (
 	surveySize = 5
 	surveyWait = 20 * time.Second // for an election; the lab allows 5
+	doomed     = 8                // entries of a leader that is cut off
 )
 
 // survey runs a cluster within this process, as the lab's tester does, and
@@ -255,6 +255,14 @@ func (s *survey) round(compacts bool) bool {
 	return true
 }
 
+// play returns how many of the rounds had a leader.
+func (s *survey) play(rounds int, compacts bool) (done int) {
+	for done < rounds && s.round(compacts) {
+		done++
+	}
+	return done
+}
+
 // part leaves all with an entry that is not committed. Otherwise a last index
 // could not be told from a commit index.
 func (s *survey) part(committed mark) {
@@ -288,15 +296,9 @@ func (s *survey) compact(at mark) {
 // run goes from the log to the messages, which it judges by the log, and then to
 // snapshots. It reports after each part, because the Raft may crash in the next.
 func (s *survey) run(create interface{}) error {
-	rounds := func(n int, compacts bool) (done int) {
-		for done < n && s.round(compacts) {
-			done++
-		}
-		return done
-	}
 	s.begin(create)
 	s.report()
-	if rounds(3, false) == 0 {
+	if s.play(3, false) == 0 {
 		s.notes = []string{fmt.Sprintf("%d servers elect no leader within %v, although no message is lost", surveySize, surveyWait)}
 		return nil
 	}
@@ -304,21 +306,28 @@ func (s *survey) run(create interface{}) error {
 	if s.EntryTerm == nil {
 		return s.withoutLog()
 	}
-	if s.given[logEnd] != "" { // a field that looks like it may be a copy that is kept up lazily
+	if s.given[logEnd] != "" {
 		s.End = s.find(logEnd, "")
 	}
 	s.report()
 	s.seesLog = true
-	rounds(6, false)
+	s.play(6, false)
 	s.findMethods()
 	s.VotesOnce = s.refusesWithinTerm()
 	if misfit := s.leader.snapshotMisfit(); misfit != "" {
 		s.notes = append(s.notes, misfit+", so snapshots are not tested")
-		return s.checkGiven()
+	} else {
+		s.report()
+		s.findSnapshots()
 	}
 	s.report()
+	s.findEnd()
+	return s.checkGiven()
+}
+
+func (s *survey) findSnapshots() {
 	s.seesLog, s.Dummies[1] = false, -1
-	rounds(4, true)
+	s.play(4, true)
 	s.findMethods()
 	if s.Dummies[1] < 0 {
 		s.notes = append(s.notes, "Snapshot() did not shorten the log, so snapshots are not tested")
@@ -328,11 +337,38 @@ func (s *survey) run(create interface{}) error {
 	}
 	_, s.Asks = s.leader.api.(installer)
 	s.Asks = s.Asks && (s.installed || !s.refused) // later labs keep the method, and never call it
-	return s.checkGiven()
 }
 
-// withoutLog is an error if there must be a log.
+// findEnd has a leader lose entries. Some Rafts then leave them in the slice, and
+// only set back a field. Otherwise such a field may be a copy that is kept up lazily.
+func (s *survey) findEnd() {
+	if s.seesLog = false; s.End != nil || s.elect() == nil {
+		return
+	}
+	old, at := s.leader, s.propose()
+	if old.cut = true; at.index == 0 {
+		return
+	}
+	for i := 0; i < doomed; i++ {
+		soon(func() { old.Start(command("doomed")) })
+	}
+	if !s.refresh(old) || s.logOf(old.raft).last < at.index+doomed {
+		return
+	}
+	s.sample(logEnd, "", old.raft, at.index+doomed)
+	if s.elect() == nil || s.propose().index == 0 {
+		return
+	}
+	old.cut = false
+	if at = s.propose(); at.index > 0 && s.logOf(old.raft).last > at.index {
+		s.sample(logEnd, "", old.raft, at.index)
+		s.End = s.need(logEnd, "", "entries that stay in the slice behind a conflict count as part of the log")
+	}
+}
+
+// withoutLog is an error if the user has named one.
 func (s *survey) withoutLog() error {
+	const loss = "only terms, leaders and what is applied are checked"
 	found, name := s.Log != nil, s.given[theLog]
 	s.Log, s.Commit = nil, nil
 	switch {
@@ -340,13 +376,11 @@ func (s *survey) withoutLog() error {
 	case s.all(func(m *member) bool { return m.applied == 0 })():
 		s.notes = []string{"no command is applied, although no message is lost"}
 	case found:
-		return errors.New("cannot tell which field holds an entry's term; name it with --field entry-term=NAME")
+		s.need(entryTerm, "", loss)
+	case name != "":
+		return fmt.Errorf("--field log=%s: no slice of that name has structs with the commands", name)
 	default:
-		if name != "" {
-			name = " called " + name
-		}
-		return fmt.Errorf("cannot find the log: no slice%s has structs with the commands; name it with --field log=NAME, "+
-			"or give --field log=none to check only what is applied", name)
+		s.notes = []string{"no slice has structs with the commands, so " + loss}
 	}
 	return nil
 }
