@@ -147,6 +147,27 @@ An answer takes 0.4 s by the Raft's clock. The network is faster after the durat
   availability 1.000000 s without a leader
   AS EXPECTED
 
+## The repetitions of clients do not bury a slow leader
+
+It takes one command at a time, and the others wait in a queue.
+
+  $ scenario '"nodes": 1, "workload": {"clients": 4, "timeout": "50ms", "sessions": false},
+  >   "expect": {"progress_within": "10s"}' | sed 's/"1s"/"4s"/' >busy.json
+  $ changed 's/^import json/import json, concurrent.futures as futures/
+  >   s/^    def submit.*/    def submit(self, command, one=futures.ThreadPoolExecutor(1)):\
+  >         one.submit(time.sleep, 1.5).result()/'
+  $ node=./mine.py run busy.json | pick '^backlog|AS EXPECTED|FAILED'
+  AS EXPECTED
+
+It logs them at once, and commits one at a time.
+
+  $ changed 's/^        self.advance_commit()//; s/^    def serve.*/&\
+  >         threading.Thread(target=self.creep).start()/
+  >   $a\    def creep(self):\
+  >         while not time.sleep(1.5): self.commit = min(self.commit + 1, len(self.log))'
+  $ node=./mine.py run busy.json | pick '^backlog|AS EXPECTED|FAILED'
+  AS EXPECTED
+
 ## One worker makes all runs, and imports libraries once
 
   $ changed 's/^import json/import json, http.server/'

@@ -8,5 +8,6 @@ command_sources += files(
   'program_declare.c',
   'program_input.c',
   'program_log.c',
+  'program_repeats.c',
   'program_values.c',
 )

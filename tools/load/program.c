@@ -149,9 +149,13 @@ static void take_input(struct program_node *node, const struct sim_input *input)
                (node->base.type->features & SIM_FEATURE_JOINT) == 0) {
         sim_answers_reject(&node->answers, input->change.tag, SIM_NEVER_SO,
                            SIM_NONE);
+    } else if (program__spares_repeat(node, input)) {
+        sim_answers_accept(&node->answers, input->proposal.tag,
+                           (struct sim_position){node->hard_state.term, 0});
     } else {
         program__put_input(node, input);
         ask(node, input);
+        program__note_command(node, input);
     }
 }
 

@@ -5,6 +5,7 @@
  *   program_input.c    the lines that it gets
  *   program_answer.c   the lines that it prints
  *   program_log.c      of those: its log, its snapshots, what it applies
+ *   program_repeats.c  which repetitions of a command it is spared
  *   program_values.c   numbers, words, entries, members, messages
  */
 #ifndef TOOLS_PROGRAM_INTERNAL_H
@@ -64,6 +65,22 @@ struct program_log {
     uint64_t machine_index;
 };
 
+/* More than wait at a time. One that loses its place counts as new. */
+#define PROGRAM_COMMANDS 256u
+
+struct program_command {
+    uint64_t hash;
+    uint64_t n_repeats; /* that came while the leader had a backlog */
+};
+
+/* The commands that a leader has accepted in its term, and not applied. */
+struct program_repeats {
+    uint64_t term;
+    uint64_t applied;   /* the index up to which entries are accounted for */
+    uint64_t n_waiting; /* with each repetition that it got */
+    struct program_command commands[PROGRAM_COMMANDS];
+};
+
 struct program_node {
     struct sim_node base; /* first */
     const struct program *program;
@@ -86,6 +103,7 @@ struct program_node {
 
     struct program_request *requests;
     size_t n_requests, requests_capacity;
+    struct program_repeats repeats;
 
     struct sim_data *changes; /* of this step; their bytes are the answers' */
     size_t n_changes, changes_capacity;
@@ -211,5 +229,16 @@ struct sim_image program__recovered(struct program_node *node);
 void program__end_step(struct program_node *node, struct sim_outputs *outputs);
 
 void program__free_log(struct program_node *node);
+
+/* --- program_repeats.c ---------------------------------------------------- */
+
+/* Whether the input is a command that counts as accepted without asking. */
+bool program__spares_repeat(struct program_node *node,
+                            const struct sim_input *input);
+
+/* After the answer to any other input. A program that declares nothing gets
+ * every repetition. */
+void program__note_command(struct program_node *node,
+                           const struct sim_input *input);
 
 #endif

@@ -2,15 +2,10 @@ package raftsim
 
 import "reflect"
 
-const (
-	// A step must not cost as much as the log is long. So it compares so many entries
-	// at the end, and goes back as far as they differ. Only a wrong Raft changes an
-	// entry and keeps the later ones; for that, each step compares so many others.
-	comparedEntries = 12
-
-	// From so many uncommitted entries on, a command is not logged again.
-	longBacklog = 32
-)
+// A step must not cost as much as the log is long. So it compares so many entries
+// at the end, and goes back as far as they differ. Only a wrong Raft changes an
+// entry and keeps the later ones; for that, each step compares so many others.
+const comparedEntries = 12
 
 // shown is what raftsim knows of the Raft.
 type shown struct {
@@ -85,25 +80,4 @@ func (s *shown) unchanged() int {
 	}
 	compare(s.turn)
 	return same
-}
-
-// isStuck tells whether a command waits in a leader's long backlog already. Clients
-// repeat a command that takes long. If each repetition were logged, a Raft that
-// commits more slowly than they come would never catch up, and its run never end.
-func (s *shown) isStuck(command string) bool {
-	done := s.state.Commit
-	if s.state.Applied > done {
-		done = s.state.Applied
-	}
-	backlog := int(s.state.Last) - int(done)
-	if !s.state.Leads || done == 0 || backlog < longBacklog || backlog > len(s.log) ||
-		s.log[len(s.log)-1].Term != s.state.Term { // it needs an entry of its term to commit
-		return false
-	}
-	for i := len(s.log) - 1; i >= len(s.log)-backlog; i-- {
-		if s.log[i].Command == command {
-			return true
-		}
-	}
-	return false
 }

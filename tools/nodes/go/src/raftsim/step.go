@@ -202,7 +202,7 @@ func (n *Node) deliver(in *input) *bool {
 	case "read":
 		go n.read(in)
 	case "command":
-		request = func() bool { return n.step.shown.isStuck(in.Command) || n.raft.Propose(in.Command) }
+		request = func() bool { return n.raft.Propose(in.Command) }
 	case "change":
 		request = func() bool { return n.raft.Change(in.Members) }
 	case "transfer":
