@@ -188,8 +188,8 @@ This one votes for any log.
 
 ## The time holds even if no run ends
 
-  $ SECONDS=0; DOES='[ $n = 1 ] || sleep 60' raftsim test -q --node "$follower" --time 1s | tail -n 1
-  UNDECIDED: 0 runs; * topics not reached (glob)
+  $ SECONDS=0; DOES='[ $n = 1 ] || sleep 60' check --node "$follower" --time 1s | tail -n 1
+  UNDECIDED: 0 runs; the test was cut short
   [1]
   $ [ $SECONDS -lt 15 ]
 
@@ -201,6 +201,32 @@ A shard does not pass then either.
   $ pick -o 'failures="[0-9]+"|<failure type="[a-z]+"' <junit.xml | uniq
   failures="1"
   <failure type="undecided"
+
+## A test does not pass if the time ends the run of a topic
+
+Runs on 3 nodes have a waived crash, and the first on 4 does not end.
+
+  $ DOES='case $input in *\"nodes\":4*) sleep 60 ;; *) echo "{\"crashed\": \"Bad\"}"; read -r x ;; esac' \
+  >   check --node "$follower" -j 1 --time 3s --allow contract |
+  >   pick -o 'a run, which may be a stall|run test/[a-z]* --seed [0-9]*|^(PASSED|UNDECIDED)'
+  a run, which may be a stall
+  run test/elections --seed 2
+  UNDECIDED
+  [1]
+
+## A program that stalls is run once, and only its beginning twice
+
+  $ scenario '"nodes": 1, "workload": {"clients": 0}, "expect": {"progress_within": "20s"}' >stall.json
+  $ DOES='wait_us=1000; echo >>inputs' raftsim run stall.json --json --brief --node "$follower" >out
+  [1]
+  $ steps=$(members steps <out | sed -n '1s/.*://p') inputs=$(wc -l <inputs)
+  $ [ $inputs -gt $((steps + 1000)) ] && [ $inputs -lt $((steps * 7 / 4)) ]
+
+That finds a stall which does not repeat.
+
+  $ DOES='wait_us=$((300000 + $$))' raftsim run stall.json --json --brief --node "$follower" | members verdict
+  "verdict":"not_repeatable"
+  [3]
 
 ## A run that is not reproducible is found
 

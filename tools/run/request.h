@@ -258,7 +258,8 @@ static const struct option_row run_request_rows[] = {
      .offset = offsetof(struct run_request, brief),
      .reach = REACH_WORKERS,
      .commands = "run",
-     .help = "With --json: leave out coverage, latencies and the longest wait, "
+     .help = "With --json: leave out coverage, latencies, the longest wait, "
+             "what was in the way, and the last steps of programs that stall, "
              "which makes the runs faster."},
     {.name = "samples",
      .type = &option_flag,

@@ -13,6 +13,7 @@
 #include "tools/cli/quoting.h"
 #include "tools/cli/scenario_files.h"
 #include "tools/commands/run/run.h"
+#include "tools/load/program.h"
 
 /* How many of the steps that led to a violation are told. */
 #define STORY_STEPS 20u
@@ -207,6 +208,37 @@ bool run_is_brief(const struct run *run)
     return run->request.json ? run->request.brief : run->many;
 }
 
+/* Runs a failure again, to see that it repeats, and for its last steps, which
+ * are to be freed, and its obstacles. A stall of programs can take a minute, so
+ * a brief report has only its beginning checked. */
+static char *look_again(const struct run *run, struct report *report,
+                        struct runner_outcome *outcome)
+{
+    const struct sim_result *result = &outcome->result;
+    enum exit_code code = report_exit_code(report);
+    char *story = NULL;
+    if ((run->many && !run->request.json) || report->differs) {
+        return NULL;
+    }
+    if (!report_is_too_idle(report) &&
+        (code == EXIT_BROKEN ||
+         (code == EXIT_UNEXPECTED && result->violated))) {
+        if (run_is_brief(run) && result->violated &&
+            result->violation.property == SIM_PROGRESS &&
+            program_is_type(run->runner.simulation.node_type)) {
+            report->differs = runner_begins_otherwise(report->scenario,
+                                                      &run->runner, outcome);
+        } else {
+            story = runner_story(report->scenario, &run->runner, outcome,
+                                 STORY_STEPS, &report->differs);
+        }
+    }
+    if (!run_is_brief(run) && !report->differs && !report->is_allowed) {
+        runner_find_obstacles(report->scenario, &run->runner, outcome);
+    }
+    return story;
+}
+
 enum exit_code run_scenario(struct run *run, const char *path,
                             const struct input_text *text,
                             const struct sim_scenario *scenario, uint64_t seed)
@@ -246,30 +278,18 @@ enum exit_code run_scenario(struct run *run, const char *path,
         sim_samples_clear(&samples);
         return EXIT_BAD_INPUT;
     }
-    char *story = NULL;
     report.is_allowed = waive(run, &report, &remarks);
-    enum exit_code code = report_exit_code(&report);
     if (run->counts != NULL) {
         remark_counts_add_run(run->counts, &remarks, seed);
     }
     guide_learn(run->guide, &outcome.result);
-    if ((run->request.json || !run->many) && !report.differs &&
-        !report_is_too_idle(&report) &&
-        (code == EXIT_BROKEN ||
-         (code == EXIT_UNEXPECTED && outcome.result.violated))) {
-        story = runner_story(scenario, &run->runner, &outcome, STORY_STEPS,
-                             &report.differs);
-    }
-    if ((run->request.json || !run->many) && !report.differs &&
-        !report.is_allowed) {
-        runner_find_obstacles(scenario, &run->runner, &outcome);
-    }
+    char *story = look_again(run, &report, &outcome);
     report.story = story;
     bool surplus = is_surplus(run, path, &report);
     char *kept = surplus ? NULL : keep(run, path, text, &report);
     report.kept = kept;
     tell_with_commands(run, &report, surplus);
-    code = report_exit_code(&report);
+    enum exit_code code = report_exit_code(&report);
     free(kept);
     free(story);
     sim_remarks_clear(&remarks);

@@ -211,8 +211,9 @@ static void begin(struct test *test)
                                        .has_lines = true};
 }
 
-static enum exit_code go(struct test *test, const char *program)
+static enum exit_code go(struct test *test)
 {
+    const char *program = test->program;
     struct test_verdict *verdict = &test->verdict;
     begin(test);
     test_search(test);
@@ -220,6 +221,12 @@ static enum exit_code go(struct test *test, const char *program)
     progress_bar_clear(&test->bar);
     if (!test->request.quiet) {
         progress_print_total(&test->progress, &test->bar, test->plan.n_workers);
+    }
+    if (test->unfinished != NULL && test_verdict_is_undecided(verdict)) {
+        fprintf(stderr,
+                "raftsim: the time ended a run, which may be a stall. Give the "
+                "test a longer --time, or finish that run: %s\n",
+                test->unfinished);
     }
     test_print(verdict, program, sweep_files_out(&test->files));
     good = test_publish(verdict, &test->files, program) && good;
@@ -240,6 +247,7 @@ static enum exit_code cmd_test(const struct command_line *line)
 {
     struct test *test = line->values;
     char *path = self_path(line->program);
+    test->program = line->program;
     test->plan.executable = path != NULL ? path : line->program;
     progress_bar_start(&test->bar); /* loading a program takes time too */
     test->folder = shipped_folder();
@@ -251,9 +259,10 @@ static enum exit_code cmd_test(const struct command_line *line)
         progress_bar_start(&test->bar);
     }
     if (code == EXIT_AS_EXPECTED) {
-        code = go(test, line->program);
+        code = go(test);
     }
     test_verdict_clear(&test->verdict);
+    free(test->unfinished);
     free(test->folder);
     free(path);
     return code;

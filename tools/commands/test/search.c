@@ -163,10 +163,28 @@ static bool has_enough(const struct test *test)
     return test->stop_after > 0 && test->progress.n_failed >= test->stop_after;
 }
 
+/* A topic's run of programs that the time ends has had much of it, and those
+ * that stall take longest. So the test must not pass without it. */
+static void note_unfinished(struct stage *stage, const struct plan_batch *batch)
+{
+    struct test *test = stage->test;
+    if (!stage->is_late || batch->n_outcomes > 0 || test->unfinished != NULL ||
+        !program_is_type(test->type) || is_swarm(stage->places[batch->item])) {
+        return;
+    }
+    struct run_request request = run_request_single(
+        &stage->items[batch->item].request, batch->seeds.first, false);
+    char *name = sim_format("test/%s", stage->names.argv[batch->item]);
+    test->unfinished =
+        run_request_command(&request, test->program, "run", name);
+    free(name);
+}
+
 static void take_batch(struct plan *self, const struct plan_batch *batch,
                        struct driver *driver)
 {
     struct stage *stage = (struct stage *)self;
+    note_unfinished(stage, batch);
     for (size_t i = 0; i < batch->n_outcomes && !has_enough(stage->test); i++) {
         take_run(stage->test, stage->places[batch->item],
                  stage->names.argv[batch->item], &batch->outcomes[i]);
@@ -438,6 +456,7 @@ void test_search(struct test *test)
     /* A shard without runs passes only if it had none to make. */
     test->verdict.is_cut_short =
         test->end == DRIVER_GIVEN_UP || test->end == DRIVER_INTERRUPTED ||
+        (test->unfinished != NULL && test->progress.n_failed == 0) ||
         (test->verdict.shards > 1 && test->progress.n_done == 0 &&
          has_only(test, evidence_parts(test)));
     test_verdict_sort(&test->verdict);

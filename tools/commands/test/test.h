@@ -19,11 +19,13 @@ struct test {
     struct sweep_files files;
     const char *pages; /* a directory; NULL: none are made */
 
+    const char *program; /* as this command was called */
     const struct sim_node_type *type;
     char *folder; /* of the shipped scenarios */
     struct progress progress;
     struct progress_bar bar; /* started with the test */
     enum driver_end end;
+    char *unfinished; /* the command for a topic's run that the time ended */
     struct test_verdict verdict;
 };
 

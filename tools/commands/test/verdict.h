@@ -57,7 +57,7 @@ struct test_verdict {
     uint32_t shards;   /* 1: it is whole */
     bool *present;     /* by shard, from 0 */
     bool is_missing_shards; /* they were to be there; in no file */
-    bool is_cut_short;      /* by an interrupt, an error, or a shard's time */
+    bool is_cut_short;      /* by an interrupt, an error, or the time */
     uint64_t runs[TEST_MAX_TOPICS];
     uint64_t digest;               /* the sum of a hash of each run */
     struct test_finding *findings; /* worst first, after test_verdict_sort() */
