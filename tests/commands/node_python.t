@@ -35,12 +35,12 @@ The distribution's Python starts several times as fast as one behind a script of
   >     run bad.json --double-check 1 | pick -o '[a-z_]* holds$|^AS EXP.*|^FAILED.*|Error.*' |
   >     awk '!seen[$0]++' | unwrap
   > }
-  $ all='machine clocks busy_loops chance threads tcp udp http asyncio'
+  $ all='machine clocks busy_loops chance threads tcp udp addresses http asyncio'
 
 ## The standard library works, repeats, and leaves real files alone
 
   $ checks python3 $all
-  files holds machine holds clocks holds busy_loops holds chance holds threads holds tcp holds udp holds http holds asyncio holds recovery holds AS EXPECTED
+  files holds machine holds clocks holds busy_loops holds chance holds threads holds tcp holds udp holds addresses holds http holds asyncio holds recovery holds AS EXPECTED
   $ cat real; ls
   kept
   bad.json
@@ -52,13 +52,19 @@ The distribution's Python starts several times as fast as one behind a script of
 
   $ python=$(PYENV_VERSION=3.13 python3.13 -c 'import sys; print(sys.executable)' 2>/dev/null) || exit 80
   $ checks "$python" $all
-  files holds machine holds clocks holds busy_loops holds chance holds threads holds tcp holds udp holds http holds asyncio holds recovery holds AS EXPECTED
+  files holds machine holds clocks holds busy_loops holds chance holds threads holds tcp holds udp holds addresses holds http holds asyncio holds recovery holds AS EXPECTED
 
 ## Flask, requests and RPyC work
 
   $ python=$(python_with 'flask, requests, rpyc') || exit 80
   $ checks "$python" flask rpyc
   files holds flask holds rpyc holds recovery holds AS EXPECTED
+
+## aiohttp, FastAPI and httpx work
+
+  $ python=$(python_with 'aiohttp, fastapi, httpx, uvicorn') || exit 80
+  $ checks "$python" aiohttp fastapi
+  files holds aiohttp holds fastapi holds recovery holds AS EXPECTED
 
 ## A correct Raft survives crashes and the loss of what it has not synced
 

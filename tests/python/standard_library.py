@@ -38,6 +38,7 @@ import xmlrpc.server
 
 CHECKS = sys.argv[1:]
 ECHO, DATAGRAMS, HTTP, XMLRPC, STREAMS, FLASK, RPYC = (("two", n) for n in range(80, 87))
+AIOHTTP, FASTAPI = ("two", 87), ("two", 88)
 MADE_BY_IMPORT = random.Random()
 PID_AT_IMPORT = os.getpid()
 
@@ -82,6 +83,33 @@ async def serve_streams():
     await (await asyncio.start_server(shout, *STREAMS)).serve_forever()
 
 
+async def serve_aiohttp():
+    from aiohttp import web
+
+    async def add(request):
+        return web.json_response(sum(await request.json()))
+
+    app = web.Application()
+    app.router.add_post("/sum", add)
+    runner = web.AppRunner(app)
+    await runner.setup()
+    await web.TCPSite(runner, *AIOHTTP).start()
+    await asyncio.Event().wait()
+
+
+def serve_fastapi():
+    """A handler that is not async runs in a pool of threads."""
+    import fastapi
+    import uvicorn
+    app = fastapi.FastAPI()
+
+    @app.post("/sum")
+    def add(numbers: list[int]):
+        return sum(numbers)
+
+    uvicorn.run(app, host=FASTAPI[0], port=FASTAPI[1])
+
+
 def serve():
     calls = xmlrpc.server.SimpleXMLRPCServer(XMLRPC)
     calls.register_function(pow)
@@ -90,6 +118,10 @@ def serve():
                    http.server.ThreadingHTTPServer(HTTP, Page)):
         background(server.serve_forever)
     background(asyncio.run, serve_streams())
+    if "aiohttp" in CHECKS:
+        background(asyncio.run, serve_aiohttp())
+    if "fastapi" in CHECKS:
+        background(serve_fastapi)
     if "rpyc" in CHECKS:
         import rpyc
         service = type("Sums", (rpyc.Service,), {"exposed_sum": lambda _, n: sum(n)})
@@ -189,6 +221,15 @@ def check_udp():
         assert udp.recvfrom(2) == (b"pi", (socket.gethostbyname("two"), DATAGRAMS[1]))
 
 
+def check_addresses():
+    """The text of an error often has one, and it differs between processes."""
+    with socket.create_connection(ECHO) as tcp:
+        text = repr(object()).encode()
+        tcp.sendall(text)
+        echo = tcp.recv(len(text), socket.MSG_WAITALL)
+        assert echo == b"<object object at 0x".ljust(len(text) - 1, b"0") + b">"
+
+
 def check_http():
     assert urllib.request.urlopen("http://%s:%d/path" % HTTP).read() == b"/path"
     assert xmlrpc.client.ServerProxy("http://%s:%d" % XMLRPC).pow(2, 5) == 32
@@ -197,6 +238,32 @@ def check_http():
 def check_flask():
     import requests
     assert requests.post("http://%s:%d/sum" % FLASK, json=[1, 2]).json() == {"sum": 3}
+
+
+def check_aiohttp():
+    import aiohttp
+
+    async def add(session, number):
+        async with session.post("http://%s:%d/sum" % AIOHTTP, json=[1, number]) as reply:
+            return await reply.json()
+
+    async def main():
+        async with aiohttp.ClientSession() as session:
+            assert await asyncio.gather(add(session, 1), add(session, 2)) == [2, 3]
+
+    asyncio.run(main())
+
+
+def check_fastapi():
+    import httpx
+    url = "http://%s:%d/sum" % FASTAPI
+
+    async def main():
+        async with httpx.AsyncClient() as client:
+            assert (await client.post(url, json=[1, 2])).json() == 3
+
+    asyncio.run(main())
+    assert httpx.post(url, json=[3, 4]).json() == 7
 
 
 def check_rpyc():

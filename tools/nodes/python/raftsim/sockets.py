@@ -2,6 +2,7 @@
 
 import errno
 import os
+import re
 import socket
 from collections.abc import Callable, Iterable
 from select import POLLERR, POLLHUP, POLLIN, POLLOUT
@@ -18,6 +19,17 @@ from .streams import Stream
 
 DATAGRAM_SIZE = 65507
 SPLIT_CHANCE = 0.25
+
+OBJECT_ADDRESS = re.compile(rb"(?<= at 0x)[0-9a-f]{6,16}(?=>)")
+
+
+def repeatable(data: Any) -> bytes:
+    """Replies quote errors, and those quote '<Peer object at 0x7f12a8>', which differs
+    between processes. Zeros keep the length."""
+    payload = bytes(memoryview(data))
+    if b" at 0x" in payload:
+        return OBJECT_ADDRESS.sub(lambda found: b"0" * len(found[0]), payload)
+    return payload
 
 
 class Socket(Descriptor):
@@ -273,7 +285,7 @@ class Socket(Descriptor):
         elif stream.peer_closed:  # as the peer's reset would, after this one
             stream.fail(errno.EPIPE)
         else:
-            stream.outgoing += view
+            stream.outgoing += repeatable(view)
         network.touch(stream)
         if self.twin is None:
             network.after_write()
@@ -285,7 +297,7 @@ class Socket(Descriptor):
     def sendto(self, data: Any, *flags_and_address: Any) -> int:
         if self.protocol == "tcp":
             return self.send(data)
-        address, payload = self.resolve(flags_and_address[-1]), bytes(memoryview(data))
+        address, payload = self.resolve(flags_and_address[-1]), repeatable(data)
         if len(payload) > DATAGRAM_SIZE:
             raise error(errno.EMSGSIZE)
         self.bind_if_unbound()
