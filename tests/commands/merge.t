@@ -41,6 +41,9 @@ In another order, in two steps, twice, and with the whole.
   $ report a good.json --seeds 1..60 --shard 1/2; raftsim merge a | pick Missing
   Missing: shard 2 of 2
   [1]
+  $ raftsim merge a --junit - 2>/dev/null | pick '<failure'
+  <failure type="incomplete" message="a shard or some seeds are missing"/>
+  [1]
   $ raftsim merge a --json - 2>/dev/null | members complete
   "complete":false
   [1]

@@ -132,6 +132,7 @@ static enum exit_code cmd_merge(const struct command_line *line)
     struct reports reports = {.line = line};
     enum exit_code code = EXIT_BAD_INPUT;
     command->files.strict = command->request.strict;
+    command->files.merged = true;
     read_next(&reports);
     bool is_test = reports.text != NULL &&
                    file_kind_of(reports.text, reports.size) == FILE_VERDICT;

@@ -78,8 +78,9 @@ bool sweep_files_write(const struct sweep_files *files,
         good = sweep_files_put(files->json, sweep_report_json(report));
     }
     if (files->junit != NULL) {
-        good = sweep_files_put(files->junit,
-                               sweep_report_junit(report, files->strict)) &&
+        good = sweep_files_put(
+                   files->junit,
+                   sweep_report_junit(report, files->strict, files->merged)) &&
                good;
     }
     sweep_tell_github(report, sweep_files_out(files));

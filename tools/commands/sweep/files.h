@@ -11,6 +11,7 @@
 struct sweep_files {
     const char *json, *junit;
     bool strict; /* JUnit's test cases fail for what tested nothing, too */
+    bool merged; /* and one fails if a shard or a seed is missing */
 };
 
 /* The options for the two paths. */

@@ -140,7 +140,8 @@ static struct junit_counts add_corpus(struct sim_text *text,
     return counts;
 }
 
-char *sweep_report_junit(const struct sweep_report *report, bool strict)
+char *sweep_report_junit(const struct sweep_report *report, bool strict,
+                         bool merged)
 {
     struct sim_text suites = {0};
     struct sim_text scenarios = {0};
@@ -152,6 +153,14 @@ char *sweep_report_junit(const struct sweep_report *report, bool strict)
         junit_add_suite(&suites, "corpus", &cases, kept);
     }
     struct junit_counts swept = add_scenarios(&scenarios, report, strict);
+    if (merged && !sweep_report_is_complete(report)) {
+        junit_begin_case(&scenarios, "sweep", "all shards");
+        sim_text_put(&scenarios,
+                     ">\n      <failure type=\"incomplete\" message=\"a shard "
+                     "or some seeds are missing\"/>\n    </testcase>\n");
+        swept.cases++;
+        swept.failed++;
+    }
     junit_add_suite(&suites, "sweep", &scenarios, swept);
     swept.cases += kept.cases;
     swept.failed += kept.failed;

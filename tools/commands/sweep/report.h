@@ -58,7 +58,8 @@ struct sweep_report {
     struct sweep_corpus corpus;       /* what was replayed before */
     struct sweep_scenario *scenarios; /* in the order given */
     uint32_t n_scenarios;
-    char *diagram; /* of the first failure, for Mermaid; in no file. NULL: none */
+    char *
+        diagram; /* of the first failure, for Mermaid; in no file. NULL: none */
 };
 
 /* How many seeds its batches have. */
@@ -154,8 +155,8 @@ void sweep_print_summary(const struct sweep_report *report,
  */
 void sweep_print_first(const struct sweep_report *report, FILE *out);
 
-/* Whether a part of the scenario, or of any, tested nothing, or no seed of it was
- * run: what --strict fails for (idle.c). */
+/* Whether a part of the scenario, or of any, tested nothing, or no seed of it
+ * was run: what --strict fails for (idle.c). */
 bool sweep_scenario_is_idle(const struct sweep_report *report,
                             const struct sweep_scenario *scenario);
 bool sweep_report_is_idle(const struct sweep_report *report);
@@ -172,9 +173,11 @@ enum exit_code sweep_judge_idle(const struct sweep_report *report,
 void sweep_print_missing(const struct sweep_report *report, FILE *out);
 
 /* JUnit's XML, a test case for each failure that was kept, and for each
- * scenario, which with `strict` fails also for what tested nothing; to be freed
- * (junit.c). */
-char *sweep_report_junit(const struct sweep_report *report, bool strict);
+ * scenario, which with `strict` fails also for what tested nothing. A `merged`
+ * report that is not complete has one more, which fails. To be freed (junit.c).
+ */
+char *sweep_report_junit(const struct sweep_report *report, bool strict,
+                         bool merged);
 
 /* Whether GitHub wants a summary of this step (github.c). */
 bool sweep_has_github_summary(void);
