@@ -320,3 +320,12 @@ Another node stays in the command that repeats the run.
   > done; test ! -e RAN
   It was not run
   It was not run
+
+## A storm of messages ends the run long before there are a million
+
+  $ echo '{"description": "x", "workload": {"clients": 0}}' >storm.json
+  $ DOES='[ $n != 1 ] || { me=${input#*\"node\":}; m="{\"to\":$((${me%%,*} % 3 + 1)),\"kind\":\"other\"}"; }
+  >   more=",\"send\":[$m,$m,$m,$m,$m,$m,$m,$m]"' run storm.json -m 5000 --node "sh $follower" |
+  >   unwrap | pick -o 'SEND while [0-9]* messages' | uniq
+  SEND while 10020 messages
+  [3]
