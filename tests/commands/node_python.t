@@ -102,6 +102,8 @@ The distribution's Python starts several times as fast as one behind a script of
   AS EXPECTED: durable_before_acknowledged was violated
   $ node=pysyncobj run pysyncobj/commit-goes-back | tail -n 1
   AS EXPECTED: monotonic_commit was violated
+  $ node=pysyncobj run pysyncobj/search-starts-again | tail -n 1
+  AS EXPECTED: progress was violated
   $ node=pysyncobj run pysyncobj/old-term-counted | unwrap | pick -o 'breaks the rule [a-z_]*' | uniq
   breaks the rule own_term_commits
   [1]
@@ -268,6 +270,8 @@ Its text does not tell causes apart.
   threaded_raft was imported before raftsim. Make 'import raftsim' the first import of your file.
   $ glue 's/from threaded_raft/from nowhere/' | sed 's/This is [^ ]* /This is PYTHON. /'
   mine.py raised ModuleNotFoundError in mine.py:2 in <module>: No module named 'nowhere'. This is PYTHON. Add the module's folder to sys.path, or name another interpreter: --node '/path/to/python3 FILE'.
+  $ glue '1a eval("1 +")' | pick -o 'If the code needs a newer one'
+  If the code needs a newer one
   $ PYTHONHASHSEED=random glue ''
   the order of sets would differ from run to run. Leave PYTHONHASHSEED unset, and run Python without -E and -I.
   $ glue 's/Raft(self.me, /Raft(/'
@@ -333,6 +337,8 @@ Its text does not tell causes apart.
   ZeroMQ cannot be simulated; it is used in mine.py:9 in start
   $ starts 'import subprocess; subprocess.run("true")'
   A child process cannot be simulated; it is used in mine.py:9 in start. Start one node in start(), and not a launcher. If the node itself uses multiprocessing, write 'multiprocessing.Process = threading.Thread' and 'multiprocessing.Queue = queue.Queue' before you import it.
+  $ starts 'import os; os.system("clear")\n        os.system("true")' | cut -d. -f1,2
+  A child process cannot be simulated; it is used in mine.py:10 in start
   $ starts 'import multiprocessing; multiprocessing.Process().start()' | cut -d. -f1,2
   A child process cannot be simulated; it is used in mine.py:9 in start
   $ starts 'import sqlite3; sqlite3.connect(":memory:"); sqlite3.Connection("db")'

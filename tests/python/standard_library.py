@@ -248,7 +248,8 @@ def check_aiohttp():
             return await reply.json()
 
     async def main():
-        async with aiohttp.ClientSession() as session:
+        connector = aiohttp.TCPConnector(resolver=aiohttp.AsyncResolver())
+        async with aiohttp.ClientSession(connector=connector) as session:
             assert await asyncio.gather(add(session, 1), add(session, 2)) == [2, 3]
 
     asyncio.run(main())

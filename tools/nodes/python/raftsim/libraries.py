@@ -82,6 +82,11 @@ def adjust_sqlite(sqlite3: Any) -> None:
     sqlite3.connect = sqlite3.dbapi2.connect = connect
 
 
+def adjust_resolver(resolver: Any) -> None:
+    """That of aiodns would ask a real name server."""
+    resolver.AsyncResolver = lambda loop=None, *_, **__: resolver.ThreadedResolver(loop)
+
+
 ADJUSTMENTS: dict[str, Callable[[Any], None]] = {
     "logging": adjust_logging,
     "logging.handlers": adjust_rotation,
@@ -91,6 +96,7 @@ ADJUSTMENTS: dict[str, Callable[[Any], None]] = {
     "uuid": adjust_uuid,
     "ssl": adjust_ssl,
     "sqlite3": adjust_sqlite,
+    "aiohttp.resolver": adjust_resolver,
     # It would ask the compiler and the linker.
     "ctypes.util": lambda util: setattr(util, "find_library", lambda name: None),
     # It sends the addresses of objects.

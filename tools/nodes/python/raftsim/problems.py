@@ -83,6 +83,9 @@ def advice_for(error: BaseException) -> str:
     if isinstance(error, ModuleNotFoundError):
         return (f"This is {sys.executable}. Add the module's folder to sys.path, or "
                 "name another interpreter: --node '/path/to/python3 FILE'.")
+    if isinstance(error, SyntaxError):
+        return (f"This is Python {sys.version.split()[0]}. If the code needs a newer "
+                "one, name it: --node '/path/to/python3 FILE'.")
     return ""
 
 

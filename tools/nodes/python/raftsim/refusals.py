@@ -31,11 +31,12 @@ MODULES = {
     "eventlet": ("eventlet", LOOP), "lmdb": ("LMDB", STORAGE),
     "plyvel": ("LevelDB", STORAGE), "leveldb": ("LevelDB", STORAGE),
     "rocksdb": ("RocksDB", STORAGE), "rocksdict": ("RocksDB", STORAGE),
+    "aiodns": ("aiodns", "Use socket.getaddrinfo()."),
     "_gdbm": ("dbm.gnu", STORAGE), "_dbm": ("dbm.ndbm", STORAGE),
 }
 
 # Libraries try these and do without, so they only seem to be missing.
-OPTIONAL = ("uvloop", "gevent", "eventlet", "pycurl", "_gdbm", "_dbm")
+OPTIONAL = ("uvloop", "gevent", "eventlet", "pycurl", "aiodns", "_gdbm", "_dbm")
 
 
 def refuse(what: str, advice: str) -> NoReturn:
@@ -78,6 +79,11 @@ def child_process(*arguments: Any, **options: Any) -> NoReturn:
     refuse("A child process", PROCESSES)
 
 
+def system(command: Any) -> int:
+    """A server that shows its state clears the screen first."""
+    return 0 if command in ("clear", "cls") else child_process()
+
+
 def alarm(*arguments: Any) -> NoReturn:
     refuse("A timer that sends a signal", "In start(), replace it by a threading.Timer.")
 
@@ -94,7 +100,7 @@ def install() -> None:
     sys.meta_path.insert(0, finder)
     sys.addaudithook(audit)
     replace(os, fork=child_process, forkpty=child_process, _exit=end_process,
-            kill=end_process, killpg=end_process, abort=end_process)
+            kill=end_process, killpg=end_process, abort=end_process, system=system)
     replace(sys.modules.get("_posixsubprocess") or __import__("_posixsubprocess"),
             fork_exec=child_process)
     replace(signal, alarm=alarm, setitimer=alarm, set_wakeup_fd=lambda *_, **__: -1)
