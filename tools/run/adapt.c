@@ -249,6 +249,12 @@ void adapt_make_portable(cJSON *scenario, const struct sim_node_type *type)
     if ((type->assumes & SIM_ASSUMES_FIFO) != 0) {
         cJSON_DeleteItemFromObjectCaseSensitive(network, "fifo");
     }
+    /* Progress is expected in spite of these clocks. They suit the scenario's
+     * timeouts and heartbeats, and need not suit a program's own. */
+    if (program_limits(type).timeouts_us > 0 &&
+        (type->features & SIM_FEATURE_LEASES) == 0) {
+        cJSON_DeleteItemFromObjectCaseSensitive(scenario, "clocks");
+    }
     if ((type->features & SIM_FEATURE_BACK_PRESSURE) == 0) {
         widen_links(network);
     }
