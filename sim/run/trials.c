@@ -58,14 +58,16 @@ static uint32_t find_other_voter(const struct sim_audit *audit)
     return SIM_NONE;
 }
 
-/* Whether the leader's log is committed, and every member has it. */
-static bool is_settled(const struct sim_audit *audit)
+/* Whether the leader's log is committed, and every member has it. With
+ * `as_applied`, what the leader has not applied does not count. */
+static bool is_settled(const struct sim_audit *audit, bool as_applied)
 {
     const struct sim_cluster *cluster = audit->cluster;
     if (cluster->leader == SIM_NONE) {
         return false;
     }
-    uint64_t last = cluster->machines[cluster->leader].view.last.index;
+    const struct sim_machine *leader = &cluster->machines[cluster->leader];
+    uint64_t last = as_applied ? leader->last_applied : leader->view.last.index;
     for (uint32_t node = 1; node <= cluster->n; node++) {
         if (is_member(audit, node) &&
             cluster->machines[node].view.last.index < last) {
@@ -404,7 +406,7 @@ static enum trial_state is_changed(struct sim_audit *audit)
         audit->cluster->elections != audit->attempt_elections) {
         return TRIAL_AGAIN;
     }
-    return is_settled(audit) ? TRIAL_PASSED : TRIAL_WAITS;
+    return is_settled(audit, false) ? TRIAL_PASSED : TRIAL_WAITS;
 }
 
 /* A Raft may have no learners, and new voters are learners first. */
@@ -428,11 +430,12 @@ static void burst(struct sim_audit *audit)
     }
 }
 
-/* 0: it is not over. */
+/* 0: it is not over. A program may append entries of its own all the time, and
+ * need not show that they are committed. */
 static uint64_t burst_us(const struct sim_audit *audit)
 {
-    bool is_over =
-        sim_clients_outstanding(audit->clients) == 0 && is_settled(audit);
+    bool is_over = sim_clients_outstanding(audit->clients) == 0 &&
+                   is_settled(audit, audit->cluster->type->program != NULL);
     return is_over ? audit->cluster->now_us - audit->attempt_us + 1 : 0;
 }
 
