@@ -56,7 +56,7 @@ static const char *const headlines[SIM_CHECK_COUNT] = {
     [SIM_CHECK_TERM_NOT_DURABLE] =
         "Node {a} used a term that is not on its disk",
     [SIM_CHECK_TERM_FORGOTTEN] = "Node {a} forgot its term in a crash",
-    [SIM_CHECK_VOTE_FORGOTTEN] = "Node {a} forgot its vote in a crash",
+    [SIM_CHECK_VOTE_FORGOTTEN] = "Node {a} restarted without its vote",
     [SIM_CHECK_ENTRIES_FORGOTTEN] =
         "Node {a} lost acknowledged entry {entry} in a crash",
     [SIM_CHECK_ACKNOWLEDGED_IN_OLD_TERM] =
