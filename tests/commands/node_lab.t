@@ -76,7 +76,7 @@ A Raft with the interface of the MIT 6.5840 labs: tools/nodes/go/LAB.md.
   AS EXPECTED
   $ passes snapshots './lab no-op,leads-late'
   AS EXPECTED
-  $ passes elections './lab asks-commit,bare-heartbeat'
+  $ passes elections './lab asks-commit,bare-heartbeat,asks-again'
   AS EXPECTED
   $ scenario '"nodes": 3, "workload": {"rate": "20/s"}' >calm.json
   $ raftsim run calm.json --node './lab early-cut,trusts-commit' | tail -n 1
@@ -95,7 +95,18 @@ Nobody relies on a candidate's term and own vote until it leads. Nodes 1 and 2 c
   >     {"at": "0s", "expire_timer": 1}, {"at": "1ms", "crash": 1, "for": "1ms"}]' >unsaved.json
   $ raftsim run unsaved.json --node './lab saves-late' | tail -n 1
   AS EXPECTED
-  $ passes crashes './lab saves-late,gives-up'
+  $ passes crashes './lab saves-late'
+  AS EXPECTED
+
+A node with a stale log and a clock that stays too fast would keep the others' timers from expiring. That
+clock does not suit timeouts that are constants, so a portable run has none.
+
+  $ scenario '"nodes": 3, "clocks": [{"nodes": 3, "rate": "900%"}], "expect": {"progress_within": "5s"}, "faults": [
+  >     {"at": "0s", "crash": 3, "for": "600ms"}, {"at": "600ms", "crash": "leader", "for": "1ms"}]' >fast.json
+  $ raftsim run fast.json --node './lab waits-anew' | pick '^FAILED'
+  FAILED: progress was violated
+  [1]
+  $ raftsim run fast.json --portable --node './lab waits-anew' | tail -n 1
   AS EXPECTED
 
 An empty entry is never delivered. On a slow network, it may be the last one when the wait for progress ends.
@@ -229,6 +240,39 @@ for votes also carry the commit index, which is not to be taken for the last ind
   $ pick '^(snapshot|last)-index' <errors
   snapshot-index snapshot.Cut
   last-index Elect: Size
+
+## Fields that only look right are not taken
+
+This Raft has two more fields for the snapshot's index: a restart loses one, and an empty log the other. A
+reply that is void may say that the vote is given. Start has a type of its own, and requests for votes are
+repeated.
+
+  $ copy src
+  $ sed -i 's/^\tdurable$/&; snap, first int/; s/^\tr.Cut, r.CutEpoch, r.image = .*/&; r.snap = index/
+  >     s/^func (r \*Raft) save() {/&; if r.first = 0; len(r.Tail) > 0 { r.first = r.Cut }/
+  >     s/Start(command interface{})/Start(command anything)/; $a type anything interface{}' src/raft/raft.go
+  $ sed -i 's/^\tRefused bool/&; Void bool/; s/Verdict{r.Epoch, \(.*\)}/Verdict{r.Epoch, \1, false}/
+  >     s/verdict.Refused || r.Epoch/verdict.Void || &/
+  >     s/^\tif verdict.Refused = /\tif taken \&\& r.me == 1 { verdict.Void = true; return }\n&/' src/raft/election.go
+  $ sed -i 's/^var variant = .*/var variant, _ = "asks-again", os.Args/' src/raft/variants.go
+  $ raftsim build-go src -o lab 2>&1 | pick '^(snapshot-index|granted)'
+  snapshot-index durable.Cut
+  granted Elect: Refused
+  $ raftsim sweep ../scenarios/test/elections.json --seeds 1..3 --portable -j 1 --node ./lab 2>/dev/null | tail -n 1
+  3 of 3 runs as expected
+
+With an empty entry in each heartbeat, the commit index is never that of a command, and the log never rests.
+
+  $ copy busy; sed -i 's/^var variant = .*/var variant, _ = "entry-beats", os.Args/' busy/raft/variants.go
+  $ passes partitions busy
+  AS EXPECTED
+
+A Raft that ends in the trial run keeps the fields that were found before.
+
+  $ sed -i 's/^func (r \*Raft) Snapshot(.*) {/&; os.Exit(3)/; s/^\t"sync"/&; "os"/' src/raft/raft.go
+  $ raftsim build-go src 2>&1 | pick '^(log|note)'
+  log durable.Tail
+  note: snapshots are not tested, because the Raft failed in a trial run: exit: code 3 in raft.go:* (glob)
 
 ## A field that is not found is asked for, and can be named
 

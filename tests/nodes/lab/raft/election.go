@@ -54,8 +54,10 @@ func (r *Raft) campaign(trial bool) {
 	epoch, role, votes := r.Epoch, r.role, 1
 	r.eachPeer(func(peer int) {
 		var verdict Verdict
-		if !r.peers[peer].Call("Raft.Elect", &ballot, &verdict) {
-			return
+		for tries := 1; !r.peers[peer].Call("Raft.Elect", &ballot, &verdict); tries++ {
+			if !asksAgain || tries == 4 {
+				return
+			}
 		}
 		r.mu.Lock()
 		defer r.mu.Unlock()

@@ -160,7 +160,7 @@ func (r *Raft) compact(index, epoch int, image []byte) {
 // learn makes this server a follower if the term is new to it.
 func (r *Raft) learn(epoch int) {
 	if epoch > r.Epoch {
-		if r.role == leader {
+		if r.role == leader || waitsAnew {
 			r.postponeElection()
 		}
 		r.Epoch, r.Choice, r.role = epoch, nobody, follower

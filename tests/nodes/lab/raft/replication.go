@@ -73,6 +73,10 @@ func (r *Raft) beat(epoch int) {
 	for leads := true; leads; time.Sleep(heartbeat) {
 		r.mu.Lock()
 		if leads = r.leads(epoch); leads {
+			if beatsWithEntry {
+				r.Tail = append(r.Tail, record{Epoch: r.Epoch})
+				r.save()
+			}
 			r.broadcast()
 		}
 		r.mu.Unlock()

@@ -31,6 +31,9 @@ var (
 	countsItself   = has("no-own-vote")    // a candidate does not store its vote
 	savesAsLeader  = has("saves-late")     // a candidate saves its term and vote only when it has won
 	givesUp        = has("gives-up")       // a candidate leaves its vote and the term to a rival
+	asksAgain      = has("asks-again")     // a request for a vote is repeated, also in a later term
+	beatsWithEntry = has("entry-beats")    // each heartbeat brings an empty entry
+	waitsAnew      = has("waits-anew")     // each new term restarts the election timer, as in etcd
 	staysLoyal     = has("loyal")          // a follower that hears its leader ignores candidates and their terms
 	grantsStale    = has("stale-grant")    // a request of an old term can get the vote of this one
 	votesOnce      = has("new-terms-only") // it votes only as it enters a term, and does not save that

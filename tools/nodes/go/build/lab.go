@@ -304,11 +304,15 @@ func (l *lab) survey() (layout string, err error) {
 	output, failure := exec.CommandContext(limit, l.output, append([]string{"-raftsim-alone"}, l.fields...)...).Output()
 	folder, _ := filepath.EvalSymlinks(l.folder)
 	var report bytes.Buffer
+	var loss string
 	for _, line := range strings.Split(string(output), "\n") {
 		var ending struct{ Crashed, Error string }
 		switch word, text, _ := strings.Cut(line, " "); {
 		case word == "layout":
 			layout = text
+			report.Reset()
+		case word == "loss":
+			loss = text
 		case word == "error":
 			return "", errors.New(text)
 		case word == "found":
@@ -322,7 +326,7 @@ func (l *lab) survey() (layout string, err error) {
 	if layout == "" {
 		return "", fmt.Errorf("the Raft in %s does not start: %v", folder, failure)
 	} else if failure != nil {
-		fmt.Fprintf(&report, "  note: not all fields were found, because the Raft failed in a trial run: %v\n", failure)
+		fmt.Fprintf(&report, "  note: %s, because the Raft failed in a trial run: %v\n", loss, failure)
 	}
 	fmt.Fprintf(os.Stderr, "raftsim: %s has the interface of the MIT 6.5840 labs. Its fields:\n%s", folder, &report)
 	return layout, nil

@@ -43,7 +43,7 @@ func init() {
 	n := &the
 	n.step.pipe.open()
 	in, limit := &input{Node: 1, Nodes: 1, Life: 1, ElectionMin: 150000}, never
-	if len(os.Args) < 2 || os.Args[1] != "-raftsim-alone" {
+	if !isAlone() {
 		in, limit = n.step.pipe.read(), boot+int64(startLimit)
 	}
 	tick := [2]syscall.Timeval{{Sec: tickSeconds}, {Sec: tickSeconds}}
@@ -66,6 +66,9 @@ func init() {
 	go func() { close(watching); n.watch(limit) }()
 	<-watching
 }
+
+// isAlone tells whether the process runs without raftsim: see Print.
+func isAlone() bool { return len(os.Args) > 1 && os.Args[1] == "-raftsim-alone" }
 
 func (n *Node) take(in *input) {
 	n.step.start, n.step.starting = in, true
@@ -285,7 +288,7 @@ func panicked(value interface{}) {
 
 // exited is called by os.Exit, and so by log.Fatal.
 func exited(code int) {
-	if the.turns.open = false; !the.step.starting || the.Life > 1 { // or raftsim quotes its last words
+	if the.turns.open = false; !the.step.starting || the.Life > 1 || isAlone() && code != 0 { // or raftsim quotes its last words
 		crash(fmt.Sprint("exit: code ", code))
 	}
 }

@@ -32,7 +32,7 @@ var (
 	leaderCommit  = &meaning{"leader-commit", "the leader's commit index", "commit", 0.8, false}
 	granted       = &meaning{"granted", "whether a vote is granted", "grant", 0.75, true}
 	success       = &meaning{"success", "whether entries are taken", "succe", 0.75, true}
-	matchIndex    = &meaning{"match", "the last index that is taken", "match|next", 0.9, false}
+	matchIndex    = &meaning{"match", "the last index that is taken", "match|next", 0.98, false}
 
 	meanings = []*meaning{theLog, logEnd, entryTerm, theVote, commitIndex, snapshotIndex, requestTerm, lastIndex,
 		lastTerm, prevIndex, prevTerm, leaderCommit, granted, success, matchIndex}
@@ -151,11 +151,16 @@ func (f *findings) findMethods() {
 			m.Index, m.LogTerm, m.Granted = need(prevIndex), need(prevTerm), need(success)
 			m.Entries, m.Commit, m.Match = f.entries[name], f.find(leaderCommit, name), f.find(matchIndex, name)
 		}
-		if len(f.notes) == before {
-			f.Methods[name] = m
+		if len(f.notes) > before {
+			continue
 		}
+		for _, flag := range []*meaning{granted, success} {
+			if evidence := f.evidence[subject{flag, name}]; evidence != nil && m.Granted != nil {
+				m.Provisos = append(m.Provisos, evidence.steadyFlags()...)
+			}
+		}
+		f.Methods[name] = m
 	}
-	f.Vote = f.need(theVote, "", "a vote that a restart loses is noticed only when another is given")
 }
 
 // summary has a line for each field that was found.

@@ -34,7 +34,17 @@ type method struct {
 	Term            *place
 	Index, LogTerm  *place // the candidate's last entry, or the one before Entries
 	Entries, Commit *place
-	Granted, Match  *place // in the reply
+	Granted, Match  *place  // in the reply
+	Provisos        []place // flags that go with every "yes", such as one that the reply is valid
+}
+
+func (m *method) grants(reply reflect.Value) bool {
+	for i := range m.Provisos {
+		if m.Provisos[i].in(reply).IsValid() && !m.Provisos[i].yes(reply) {
+			return false
+		}
+	}
+	return m.Granted.yes(reply)
 }
 
 // shapeOf tells a pre-vote from a vote, also where one method serves both.

@@ -110,7 +110,7 @@ func (n *node) begin(sim *raftsim.Node) raftsim.Raft {
 		State: n.state,
 		Serve: n.serve,
 		Propose: func(text string) bool {
-			_, _, leads := n.Start(command(text))
+			_, _, leads := n.propose(text)
 			return leads
 		},
 		Snapshot: func(_, _ uint64) { signal(n.service.wanted) },
@@ -121,6 +121,13 @@ func signal(c chan bool) {
 	select {
 	case c <- true:
 	default:
+	}
+}
+
+// raise is for terms of requests, which may be sent again in a later term.
+func raise(term *uint64, to uint64) {
+	if to > *term {
+		*term = to
 	}
 }
 
@@ -207,9 +214,9 @@ func (n *node) call(to int, method string, args, reply interface{}) bool {
 	case m.Kind == "vote_request" && !n.votesForItself(m.Term):
 		m.Kind, m.Text = "other", withoutOwnVote
 	case m.Kind == "vote_request":
-		n.asks = m.Term
+		raise(&n.asks, m.Term)
 	case m.Kind == "append_request":
-		n.led = m.Term
+		raise(&n.led, m.Term)
 		n.completeHeartbeat(m, args)
 	}
 	n.reach(m.Term)
@@ -246,8 +253,8 @@ func (n *node) serve(from int, m *raftsim.Message) *raftsim.Message {
 		n.terms[given.index] = given.term
 	}
 	before := n.current
-	if (m.Kind == "append_request" || m.Kind == "install_request") && m.Term > n.settled {
-		n.settled = m.Term
+	if m.Kind == "append_request" || m.Kind == "install_request" {
+		raise(&n.settled, m.Term)
 	}
 	reply := n.handle(m.Label, m.Body)
 	r := &raftsim.Message{Label: m.Label + " reply", Body: encode(reply.Interface()), Term: m.Term}
@@ -257,11 +264,11 @@ func (n *node) serve(from int, m *raftsim.Message) *raftsim.Message {
 		if before > r.Term { // a grant to a stale request uses up the vote of its own term
 			r.Term = before
 		}
-		if r.Kind, r.Granted = "vote_response", known.Granted.yes(reply); r.Granted {
+		if r.Kind, r.Granted = "vote_response", known.grants(reply); r.Granted {
 			n.vote(r.Term, from)
 		}
 	case m.Kind == "append_request":
-		if r.Kind, r.Granted = "append_response", known.Granted.yes(reply); r.Granted {
+		if r.Kind, r.Granted = "append_response", known.grants(reply); r.Granted {
 			r.Match = n.promised(m, known.Match, reply)
 		}
 	case m.Kind == "install_request":
@@ -276,16 +283,20 @@ func (n *node) serve(from int, m *raftsim.Message) *raftsim.Message {
 	return r
 }
 
-// promised is the last index that a successful reply stands for. Where the log
-// does not have that, the reply may mean less: a leader can ignore the replies to
-// heartbeats, or go by an index in the reply.
+// promised is the last index that a successful reply stands for. That need not be
+// the request's last: a leader can ignore the replies to heartbeats, or go by an
+// index in the reply.
 func (n *node) promised(m *raftsim.Message, own *place, reply reflect.Value) uint64 {
 	log, end := n.logOf(n.raft), m.PrevIndex+uint64(m.Entries)
 	if m.Entries == 0 && !log.continues(m.PrevIndex, m.PrevTerm) {
 		return 0
 	}
-	if own != nil && end > log.last && own.number(reply) < end {
-		return own.number(reply)
+	if own == nil {
+		return end
+	}
+	// An entry of the leader's term is the leader's, and so are all before it.
+	if named := own.number(reply); named < end && end > log.last || named > end && log.entry(named).Term == m.Term {
+		return named
 	}
 	return end
 }

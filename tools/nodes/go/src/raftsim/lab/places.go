@@ -12,6 +12,8 @@ type place struct {
 	Name string // "log.entries"
 	Path []int  // numbers of fields; in a slice, 0 is its first element
 	Add  int64  // makes a number ours, as where it counts from 0, and a flag's "yes" 0
+
+	isBool bool // known in the survey only
 }
 
 // inside follows pointers and interfaces.
@@ -167,6 +169,7 @@ func (s *samples) add(root reflect.Value, fact uint64) {
 				return
 			}
 		}
+		at.isBool = v.Kind() == reflect.Bool
 		s.places = append(s.places, at)
 	})
 	s.facts, s.values = append(s.facts, fact), append(s.values, values)
@@ -210,6 +213,17 @@ func (s *samples) additions(p place, isFlag bool) []int64 {
 		}
 	}
 	return all
+}
+
+// steadyFlags are the bools that are the same in every "yes".
+func (s *samples) steadyFlags() (steady []place) {
+	for _, p := range s.places {
+		if values := s.additions(p, true); p.isBool && len(values) == 1 {
+			p.Add = values[0]
+			steady = append(steady, p)
+		}
+	}
+	return steady
 }
 
 // best returns the place that agrees most; nil if none does enough. A name that

@@ -21,10 +21,9 @@ func (e *ClientEnd) Call(method string, args, reply interface{}) bool {
 	return e.call(method[strings.LastIndex(method, ".")+1:], args, reply)
 }
 
-// What the Rafts of all generations of the lab have.
+// What the Rafts of all generations of the lab have, beside Start.
 type api interface {
 	GetState() (term int, leads bool)
-	Start(command interface{}) (index, term int, leads bool)
 }
 
 // In 2021 and 2022.
@@ -52,6 +51,15 @@ func newServer(create interface{}) *server {
 	}
 }
 
+// withSameDisk is a server that has not started, with a copy of the persister.
+func (s *server) withSameDisk() *server {
+	other := newServer(s.create.Interface())
+	for i, field := range s.saved() {
+		*other.saved()[i] = append([]byte(nil), *field...)
+	}
+	return other
+}
+
 // start calls Make. Servers are numbered from 1 here, and from 0 in the lab.
 func (s *server) start(id, servers int, call func(to int, method string, args, reply interface{}) bool) {
 	peers := make([]*ClientEnd, servers)
@@ -65,6 +73,12 @@ func (s *server) start(id, servers int, call func(to int, method string, args, r
 	s.api = made[0].Interface().(api)
 	s.raft = reflect.ValueOf(s.api)
 	close(s.made)
+}
+
+// propose calls Start, whose parameter may have a type of the solution's own.
+func (s *server) propose(text string) (index, term int, leads bool) {
+	results := s.raft.MethodByName("Start").Call([]reflect.Value{reflect.ValueOf(command(text))})
+	return int(results[0].Int()), int(results[1].Int()), results[2].Bool()
 }
 
 // whenMade is the Raft, for a goroutine that has begun before it.

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"reflect"
+	"strings"
 	"time"
 
 	"raftsim"
@@ -14,6 +15,8 @@ const (
 	surveySize = 5
 	surveyWait = 20 * time.Second // for an election; the lab allows 5
 	doomed     = 8                // entries of a leader that is cut off
+
+	withoutLogLoss = "only terms, leaders and what is applied are checked"
 )
 
 // survey runs a cluster within this process, as the lab's tester does, and
@@ -207,10 +210,13 @@ func (s *survey) propose() (at mark) {
 	text, leader := fmt.Sprint("command ", s.commands), s.leader
 	var number, term int
 	var taken bool
-	go func() { number, term, taken = leader.Start(command(text)) }()
-	applied := s.await(2*time.Second, s.all(func(m *member) bool {
-		return taken && (m.cut || m.slow || m.applied >= number)
-	}))
+	go func() { number, term, taken = leader.propose(text) }()
+	isApplied := s.all(func(m *member) bool { return taken && (m.cut || m.slow || m.applied >= number) })
+	applied := s.await(2*time.Second, isApplied)
+	if !applied && leader.slow { // its commit index may wait for its service
+		leader.slow = false
+		applied = s.await(2*time.Second, isApplied)
+	}
 	if s.Log == nil && s.commands >= 3 {
 		s.findLog(leader.raft)
 	}
@@ -227,9 +233,17 @@ func (s *survey) propose() (at mark) {
 		return mark{}
 	}
 	s.anchor, s.anchorIndex = text, at.index
-	s.sample(commitIndex, "", leader.raft, at.index)
-	s.sample(logEnd, "", leader.raft, at.index)
+	if s.endsWith(text) {
+		s.sample(commitIndex, "", leader.raft, at.index)
+		s.sample(logEnd, "", leader.raft, at.index)
+	}
 	return at
+}
+
+// endsWith is false if the leader has appended an entry of its own behind the command.
+func (s *survey) endsWith(command string) bool {
+	log, next := s.Log.in(s.leader.raft), s.position(command)+1
+	return next == log.Len() || commandOf(s.Command.in(log.Index(next))) != "" || log.Index(next).IsZero()
 }
 
 // round reports whether a leader was elected.
@@ -268,11 +282,12 @@ func (s *survey) play(rounds int, compacts bool) (done int) {
 func (s *survey) part(committed mark) {
 	s.commands++
 	s.parting = fmt.Sprint("command ", s.commands)
-	go s.leader.Start(command(s.parting))
+	go s.leader.propose(s.parting)
 	s.await(time.Second, s.all(func(m *member) bool { return m.cut || m == s.leader }))
-	if s.parting = ""; committed.index > 0 {
+	if committed.index > 0 && s.endsWith(s.anchor) {
 		s.sample(commitIndex, "", s.leader.raft, committed.index)
 	}
+	s.parting = ""
 }
 
 // compact has all that have applied an entry before the anchor take a snapshot.
@@ -297,7 +312,7 @@ func (s *survey) compact(at mark) {
 // snapshots. It reports after each part, because the Raft may crash in the next.
 func (s *survey) run(create interface{}) error {
 	s.begin(create)
-	s.report()
+	s.report(withoutLogLoss)
 	if s.play(3, false) == 0 {
 		s.notes = []string{fmt.Sprintf("%d servers elect no leader within %v, although no message is lost", surveySize, surveyWait)}
 		return nil
@@ -309,19 +324,27 @@ func (s *survey) run(create interface{}) error {
 	if s.given[logEnd] != "" {
 		s.End = s.find(logEnd, "")
 	}
-	s.report()
+	s.report("calls are not checked, and snapshots are not tested")
 	s.seesLog = true
 	s.play(6, false)
 	s.findMethods()
 	s.VotesOnce = s.refusesWithinTerm()
+	s.Vote = s.find(theVote, "")
 	if misfit := s.leader.snapshotMisfit(); misfit != "" {
 		s.notes = append(s.notes, misfit+", so snapshots are not tested")
 	} else {
-		s.report()
+		s.report("snapshots are not tested")
 		s.findSnapshots()
 	}
-	s.report()
+	if !s.VotesOnce {
+		s.need(theVote, "", "a vote that a restart loses is noticed only when another is given")
+	}
+	s.report("leftovers in the log's slice would count as entries")
 	s.findEnd()
+	if s.Snapshot != nil {
+		s.report("the field of the snapshot's index was not confirmed")
+		s.confirmSnapshot()
+	}
 	return s.checkGiven()
 }
 
@@ -330,13 +353,37 @@ func (s *survey) findSnapshots() {
 	s.play(4, true)
 	s.findMethods()
 	if s.Dummies[1] < 0 {
-		s.notes = append(s.notes, "Snapshot() did not shorten the log, so snapshots are not tested")
+		s.notes = append(s.notes, "no snapshot shortened the log in a trial run, so snapshots are not tested")
 	} else {
 		s.Snapshot = s.need(snapshotIndex, "", "snapshots are not tested")
 		s.Commit = s.find(commitIndex, "")
 	}
 	_, s.Asks = s.leader.api.(installer)
 	s.Asks = s.Asks && (s.installed || !s.refused) // later labs keep the method, and never call it
+}
+
+// confirmSnapshot decides between fields that agree so far. One may be the index
+// of the first entry, which an empty log lacks, or a copy that a restart loses.
+func (s *survey) confirmSnapshot() {
+	at := s.propose()
+	if at.index == 0 {
+		return
+	}
+	go s.leader.takeSnapshot(at.number, at.bytes())
+	time.Sleep(100 * time.Millisecond)
+	if saved, _ := s.leader.savedMark(); saved != at {
+		return
+	}
+	s.sample(snapshotIndex, "", s.leader.raft, at.index)
+	again := &member{server: s.leader.withSameDisk()}
+	go s.serve(again)
+	go again.start(s.leader.id, surveySize, func(int, string, interface{}, interface{}) bool { select {} })
+	if time.Sleep(time.Millisecond); again.api != nil {
+		s.sample(snapshotIndex, "", again.raft, at.index)
+	}
+	if found := s.find(snapshotIndex, ""); found != nil {
+		s.Snapshot = found
+	}
 }
 
 // findEnd has a leader lose entries. Some Rafts then leave them in the slice, and
@@ -350,7 +397,7 @@ func (s *survey) findEnd() {
 		return
 	}
 	for i := 0; i < doomed; i++ {
-		soon(func() { old.Start(command("doomed")) })
+		soon(func() { old.propose("doomed") })
 	}
 	if !s.refresh(old) || s.logOf(old.raft).last < at.index+doomed {
 		return
@@ -360,7 +407,7 @@ func (s *survey) findEnd() {
 		return
 	}
 	old.cut = false
-	if at = s.propose(); at.index > 0 && s.logOf(old.raft).last > at.index {
+	if at = s.propose(); at.index > 0 && s.endsWith(s.anchor) && s.logOf(old.raft).last > at.index {
 		s.sample(logEnd, "", old.raft, at.index)
 		s.End = s.need(logEnd, "", "entries that stay in the slice behind a conflict count as part of the log")
 	}
@@ -368,7 +415,6 @@ func (s *survey) findEnd() {
 
 // withoutLog is an error if the user has named one.
 func (s *survey) withoutLog() error {
-	const loss = "only terms, leaders and what is applied are checked"
 	found, name := s.Log != nil, s.given[theLog]
 	s.Log, s.Commit = nil, nil
 	switch {
@@ -376,17 +422,18 @@ func (s *survey) withoutLog() error {
 	case s.all(func(m *member) bool { return m.applied == 0 })():
 		s.notes = []string{"no command is applied, although no message is lost"}
 	case found:
-		s.need(entryTerm, "", loss)
+		s.need(entryTerm, "", withoutLogLoss)
 	case name != "":
 		return fmt.Errorf("--field log=%s: no slice of that name has structs with the commands", name)
 	default:
-		s.notes = []string{"no slice has structs with the commands, so " + loss}
+		s.notes = []string{"no slice has structs with the commands, so " + withoutLogLoss}
 	}
 	return nil
 }
 
-// report prints the layout for the build command, which takes the last one.
-func (s *survey) report() {
+// report prints what is known for the build command, which takes the last report.
+// The loss is what follows if the Raft crashes before the next one.
+func (s *survey) report(loss string) {
 	for i, each := range s.timeout {
 		if each = each.Round(time.Millisecond); i == 0 {
 			s.Timeout = [2]time.Duration{each, each}
@@ -397,10 +444,18 @@ func (s *survey) report() {
 		}
 	}
 	text, _ := json.Marshal(s.layout)
-	raftsim.Print("layout " + base64.StdEncoding.EncodeToString(text) + "\n")
+	lines := []string{"layout " + base64.StdEncoding.EncodeToString(text), "loss " + loss}
+	for _, line := range s.summary() {
+		lines = append(lines, "found "+line)
+	}
+	lines = append(lines, fmt.Sprintf("found election timeouts of %v to %v", s.Timeout[0], s.Timeout[1]))
+	for _, note := range s.notes {
+		lines = append(lines, "note "+note)
+	}
+	raftsim.Print(strings.Join(lines, "\n") + "\n")
 }
 
-// runSurvey prints lines that begin with "layout", "found", "note" or "error".
+// runSurvey prints lines that begin with "layout", "loss", "found", "note" or "error".
 func runSurvey(create interface{}, fields []string) {
 	s := &survey{
 		findings: findings{
@@ -417,12 +472,5 @@ func runSurvey(create interface{}, fields []string) {
 		raftsim.Print("error " + err.Error() + "\n")
 		return
 	}
-	s.report()
-	for _, line := range s.summary() {
-		raftsim.Print("found " + line + "\n")
-	}
-	raftsim.Print(fmt.Sprintf("found election timeouts of %v to %v\n", s.Timeout[0], s.Timeout[1]))
-	for _, note := range s.notes {
-		raftsim.Print("note " + note + "\n")
-	}
+	s.report("")
 }

@@ -26,11 +26,12 @@ func (s *survey) call(from, to *member, name string, args, reply interface{}) bo
 	if s.leader == nil && !hasSlice(sent) && s.refresh(from) && s.all(func(m *member) bool { return !m.leads })() {
 		s.campaigns[shape] = true
 	}
-	if from.asked.IsZero() && (s.leader == nil || s.campaigns[shape]) {
+	// A request that is sent again tells nothing of its sender's present state.
+	key := fmt.Sprint(from.id, to.id, string(x.body))
+	if !s.sent[key] && from.asked.IsZero() && (s.leader == nil || s.campaigns[shape]) {
 		from.asked = time.Now()
 	}
-	// A request that is sent again tells nothing of its sender's present state.
-	if key := fmt.Sprint(from.id, to.id, string(x.body)); !s.sent[key] && s.refresh(from) {
+	if !s.sent[key] && s.refresh(from) {
 		s.sent[key] = true
 		s.studyRequest(x, shape, sent)
 	}
