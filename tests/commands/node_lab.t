@@ -129,14 +129,15 @@ Node 1's request of term 1 arrives when node 3 has term 2 from node 2's entries,
 ## Before modules: labrpc is in a GOPATH, or beside the Raft
 
 Also a Raft with pre-votes that a number marks, and a tester in its package from which it borrows. Its
-Make has options, and sends on applyCh. It votes only as it enters a term, so it need not save its vote.
+Make has options, sends on applyCh, and starts a loop that only spins. It votes only as it enters a term, so it need not save its vote.
 
   $ copy src; rm src/go.mod
   $ sed -i 's/^\tTrial  *bool/\tType int/; s/end()), trial}/end()), map[bool]int{true: 1}[trial]}/
   >     s/ballot.Trial/ballot.Type == 1/' src/raft/election.go
-  $ sed -i 's/applyCh chan ApplyMsg) \*Raft {/applyCh chan ApplyMsg, _ ...int) *Raft { applyCh <- ApplyMsg{}/' src/raft/raft.go
+  $ sed -i 's/applyCh chan ApplyMsg) \*Raft {/applyCh chan ApplyMsg, _ ...int) *Raft { applyCh <- ApplyMsg{}; go func() { for {} }()/' src/raft/raft.go
   $ sed -i 's|6.5840/labrpc|labrpc|; s/^\tnobody .*/\tnobody = -one/' src/raft/raft.go
   $ sed -i 's/^var variant = .*/var variant, _ = "pre-vote,new-terms-only", os.Args/' src/raft/variants.go
+  $ sed -i '1s/^/\xef\xbb\xbf/; s/$/\r/' src/raft/election.go
   $ cat >src/raft/config.go <<'END'
   > package raft
   > import ("labrpc"; "testing")

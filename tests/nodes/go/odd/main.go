@@ -108,6 +108,10 @@ var deeds = map[string]func(n *raftsim.Node){
 	"dials":    func(*raftsim.Node) { net.Dial("tcp", "localhost:7099") },
 	"polls": func(*raftsim.Node) {
 		go func() {
+			for !never {
+			}
+		}()
+		go func() {
 			for {
 				mutex.Lock()
 				mutex.Unlock()
@@ -124,7 +128,7 @@ var deeds = map[string]func(n *raftsim.Node){
 		}()
 	},
 	"spins": func(*raftsim.Node) {
-		for !never {
+		for i := 0; !never; i++ {
 		}
 	},
 }

@@ -188,6 +188,10 @@ func (j *job) prepare() error {
 		return fmt.Errorf("the package in %s does not import \"raftsim\". Add a file that calls raftsim.Run: "+
 			"see 'raftsim help build-go'", j.dir)
 	}
+	if module == "" {
+		module = filepath.Join(j.dir, "go.mod")
+	}
+	j.watchOwnLoops(all, filepath.Dir(module))
 	if own.Name != "main" {
 		path := own.ImportPath
 		if strings.HasPrefix(path, "_") {

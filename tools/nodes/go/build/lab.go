@@ -180,10 +180,9 @@ func (l *lab) add(sources []*source) error {
 				return err
 			}
 		}
-		if len(s.edits) > 0 {
-			l.files[s.path] = s.edited()
-		}
 	}
+	l.watchLoops(sources)
+	l.lay(sources)
 	return nil
 }
 

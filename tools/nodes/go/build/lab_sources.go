@@ -31,9 +31,11 @@ type source struct {
 // parseFolder returns the files of a package, also if there is an error.
 func parseFolder(folder string) (sources []*source, first error) {
 	entries, first := os.ReadDir(folder)
+	target := build.Default
+	target.BuildTags = []string{"faketime", "raftsim"}
 	for _, entry := range entries {
 		name := entry.Name()
-		if matches, _ := build.Default.MatchFile(folder, name); !matches ||
+		if matches, _ := target.MatchFile(folder, name); !matches ||
 			!strings.HasSuffix(name, ".go") || strings.HasSuffix(name, "_test.go") {
 			continue
 		}
@@ -64,7 +66,7 @@ func (s *source) edited() []byte {
 		nodes = append(nodes, n)
 	}
 	sort.Slice(nodes, func(a, b int) bool { return nodes[a].Pos() < nodes[b].Pos() })
-	done := token.Pos(1)
+	done := token.Pos(1 + len(s.text) - len(bytes.TrimPrefix(s.text, []byte("\uFEFF"))))
 	for _, n := range nodes {
 		text = append(append(text, s.text[done-1:n.Pos()-1]...), s.edits[n]...)
 		done = n.End()
@@ -73,6 +75,15 @@ func (s *source) edited() []byte {
 }
 
 func importPath(spec *ast.ImportSpec) string { return strings.Trim(spec.Path.Value, "\"`") }
+
+// lay puts the edited files over the real ones.
+func (j *job) lay(sources []*source) {
+	for _, s := range sources {
+		if len(s.edits) > 0 {
+			j.files[s.path] = s.edited()
+		}
+	}
+}
 
 // importOf returns the import path that ends in base, or "".
 func (s *source) importOf(base string) string {

@@ -36,9 +36,11 @@ func (c *clock) alarm(after time.Duration) *alarm {
 	return a
 }
 
-// ring ends the wait for an alarm, unless that is over.
-func (c *clock) ring(a *alarm) {
-	a.at = c.now
+// ring ends the waits for alarms, unless they are over.
+func (c *clock) ring(alarms ...*alarm) {
+	for _, a := range alarms {
+		a.at = c.now
+	}
 	c.set(c.now)
 }
 

@@ -7,10 +7,11 @@ import (
 )
 
 const (
-	busyTurns  = 100000 // in one step: some goroutine polls without blocking
-	pollTurns  = 20     // that a place which polls gets in a step
-	delayShare = 16     // delays take at most one part in so many of a life
-	hotVisits  = 64     // a place does not become less likely after so many
+	busyTurns  = 100000  // in one step: some goroutine polls without blocking
+	spinTurns  = 1000000 // of one loop in one step: it polls, although it takes no lock
+	pollTurns  = 20      // that a place which polls gets in a step
+	delayShare = 16      // delays take at most one part in so many of a life
+	hotVisits  = 64      // a place does not become less likely after so many
 )
 
 // turns decides where goroutines give way to others.
@@ -74,7 +75,9 @@ func (t *turns) here() *place {
 func turn(atLock bool, held int) {
 	t := &the.turns
 	if t.count++; t.polls || t.count > busyTurns {
-		t.visitBusy(t.here())
+		p := t.here()
+		t.visitBusy(p, busyTurns/10)
+		t.polls = t.polls || p.polls
 	}
 	if !atLock || !t.open {
 		return
@@ -91,14 +94,21 @@ func turn(atLock bool, held int) {
 	}
 }
 
+// Loop is for the build command, which has one for each loop of the program that
+// does not count.
+type Loop struct{ place }
+
+// Turn begins the loop's body.
+func (l *Loop) Turn() { the.turns.visitBusy(&l.place, spinTurns) }
+
 // visitBusy lets a goroutine that polls wait for the next step, which it would
-// otherwise keep from coming.
-func (t *turns) visitBusy(p *place) {
+// otherwise keep from coming. A place polls if a step has come to it so often.
+func (t *turns) visitBusy(p *place, often int) {
 	if p.step != t.step {
 		p.step, p.turns = t.step, 0
 	}
-	if p.turns++; p.turns > busyTurns/10 {
-		p.polls, t.polls = true, true
+	if p.turns++; p.turns > often {
+		p.polls = true
 	}
 	if p.polls && p.turns > pollTurns {
 		wait := the.clock.alarm(the.ElectionMin / 16)
@@ -148,9 +158,7 @@ func (t *turns) resume(c *clock) {
 	waits := t.polling
 	if t.polling = nil; len(waits) > 0 {
 		t.again()
-		for _, wait := range waits {
-			c.ring(wait)
-		}
+		c.ring(waits...)
 		c.settle()
 	}
 }
