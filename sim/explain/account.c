@@ -197,7 +197,9 @@ static void add_step_down(struct why_account *account, uint32_t record)
         sim_text_add(&text, ": it is no longer a voter (dissertation, 4.2.2)");
     } else if (successor != SIM_NONE) {
         add_handover(&text, rec, record, successor);
-    } else if (r->input == SIM_INPUT_TIMER) {
+    } else if (r->input == SIM_INPUT_TIMER &&
+               r->view.hard_state.term ==
+                   rec__view_before(rec, record).hard_state.term) {
         sim_text_add(&text, ": it has not heard from a majority of the voters");
     }
 }

@@ -329,3 +329,30 @@ Another node stays in the command that repeats the run.
   >   unwrap | pick -o 'SEND while [0-9]* messages' | uniq
   SEND while 10020 messages
   [3]
+
+## No reason is made up for what a program does at a timer
+
+With threads, a timer can be the end of a pause. Here a candidate asks again in its term,
+and a leader follows a later term.
+
+  $ cat >late.sh <<'END'
+  > read -r input; case $input in *'"node":1,'*) set -- candidate:1 candidate:1 leader:1 follower:2 ;; esac
+  > n=0 role=follower term=0 vote=0 send=''
+  > while :; do
+  >   case $input in *'"command"'*) more=',"rejected":0' ;; *) more='' n=$((n + 1)) ;; esac
+  >   echo "{\"role\":\"$role\",\"term\":$term,\"vote\":$vote,\"send\":[$send],\"deadline_us\":${n}00000$more}"
+  >   read -r input || exit
+  >   send=''
+  >   case $input:$# in *:0) ;;
+  >   *'"timer"'*) role=${1%:*} term=${1#*:} vote=$((term == 1)) send='{"to":2,"kind":"other"}'; shift ;; esac
+  >   case $input in *'"message"'*) term=1 vote=1 n=$((n - 1)) ;; esac
+  > done
+  > END
+  $ run x.json --node 'sh late.sh' --trace - | pick '\] 1 timer' | sed -n 's/.*\] //; 1,4p'
+  1 timer: heard from no leader, campaigns in term 1
+  1 timer
+  1 timer: too few votes
+  1 timer
+  [1]
+  $ raftsim explain x.json --node 'sh late.sh' | unwrap | pick -o 'steps down as leader of term 1:?'
+  steps down as leader of term 1
