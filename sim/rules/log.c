@@ -60,12 +60,48 @@ bool rules__is_misplaced(const struct sim_recorder *rec,
     return false;
 }
 
+/* So many steps of a node are searched for a request that it has not answered.
+ */
+#define RECENT_STEPS 64
+
+static int count_answers(const struct sim_recorder *rec, uint32_t record)
+{
+    int count = 0;
+    for (uint32_t i = rec__sent_from(rec, record);
+         i < rec->n_messages && rec->messages[i].made == record; i++) {
+        count += rec->messages[i].message.kind == SIM_MESSAGE_APPEND_RESPONSE;
+    }
+    return count;
+}
+
+/* A program with threads may finish an earlier request in this step. What it
+ * does is then not the effect of the step's own request. */
+static bool has_open_request(const struct rule_step *s)
+{
+    const struct sim_recorder *rec = s->rec;
+    if (!rec__assumes(rec, s->r->node, SIM_ASSUMES_LATE_MESSAGES) ||
+        rec->machines[s->r->node].type->program == NULL) {
+        return false;
+    }
+    int open = 0;
+    uint32_t at = s->r->before;
+    for (int i = 0; i < RECENT_STEPS && open <= 0 && at != REC_NONE &&
+                    rec__get(rec, at)->kind == REC_STEP;
+         i++, at = rec__get(rec, at)->before) {
+        const struct rec_message *input = rec__input(rec, at);
+        open +=
+            input != NULL && input->message.kind == SIM_MESSAGE_APPEND_REQUEST;
+        open -= count_answers(rec, at);
+    }
+    return open > 0;
+}
+
 struct rule_request rules__find_request(const struct rule_step *s)
 {
     const struct rec_message *sent = s->input;
     if (!rules__receives(s, SIM_MESSAGE_APPEND_REQUEST) ||
         !rec__has_role(s->after, SIM_FOLLOWER, sent->message.term) ||
-        rules__is_misplaced(s->rec, sent)) {
+        rules__is_misplaced(s->rec, sent) || has_open_request(s)) {
         return (struct rule_request){.expected = SIM_NO_TIP};
     }
     uint64_t end = sent->message.place.index + sent->message.n_entries;
