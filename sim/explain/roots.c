@@ -18,7 +18,8 @@ static uint32_t step_of(const struct sim_recorder *rec,
             continue;
         }
         found = at;
-        if (r->kind == REC_STEP && r->step == violation->step) {
+        if (r->kind == REC_STEP && r->step == violation->step &&
+            r->time_us == violation->time_us) {
             break;
         }
     }
@@ -105,6 +106,30 @@ static void of_one_vote(struct why_walk *walk, uint32_t record,
         if (before.hard_state.vote != SIM_NONE &&
             rec__get(rec, at)->kind == REC_STEP &&
             before.hard_state.vote != rec__get(rec, at)->view.hard_state.vote) {
+            why__rest_on(walk, 0, REC_OF_BREACH, at);
+        }
+    }
+}
+
+/* A program has restarted with less than it promised. If that is a vote, it may
+ * have dropped it long before the crash. */
+static void of_restart(struct why_walk *walk, uint32_t start)
+{
+    const struct sim_recorder *rec = walk->rec;
+    const struct rec_record *r = rec__get(rec, start);
+    uint32_t vote =
+        rec__voted(rec, r->node, r->view.hard_state.term, SIM_NONE, start);
+    why__rest_on_step(walk, 0, start);
+    why__rest_on(walk, 0, REC_OF_CRASH, r->before);
+    if (vote == REC_NONE || r->view.hard_state.vote != SIM_NONE) {
+        return;
+    }
+    why__rest_on_vote(walk, 0, vote);
+    for (uint32_t at = r->before; at != REC_NONE && at > vote;
+         at = rec__get(rec, at)->before) {
+        if (rec__get(rec, at)->kind == REC_STEP &&
+            rec__get(rec, at)->view.hard_state.vote == SIM_NONE &&
+            rec__view_before(rec, at).hard_state.vote != SIM_NONE) {
             why__rest_on(walk, 0, REC_OF_BREACH, at);
         }
     }
@@ -311,7 +336,12 @@ void why__find_roots(struct why_walk *walk,
         of_one_vote(walk, record, violation);
         break;
     case SIM_DURABLE_BEFORE_ACKNOWLEDGED:
-        of_promise(walk, record, violation);
+        if (rec__get(rec, record)->kind == REC_START &&
+            message_of(rec, violation) == REC_NONE) {
+            of_restart(walk, record);
+        } else {
+            of_promise(walk, record, violation);
+        }
         break;
     case SIM_LEADER_COMPLETENESS:
         of_completeness(walk, record, b);

@@ -476,7 +476,10 @@ void program__end_step(struct program_node *node, struct sim_outputs *outputs)
             sim_answers_add(answers, log->is_wrong_restore ? SIM_OUTPUT_RESTORE
                                                            : SIM_OUTPUT_APPLY);
         if (log->is_wrong_restore) {
-            output->restore.position.index = log->wrong_index;
+            output->restore.position =
+                log->wrong_index <= log->n_entries
+                    ? position_of(log, log->wrong_index)
+                    : (struct sim_position){.index = log->wrong_index};
         } else {
             static const struct sim_entry any = {.kind = SIM_ENTRY_INTERNAL};
             output->apply.first_index = log->wrong_index;
