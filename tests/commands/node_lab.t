@@ -50,6 +50,10 @@ A Raft with the interface of the MIT 6.5840 labs: tools/nodes/go/LAB.md.
   $ first_cause race
   [1] UNSAFE: durable_before_acknowledged
   [1]
+  $ scenario '"nodes": 3, "faults": [{"at": "500ms", "crash": "leader", "for": "1ms"}]' >restart.json
+  $ raftsim explain restart.json --node './lab cleared-vote' | unwrap |
+  >     pick -o 'the crash lost|could not be traced|forgets that it voted' | uniq
+  forgets that it voted
   $ raftsim run ../scenarios/hashicorp/snapshot-late.json --node './lab old-snapshot' | tail -n 1
   AS EXPECTED: state_machine_safety was violated
 
@@ -75,6 +79,8 @@ A Raft with the interface of the MIT 6.5840 labs: tools/nodes/go/LAB.md.
   $ passes elections './lab old-term,no-own-vote,loyal'
   AS EXPECTED
   $ passes snapshots './lab no-op,leads-late'
+  AS EXPECTED
+  $ passes replication './lab pairs'
   AS EXPECTED
   $ passes elections './lab asks-commit,bare-heartbeat,asks-again'
   AS EXPECTED

@@ -33,7 +33,9 @@ type Receipt struct {
 }
 
 func (r *Raft) lead() {
-	r.role = leader
+	if r.role = leader; clearsVote {
+		r.Choice = nobody
+	}
 	r.next, r.match = make([]int, len(r.peers)), make([]int, len(r.peers))
 	for peer := range r.next {
 		r.next[peer] = r.end() + 1
@@ -174,6 +176,13 @@ func (r *Raft) follow(epoch, from int, receipt *Receipt) bool {
 
 // Extend is the paper's AppendEntries.
 func (r *Raft) Extend(batch *Batch, receipt *Receipt) {
+	if servesInPairs {
+		select {
+		case pair <- true:
+		case <-pair:
+		case <-time.After(heartbeat / 2):
+		}
+	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if !r.follow(batch.Epoch, batch.From, receipt) {

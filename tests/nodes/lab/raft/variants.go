@@ -18,6 +18,7 @@ var (
 	checksTooSoon  = has("race")           // a leader unlocks between check and request
 	installsOld    = has("old-snapshot")   // a late snapshot replaces a newer state
 	dropsSnapshot  = has("lost-snapshot")  // the state is saved without the snapshot
+	clearsVote     = has("cleared-vote")   // a winner clears its vote
 	staysCandidate = has("two-minds")      // a candidate votes for a rival, and goes on counting itself
 )
 
@@ -34,6 +35,7 @@ var (
 	asksAgain      = has("asks-again")     // a request for a vote is repeated, also in a later term
 	beatsWithEntry = has("entry-beats")    // each heartbeat brings an empty entry
 	waitsAnew      = has("waits-anew")     // each new term restarts the election timer, as in etcd
+	servesInPairs  = has("pairs")          // a request with entries waits a while for another
 	staysLoyal     = has("loyal")          // a follower that hears its leader ignores candidates and their terms
 	grantsStale    = has("stale-grant")    // a request of an old term can get the vote of this one
 	votesOnce      = has("new-terms-only") // it votes only as it enters a term, and does not save that
@@ -53,3 +55,6 @@ func init() {
 
 // With trustsCommit, how far the commit index is ahead.
 var unsure int
+
+// With servesInPairs, where two requests meet.
+var pair = make(chan bool)

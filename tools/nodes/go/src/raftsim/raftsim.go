@@ -186,7 +186,10 @@ func (n *Node) Restored(index uint64) {
 func Try(f func()) bool {
 	returned := false
 	go func() { f(); returned = true }()
-	the.clock.settle()
+	if the.clock.settle(); !returned && the.turns.delayed != nil { // f may wait for that goroutine
+		the.clock.ring(the.turns.delayed)
+		the.clock.settle()
+	}
 	return returned
 }
 

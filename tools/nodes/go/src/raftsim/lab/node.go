@@ -75,6 +75,8 @@ type node struct {
 	leads   bool
 	asked   time.Time // when a GetState began that has not returned
 	steps   int       // since then
+	held    uint64    // the last term in which its field had a vote
+	votes   bool      // in this step
 	commit  uint64
 	terms   map[uint64]uint64 // of the last entries of snapshots that it was given
 
@@ -146,8 +148,23 @@ func (n *node) votesForItself(term uint64) bool {
 
 func (n *node) vote(term uint64, candidate int) {
 	if term >= n.notes.VoteTerm {
-		n.notes.VoteTerm, n.notes.Vote = term, candidate
+		n.notes.VoteTerm, n.notes.Vote, n.votes = term, candidate, true
 	}
+}
+
+// shownVote is the one that it has acted on, until it clears its field.
+func (n *node) shownVote() int {
+	isNew := n.votes
+	if n.votes = false; n.hasVote() && n.asked.IsZero() {
+		n.held = n.current
+	}
+	switch {
+	case n.notes.VoteTerm != n.current && n.asks == n.current && n.asks > 0:
+		return n.sim.ID
+	case n.notes.VoteTerm != n.current, !isNew && n.held == n.current && n.asked.IsZero() && !n.hasVote():
+		return 0
+	}
+	return n.notes.Vote
 }
 
 // A solution saves its whole log each time. Only blocks that differ are stored.
@@ -329,6 +346,7 @@ func (n *node) state() raftsim.State {
 	n.ask()
 	log := n.logOf(n.raft)
 	if !n.asked.IsZero() {
+		n.reach(n.terms[log.snapshot])
 		n.reach(log.entry(log.last).Term)
 	}
 	// Some say that they lead only when their first entry is committed.
@@ -336,7 +354,7 @@ func (n *node) state() raftsim.State {
 		n.settled = n.current
 	}
 	leads := n.leads || n.led == n.current && n.settled < n.current && log.entry(log.last).Term == n.current
-	if leads {
+	if leads && (n.notes.VoteTerm != n.current || n.notes.Vote != n.sim.ID) {
 		n.vote(n.current, n.sim.ID)
 	}
 	upcoming := n.service.upcoming
@@ -360,12 +378,6 @@ func (n *node) state() raftsim.State {
 	if n.commit < n.service.applied.index {
 		n.commit = n.service.applied.index
 	}
-	state := raftsim.State{Leads: leads, Term: n.current, Commit: n.commit,
+	return raftsim.State{Leads: leads, Term: n.current, Vote: n.shownVote(), Commit: n.commit,
 		Snapshot: n.notes.Snapshot, Last: log.last, Entry: log.entry}
-	if n.notes.VoteTerm == n.current {
-		state.Vote = n.notes.Vote
-	} else if n.asks == n.current && n.asks > 0 {
-		state.Vote = n.sim.ID
-	}
-	return state
 }

@@ -253,7 +253,7 @@ func (s *survey) round(compacts bool) bool {
 		return false
 	}
 	s.replay()
-	s.leader.slow = true // so that its commit index gets ahead of what it applies
+	s.leader.slow = !compacts // so that its commit index gets ahead of what it applies
 	marks := [...]mark{s.propose(), s.propose(), s.propose(), s.propose()}
 	s.leader.slow = false
 	if at := marks[2]; compacts && at.index > 0 && marks[3].index > 0 {
@@ -300,7 +300,8 @@ func (s *survey) compact(at mark) {
 		if m.applied > at.number {
 			go m.takeSnapshot(at.number, at.bytes())
 			time.Sleep(100 * time.Millisecond)
-			s.sample(snapshotIndex, "", m.raft, at.index)
+			saved, _ = m.savedMark() // some take snapshots only as leaders
+			s.sample(snapshotIndex, "", m.raft, saved.index)
 		}
 	}
 	if after := s.position(s.anchor); after >= 0 && after < before {
@@ -330,6 +331,8 @@ func (s *survey) run(create interface{}) error {
 	s.findMethods()
 	s.VotesOnce = s.refusesWithinTerm()
 	s.Vote = s.find(theVote, "")
+	s.report("snapshots are not tested, and the end of the log was not confirmed")
+	hasLeftovers := s.leavesLeftovers()
 	if misfit := s.leader.snapshotMisfit(); misfit != "" {
 		s.notes = append(s.notes, misfit+", so snapshots are not tested")
 	} else {
@@ -339,8 +342,9 @@ func (s *survey) run(create interface{}) error {
 	if !s.VotesOnce {
 		s.need(theVote, "", "a vote that a restart loses is noticed only when another is given")
 	}
-	s.report("leftovers in the log's slice would count as entries")
-	s.findEnd()
+	if hasLeftovers {
+		s.End = s.need(logEnd, "", "entries that stay in the slice behind a conflict count as part of the log")
+	}
 	if s.Snapshot != nil {
 		s.report("the field of the snapshot's index was not confirmed")
 		s.confirmSnapshot()
@@ -365,6 +369,9 @@ func (s *survey) findSnapshots() {
 // confirmSnapshot decides between fields that agree so far. One may be the index
 // of the first entry, which an empty log lacks, or a copy that a restart loses.
 func (s *survey) confirmSnapshot() {
+	if s.elect() == nil {
+		return
+	}
 	at := s.propose()
 	if at.index == 0 {
 		return
@@ -386,31 +393,33 @@ func (s *survey) confirmSnapshot() {
 	}
 }
 
-// findEnd has a leader lose entries. Some Rafts then leave them in the slice, and
-// only set back a field. Otherwise such a field may be a copy that is kept up lazily.
-func (s *survey) findEnd() {
+// leavesLeftovers has a leader lose entries. Some Rafts then leave them in the slice,
+// and only set back a field. In others, such a field may be a copy that is kept up lazily.
+func (s *survey) leavesLeftovers() bool {
 	if s.seesLog = false; s.End != nil || s.elect() == nil {
-		return
+		return false
 	}
 	old, at := s.leader, s.propose()
 	if old.cut = true; at.index == 0 {
-		return
+		return false
 	}
 	for i := 0; i < doomed; i++ {
 		soon(func() { old.propose("doomed") })
 	}
 	if !s.refresh(old) || s.logOf(old.raft).last < at.index+doomed {
-		return
+		return false
 	}
 	s.sample(logEnd, "", old.raft, at.index+doomed)
 	if s.elect() == nil || s.propose().index == 0 {
-		return
+		return false
 	}
 	old.cut = false
-	if at = s.propose(); at.index > 0 && s.endsWith(s.anchor) && s.logOf(old.raft).last > at.index {
-		s.sample(logEnd, "", old.raft, at.index)
-		s.End = s.need(logEnd, "", "entries that stay in the slice behind a conflict count as part of the log")
+	if at = s.propose(); at.index == 0 || !s.endsWith(s.anchor) || s.logOf(old.raft).last <= at.index {
+		return false
 	}
+	s.sample(logEnd, "", old.raft, at.index)
+	s.End = s.find(logEnd, "")
+	return true
 }
 
 // withoutLog is an error if the user has named one.
