@@ -356,3 +356,28 @@ and a leader follows a later term.
   [1]
   $ raftsim explain x.json --node 'sh late.sh' | unwrap | pick -o 'steps down as leader of term 1:?'
   steps down as leader of term 1
+
+## Many messages are no storm if commands cause them
+
+This leader sends 3,000 for each, over a slow link.
+
+  $ cat >eager.py <<'END'
+  > import json, sys
+  > for line in sys.stdin:
+  >     given = json.loads(line)
+  >     if given["input"] == "start":
+  >         me, last = given["node"], 0
+  >     answer = {"role": "leader" if me == 1 and last else "follower", "term": 1, "vote": 1}
+  >     answer["declare"] = {"shows": ["role", "log"]}
+  >     if me != 1 and given["input"] == "command":
+  >         answer["rejected"] = 1
+  >     if me == 1 and given["input"] == "command":
+  >         last += 1
+  >         answer.update(role="leader", accepted=last, append=[{"term": 1, "command": given["command"]}],
+  >                       send=[{"to": 2, "kind": "other"}] * 3000)
+  >     print(json.dumps(answer), flush=True)
+  > END
+  $ echo '{"description": "x", "duration": "200ms", "nodes": 2, "network": {"delay": "1s"},
+  >     "workload": {"clients": 16, "rate": "100/s"}, "expect": {"progress_within": "never"}}' >eager.json
+  $ run eager.json --node "$(interpreter) eager.py" | tail -n 1
+  AS EXPECTED
