@@ -126,8 +126,8 @@ static bool commits_old_term(const struct rule_step *s)
     uint64_t term = rec__last_committed(s->rec, s->record).term;
     return term != s->after->hard_state.term && !applies_late(s) &&
            !repeats_commit(s) &&
-           rules__say(s->how, ", though that is an entry of term %" PRIu64,
-                      term) &&
+           rules__say(s->how, ", though it leads term %" PRIu64,
+                      s->after->hard_state.term) &&
            sim_show_entry(s->evidence, "it commits",
                           rec__last_committed(s->rec, s->record)) &&
            sim_show_term(s->evidence, "it leads", s->after->hard_state.term);
