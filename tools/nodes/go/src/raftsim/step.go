@@ -283,7 +283,7 @@ func (s *step) end(key, text string) {
 func panicked(value interface{}) {
 	the.turns.open = false
 	fmt.Fprintf(os.Stderr, "panic: %v\n\n%s", value, debug.Stack())
-	crash(fmt.Sprintf("panic: %.100s", fmt.Sprint(value)))
+	crash(fmt.Sprintf("panic: %.160s", fmt.Sprint(value)))
 }
 
 // exited is called by os.Exit, and so by log.Fatal.

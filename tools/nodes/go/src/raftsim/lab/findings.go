@@ -161,6 +161,9 @@ func (f *findings) findMethods() {
 		}
 		f.Methods[name] = m
 	}
+	if len(f.entries) == 0 {
+		f.notes = append(f.notes, "no request has a slice of entries, so replies to entries are not checked")
+	}
 }
 
 // summary has a line for each field that was found.

@@ -126,10 +126,9 @@ func signal(c chan bool) {
 	}
 }
 
-// raise is for terms of requests, which may be sent again in a later term.
-func raise(term *uint64, to uint64) {
-	if to > *term {
-		*term = to
+func raise(number *uint64, to uint64) {
+	if to > *number {
+		*number = to
 	}
 }
 
@@ -231,7 +230,7 @@ func (n *node) call(to int, method string, args, reply interface{}) bool {
 	case m.Kind == "vote_request" && !n.votesForItself(m.Term):
 		m.Kind, m.Text = "other", withoutOwnVote
 	case m.Kind == "vote_request":
-		raise(&n.asks, m.Term)
+		raise(&n.asks, m.Term) // a request may be sent again in a later term
 	case m.Kind == "append_request":
 		raise(&n.led, m.Term)
 		n.completeHeartbeat(m, args)
@@ -276,7 +275,7 @@ func (n *node) serve(from int, m *raftsim.Message) *raftsim.Message {
 	reply := n.handle(m.Label, m.Body)
 	r := &raftsim.Message{Label: m.Label + " reply", Body: encode(reply.Interface()), Term: m.Term}
 	known := n.Methods[m.Label]
-	switch {
+	switch { // the reply to a snapshot does not say whether that was taken, so it promises nothing
 	case m.Kind == "vote_request" || m.Text == withoutOwnVote:
 		if before > r.Term { // a grant to a stale request uses up the vote of its own term
 			r.Term = before
@@ -288,8 +287,6 @@ func (n *node) serve(from int, m *raftsim.Message) *raftsim.Message {
 		if r.Kind, r.Granted = "append_response", known.grants(reply); r.Granted {
 			r.Match = n.promised(m, known.Match, reply)
 		}
-	case m.Kind == "install_request":
-		r.Kind = "install_response"
 	}
 	// The term in the reply itself may be the one from before the call.
 	if r.Granted {
@@ -375,9 +372,7 @@ func (n *node) state() raftsim.State {
 	if commit := n.Commit.number(n.raft); leads && commit > n.commit && commit <= log.last {
 		n.commit = commit
 	}
-	if n.commit < n.service.applied.index {
-		n.commit = n.service.applied.index
-	}
+	raise(&n.commit, n.service.applied.index)
 	return raftsim.State{Leads: leads, Term: n.current, Vote: n.shownVote(), Commit: n.commit,
 		Snapshot: n.notes.Snapshot, Last: log.last, Entry: log.entry}
 }

@@ -142,6 +142,7 @@ func (s *service) report(log *log) {
 		}
 		s.applied = mark{index, log.entry(index).Term, e.index}
 		s.sim.Applied(index, e.command)
+		raise(&s.commit, index) // an old snapshot may follow in this step
 	}
 	s.pending = s.pending[:0]
 	if next := s.applied.index + 1; log.entry(next).Command != "" {
