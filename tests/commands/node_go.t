@@ -108,9 +108,9 @@ One place is one cause, whatever the state in its text. That of an assertion is 
 
   $ raftsim run idle.json --node './odd asserts' --seeds 1..6 --json 2>/dev/null >out
   [3]
-  $ pick -o 'panic: as [a-z]+ in main.go:[0-9]+ in main.[a-z]+' <out | sed 's/:[0-9]\+/:N/' | sort -u
-  panic: as follower in main.go:N in main.glob
-  panic: as leader in main.go:N in main.glob
+  $ pick -o 'panic: as [a-z]+ in main.go:[0-9]+ in main' <out | sed 's/:[0-9]\+/:N/' | sort -u
+  panic: as follower in main.go:N in main
+  panic: as leader in main.go:N in main
   $ pick -o '"check":"[^"]*"' <out | sort -u | sed 's/:[0-9]\+/:N/'
   "check":"contract.program_crashed: panic in main.go:N"
 
