@@ -28,7 +28,7 @@ cannot be read. Both are the template with a few lines changed.
   $ raftsim explain ../scenarios/figure-8.json --node 'python3 opaque.py' | unwrap | pick -o 'elected by [^)]*\)|Broken in.*leads term 4\.'
   elected by 1, 2, 3 (3 of 5 voters)
   elected by 3, 4, 5 (3 of 5 voters)
-  Broken in Step 25, node 1: commits up to entry 2 of term 2, stored on 1, 2, 3 (3 of 5 voters), though it leads term 4.
+  Broken in Step 25, node 1: commits up to entry 2 of term 2, acknowledged by 1, 2, 3 (3 of 5 voters), though it leads term 4.
 
 ## A term that is lost in a crash is told with the crash
 

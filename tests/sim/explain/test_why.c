@@ -46,7 +46,7 @@ static const struct tale tales[] = {
                   "{'after': '0s', 'isolate': 1},"
                   "{'after': '0s', 'expire_timer': 3}]",
      {"becomes leader of term 1", "stores entry 1 of term 1 from 1",
-      "commits up to entry 1 of term 1, stored on 1, 2 (2 of 3 voters)",
+      "commits up to entry 1 of term 1, acknowledged by 1, 2 (2 of 3 voters)",
       "votes for 3 in term 2; the candidate's log is empty",
       "becomes leader of term 2 with an empty log"},
      "though its own log is more up-to-date",
@@ -192,7 +192,7 @@ Test(why, the_members_that_decide_are_told)
     cr_assert(told.told && told.story.has_breach);
     cr_assert_not_null(why_line(&told.story, "(voters 1, 2, 3, 4, 5; old"));
     cr_assert_not_null(why_line(
-        &told.story, "stored on 1 (1 of 5 new voters, 1 of 3 old voters), "
+        &told.story, "acknowledged by 1 (1 of 5 new voters, 1 of 3 old voters), "
                      "which is not a majority of voters 1, 2, 3, 4, 5; old "
                      "voters 1, 2, 3; appends entry 7 of term 1 (members"));
     sim_why_story_free(&told.story);
