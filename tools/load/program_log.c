@@ -340,7 +340,9 @@ static void take_entry(const struct program_answer *answer,
         program__member(json, item, "term") == NULL) {
         index = program__number_or(json, item, "index", index);
     }
-    skip_to(node, index);
+    if (!log->is_disordered) {
+        skip_to(node, index);
+    }
     if (index != log->applied + 1 || log->is_disordered) {
         disorder(log, index, false);
         return;

@@ -391,7 +391,8 @@ static void describe_keys(struct sim_message message, size_t size, char *text)
         return;
     case SIM_MESSAGE_APPEND_RESPONSE:
     case SIM_MESSAGE_INSTALL_RESPONSE:
-        if (message.granted) {
+        if (message.granted && (message.match_index > 0 ||
+                                message.kind == SIM_MESSAGE_APPEND_RESPONSE)) {
             snprintf(text, SIM_DESCRIPTION_SIZE,
                      "term %" PRIu64 ", matches up to %" PRIu64, term,
                      message.match_index);
