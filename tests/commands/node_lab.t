@@ -54,6 +54,12 @@ A Raft with the interface of the MIT 6.5840 labs: tools/nodes/go/LAB.md.
   $ raftsim explain restart.json --node './lab cleared-vote' | unwrap |
   >     pick -o 'the crash lost|could not be traced|forgets that it voted' | uniq
   forgets that it voted
+  $ scenario '"nodes": 3, "workload": {"rate": "50/s"}, "snapshots": {"every": 3},
+  >     "faults": [{"at": "800ms", "crash": "leader", "for": "1ms"}]' >compacted.json
+  $ raftsim run compacted.json --node './lab lost-index' 2>/dev/null | unwrap | pick -o 'snapshot forgotten|Cut stands for 0'
+  snapshot forgotten
+  Cut stands for 0
+  [3]
   $ raftsim run ../scenarios/hashicorp/snapshot-late.json --node './lab old-snapshot' | tail -n 1
   AS EXPECTED: state_machine_safety was violated
 
@@ -80,7 +86,7 @@ A Raft with the interface of the MIT 6.5840 labs: tools/nodes/go/LAB.md.
   AS EXPECTED
   $ passes snapshots './lab no-op,leads-late'
   AS EXPECTED
-  $ passes replication './lab pairs'
+  $ passes replication './lab pairs,marked-beat'
   AS EXPECTED
   $ passes elections './lab asks-commit,bare-heartbeat,asks-again'
   AS EXPECTED
@@ -251,13 +257,15 @@ for votes also carry the commit index, which is not to be taken for the last ind
 ## Fields that only look right are not taken
 
 This Raft has two more fields for the snapshot's index: a restart loses one, and an empty log the other. A
-reply that is void may say that the vote is given. Start has a type of its own, and requests for votes are
-repeated.
+reply that is void may say that the vote is given. Start and Snapshot have types of their own, requests for
+votes are repeated, and a goroutine sleeps for nanoseconds.
 
   $ copy src
   $ sed -i 's/^\tdurable$/&; snap, first int/; s/^\tr.Cut, r.CutEpoch, r.image = .*/&; r.snap = index/
   >     s/^func (r \*Raft) save() {/&; if r.first = 0; len(r.Tail) > 0 { r.first = r.Cut }/
-  >     s/Start(command interface{})/Start(command anything)/; $a type anything interface{}' src/raft/raft.go
+  >     s/^\tgo r.watchLeader()/&; go func() { for { time.Sleep(50) } }()/
+  >     s/Start(command interface{})/Start(command anything)/; s/Snapshot(index int, image \[\]byte/Snapshot(index int, image blob/
+  >     $a type ( anything interface{}; blob []byte )' src/raft/raft.go
   $ sed -i 's/^\tRefused bool/&; Void bool/; s/Verdict{r.Epoch, \(.*\)}/Verdict{r.Epoch, \1, false}/
   >     s/verdict.Refused || r.Epoch/verdict.Void || &/
   >     s/^\tif verdict.Refused = /\tif taken \&\& r.me == 1 { verdict.Void = true; return }\n&/' src/raft/election.go

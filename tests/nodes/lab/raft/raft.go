@@ -83,6 +83,9 @@ func Make(peers []*labrpc.ClientEnd, me int, disk *Persister, applyCh chan Apply
 	} else if err := gob.NewDecoder(bytes.NewReader(state)).Decode(&r.durable); err != nil {
 		panic(err)
 	}
+	if forgetsCut {
+		r.Cut, r.CutEpoch = 0, 0
+	}
 	r.settled, r.delivered = r.Cut, r.Cut
 	r.postponeElection()
 	go r.watchLeader()

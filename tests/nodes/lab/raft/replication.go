@@ -109,6 +109,9 @@ func (r *Raft) replicate(peer, epoch int) bool {
 	if batch, is := request.(*Batch); is && skipsKnownTerm && r.match[peer] == end && batch.After == end {
 		batch.AfterEpoch = -1
 	}
+	if batch, is := request.(*Batch); is && marksHeartbeat && len(batch.Records) == 0 {
+		batch.Records = []record{{Epoch: -1}}
+	}
 	r.mu.Unlock()
 
 	var receipt Receipt
@@ -187,6 +190,9 @@ func (r *Raft) Extend(batch *Batch, receipt *Receipt) {
 	defer r.mu.Unlock()
 	if !r.follow(batch.Epoch, batch.From, receipt) {
 		return
+	}
+	if len(batch.Records) == 1 && batch.Records[0].Epoch < 0 {
+		batch.Records = nil
 	}
 	// What the snapshot covers is committed, so it is the leader's, too.
 	isChecked := batch.After >= r.Cut && batch.AfterEpoch >= 0

@@ -19,6 +19,7 @@ var (
 	installsOld    = has("old-snapshot")   // a late snapshot replaces a newer state
 	dropsSnapshot  = has("lost-snapshot")  // the state is saved without the snapshot
 	clearsVote     = has("cleared-vote")   // a winner clears its vote
+	forgetsCut     = has("lost-index")     // a restart loses the snapshot's index
 	staysCandidate = has("two-minds")      // a candidate votes for a rival, and goes on counting itself
 )
 
@@ -36,6 +37,7 @@ var (
 	beatsWithEntry = has("entry-beats")    // each heartbeat brings an empty entry
 	waitsAnew      = has("waits-anew")     // each new term restarts the election timer, as in etcd
 	servesInPairs  = has("pairs")          // a request with entries waits a while for another
+	marksHeartbeat = has("marked-beat")    // a heartbeat has one entry that is none
 	staysLoyal     = has("loyal")          // a follower that hears its leader ignores candidates and their terms
 	grantsStale    = has("stale-grant")    // a request of an old term can get the vote of this one
 	votesOnce      = has("new-terms-only") // it votes only as it enters a term, and does not save that

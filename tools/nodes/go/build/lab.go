@@ -322,6 +322,9 @@ func (l *lab) survey() (layout string, err error) {
 			failure = errors.New(ending.Crashed + ending.Error)
 		}
 	}
+	if limit.Err() != nil {
+		failure = errors.New("it took more than two minutes")
+	}
 	if layout == "" {
 		return "", fmt.Errorf("the Raft in %s does not start: %v", folder, failure)
 	} else if failure != nil {

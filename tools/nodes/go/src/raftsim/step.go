@@ -106,6 +106,9 @@ func (n *Node) skip(limit int64, complaint string) {
 	if next >= limit {
 		Fail("%s", complaint)
 	}
+	if next < n.clock.now+grain() {
+		next = n.clock.now + grain()
+	}
 	n.turns.again()
 	n.clock.set(next)
 }

@@ -80,8 +80,18 @@ func (l *layout) request(name string, args interface{}) *raftsim.Message {
 	case known.Kind == "append" && !hasSnapshot:
 		m.Kind, m.PrevIndex, m.PrevTerm = "append_request", known.Index.number(v), known.LogTerm.number(v)
 		m.Entries, m.Commit = known.Entries.length(v), known.Commit.number(v)
+		if index, _ := scalar(known.Index.in(v)); index+known.Index.Add < 0 && m.Entries > 0 {
+			m.Entries-- // the first is the log's placeholder
+		}
 	case known.Kind == "install" && hasSnapshot:
 		m.Kind, m.LastIndex, m.LastTerm = "install_request", snapshot.index, snapshot.term
+	}
+	// The placeholder may have any term.
+	if m.PrevIndex == 0 {
+		m.PrevTerm = 0
+	}
+	if m.LastIndex == 0 {
+		m.LastTerm = 0
 	}
 	return m
 }

@@ -105,6 +105,7 @@ func (n *node) begin(sim *raftsim.Node) raftsim.Raft {
 	}
 	go n.service.run()
 	n.start(sim.ID, sim.Nodes, n.call)
+	n.checkSnapshot()
 	if term, _ := n.GetState(); n.term(term) != n.notes.VoteTerm || !n.hasVote() {
 		n.notes.VoteTerm, n.notes.Vote = 0, 0
 	}
@@ -116,6 +117,15 @@ func (n *node) begin(sim *raftsim.Node) raftsim.Raft {
 			return leads
 		},
 		Snapshot: func(_, _ uint64) { signal(n.service.wanted) },
+	}
+}
+
+// checkSnapshot names a defect that would otherwise show as a log with shifted indexes.
+func (n *node) checkSnapshot() {
+	saved, _ := n.savedMark()
+	if log := n.logOf(n.raft); n.Snapshot != nil && log.snapshot < saved.index && log.entry(saved.index).Term != saved.term {
+		panic(fmt.Sprintf("snapshot forgotten: the persister's ends at index %d, but after Make(), %s stands for %d",
+			saved.index, n.Snapshot.Name, log.snapshot))
 	}
 }
 
@@ -233,7 +243,7 @@ func (n *node) call(to int, method string, args, reply interface{}) bool {
 		raise(&n.asks, m.Term) // a request may be sent again in a later term
 	case m.Kind == "append_request":
 		raise(&n.led, m.Term)
-		n.completeHeartbeat(m, args)
+		n.completeHeartbeat(m, reflect.ValueOf(args))
 	}
 	n.reach(m.Term)
 	got := n.sim.Call(to, m, time.Duration(n.chance.Intn(2))*2*n.Timeout[1])
@@ -243,14 +253,20 @@ func (n *node) call(to int, method string, args, reply interface{}) bool {
 	return got != nil
 }
 
-// completeHeartbeat is for a leader that gives -1 as the term of an entry that it
-// knows the follower to have. The follower is still held to having that entry.
-func (n *node) completeHeartbeat(m *raftsim.Message, args interface{}) {
-	given := n.Methods[m.Label].LogTerm
-	if term, _ := scalar(given.in(reflect.ValueOf(args))); m.Entries > 0 || term+given.Add >= 0 {
+// completeHeartbeat is for a leader that marks a heartbeat by an entry that is
+// none, or gives -1 as the term of an entry that it knows the follower to have. The
+// follower is still held to having that entry.
+func (n *node) completeHeartbeat(m *raftsim.Message, args reflect.Value) {
+	known, log := n.Methods[m.Label], n.logOf(n.raft)
+	isOwnEntry := log.has(m.PrevIndex+1) && log.entry(m.PrevIndex+1).Command == ""
+	if m.Entries == 1 && !isOwnEntry &&
+		commandOf(n.Command.in(known.Entries.in(args).Index(0))) == "" && holdings(args) == nil {
+		m.Entries = 0
+	}
+	if term, _ := scalar(known.LogTerm.in(args)); m.Entries > 0 || term+known.LogTerm.Add >= 0 {
 		return
 	}
-	if log := n.logOf(n.raft); log.has(m.PrevIndex) {
+	if log.has(m.PrevIndex) {
 		m.PrevTerm = log.entry(m.PrevIndex).Term
 	} else {
 		m.PrevTerm = n.terms[m.PrevIndex]
@@ -275,7 +291,7 @@ func (n *node) serve(from int, m *raftsim.Message) *raftsim.Message {
 	reply := n.handle(m.Label, m.Body)
 	r := &raftsim.Message{Label: m.Label + " reply", Body: encode(reply.Interface()), Term: m.Term}
 	known := n.Methods[m.Label]
-	switch { // the reply to a snapshot does not say whether that was taken, so it promises nothing
+	switch {
 	case m.Kind == "vote_request" || m.Text == withoutOwnVote:
 		if before > r.Term { // a grant to a stale request uses up the vote of its own term
 			r.Term = before
@@ -287,6 +303,9 @@ func (n *node) serve(from int, m *raftsim.Message) *raftsim.Message {
 		if r.Kind, r.Granted = "append_response", known.grants(reply); r.Granted {
 			r.Match = n.promised(m, known.Match, reply)
 		}
+	case m.Kind == "install_request" && m.Term <= before:
+		// The reply says no more than its term, and a new term need not be taken.
+		r.Kind, r.Granted = "install_response", m.Term == before
 	}
 	// The term in the reply itself may be the one from before the call.
 	if r.Granted {

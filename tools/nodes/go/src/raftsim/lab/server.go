@@ -26,11 +26,6 @@ type api interface {
 	GetState() (term int, leads bool)
 }
 
-// In 2021 and 2022.
-type installer interface {
-	CondInstallSnapshot(term, index int, snapshot []byte) bool
-}
-
 // server is one Raft, with what the lab's tester gives to it.
 type server struct {
 	api
@@ -75,9 +70,9 @@ func (s *server) start(id, servers int, call func(to int, method string, args, r
 	close(s.made)
 }
 
-// propose calls Start, whose parameter may have a type of the solution's own.
+// propose calls Start.
 func (s *server) propose(text string) (index, term int, leads bool) {
-	results := s.raft.MethodByName("Start").Call([]reflect.Value{reflect.ValueOf(command(text))})
+	results := s.invoke("Start", command(text))
 	return int(results[0].Int()), int(results[1].Int()), results[2].Bool()
 }
 
@@ -87,13 +82,40 @@ func (s *server) whenMade() api {
 	return s.api
 }
 
+// fits tells whether the Raft has a method that takes these values. Its parameters
+// may have types of the solution's own.
+func (s *server) fits(name string, values ...interface{}) bool {
+	method := reflect.ValueOf(s.whenMade()).MethodByName(name)
+	fits := method.IsValid() && method.Type().NumIn() == len(values)
+	for i := 0; fits && i < len(values); i++ {
+		fits = reflect.TypeOf(values[i]).AssignableTo(method.Type().In(i))
+	}
+	return fits
+}
+
+func (s *server) invoke(name string, values ...interface{}) []reflect.Value {
+	var arguments []reflect.Value
+	for _, value := range values {
+		arguments = append(arguments, reflect.ValueOf(value))
+	}
+	return reflect.ValueOf(s.whenMade()).MethodByName(name).Call(arguments)
+}
+
+// canBeAsked is true in 2021 and 2022, where the service installs a snapshot.
+func (s *server) canBeAsked() bool {
+	return s.fits(askToInstall, 0, 0, []byte{}) && s.raft.MethodByName(askToInstall).Type().NumOut() == 1
+}
+
+const askToInstall = "CondInstallSnapshot"
+
+func (s *server) agreesTo(d delivery) bool {
+	return s.invoke(askToInstall, d.term, d.index, d.snapshot)[0].Bool()
+}
+
 // snapshotMisfit tells how the Raft differs from the interface for snapshots that
 // the labs have since 2021; "" if it has that.
 func (s *server) snapshotMisfit() string {
-	_, asks := s.whenMade().(installer)
-	take := s.raft.MethodByName("Snapshot")
-	if !take.IsValid() || take.Type().NumIn() != 2 ||
-		take.Type().In(0) != reflect.TypeOf(0) || take.Type().In(1) != reflect.TypeOf([]byte(nil)) {
+	if !s.fits("Snapshot", 0, []byte{}) {
 		return "there is no Snapshot(int, []byte)"
 	}
 	for _, name := range []string{"SnapshotValid", "Snapshot", "SnapshotTerm", "SnapshotIndex"} {
@@ -101,17 +123,14 @@ func (s *server) snapshotMisfit() string {
 			return "ApplyMsg has no " + name
 		}
 	}
-	if !asks && s.raft.MethodByName("CondInstallSnapshot").IsValid() {
-		return "CondInstallSnapshot is not the lab's func(int, int, []byte) bool"
+	if !s.canBeAsked() && s.raft.MethodByName(askToInstall).IsValid() {
+		return askToInstall + " is not the lab's func(int, int, []byte) bool"
 	}
 	return ""
 }
 
 // takeSnapshot calls Snapshot. Like the lab's tester, it ignores any result.
-func (s *server) takeSnapshot(index int, snapshot []byte) {
-	reflect.ValueOf(s.whenMade()).MethodByName("Snapshot").Call(
-		[]reflect.Value{reflect.ValueOf(index), reflect.ValueOf(snapshot)})
-}
+func (s *server) takeSnapshot(index int, snapshot []byte) { s.invoke("Snapshot", index, snapshot) }
 
 // saved returns the persister's slices of bytes. Its methods differ between the
 // generations, and these do not.

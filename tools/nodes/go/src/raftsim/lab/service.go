@@ -82,7 +82,7 @@ func (s *service) isHarmlessRepeat(d delivery) bool {
 func (s *service) install(d delivery) {
 	if s.Asks {
 		s.stuck = "; the service is in CondInstallSnapshot(), and does not read applyCh meanwhile"
-		agrees := s.whenMade().(installer).CondInstallSnapshot(d.term, d.index, d.snapshot)
+		agrees := s.agreesTo(d)
 		if s.stuck = ""; !agrees {
 			return
 		}

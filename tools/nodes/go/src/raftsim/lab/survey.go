@@ -109,8 +109,8 @@ func (s *survey) serve(m *member) {
 			return
 		}
 		d := deliveryOf(message)
-		if raft, asks := m.api.(installer); asks && d.isSnapshot {
-			if !raft.CondInstallSnapshot(d.term, d.index, d.snapshot) {
+		if d.isSnapshot && m.api != nil && m.canBeAsked() {
+			if !m.agreesTo(d) {
 				s.refused = true
 				continue
 			}
@@ -269,12 +269,11 @@ func (s *survey) round(compacts bool) bool {
 	return true
 }
 
-// play returns how many of the rounds had a leader.
-func (s *survey) play(rounds int, compacts bool) (done int) {
-	for done < rounds && s.round(compacts) {
-		done++
+// play ends early if no leader is elected.
+func (s *survey) play(rounds int, compacts bool) {
+	for rounds > 0 && s.round(compacts) {
+		rounds--
 	}
-	return done
 }
 
 // part leaves all with an entry that is not committed. Otherwise a last index
@@ -314,12 +313,17 @@ func (s *survey) compact(at mark) {
 func (s *survey) run(create interface{}) error {
 	s.begin(create)
 	s.report(withoutLogLoss)
-	if s.play(3, false) == 0 {
+	elected := 0
+	for ; elected < 3 && s.round(false); elected++ {
+		if s.EntryTerm = s.find(entryTerm, ""); s.EntryTerm != nil {
+			s.report("the commit index and calls are not checked, and snapshots are not tested")
+		}
+	}
+	if elected == 0 {
 		s.notes = []string{fmt.Sprintf("%d servers elect no leader within %v, although no message is lost", surveySize, surveyWait)}
 		return nil
 	}
-	s.EntryTerm, s.Commit = s.find(entryTerm, ""), s.find(commitIndex, "")
-	if s.EntryTerm == nil {
+	if s.Commit = s.find(commitIndex, ""); s.EntryTerm == nil {
 		return s.withoutLog()
 	}
 	if s.given[logEnd] != "" {
@@ -362,8 +366,7 @@ func (s *survey) findSnapshots() {
 		s.Snapshot = s.need(snapshotIndex, "", "snapshots are not tested")
 		s.Commit = s.find(commitIndex, "")
 	}
-	_, s.Asks = s.leader.api.(installer)
-	s.Asks = s.Asks && (s.installed || !s.refused) // later labs keep the method, and never call it
+	s.Asks = s.leader.canBeAsked() && (s.installed || !s.refused) // later labs keep the method, and never call it
 }
 
 // confirmSnapshot decides between fields that agree so far. One may be the index
