@@ -29,6 +29,12 @@ Rafts in Go, which 'raftsim build-go' and --node FOLDER build. See tools/nodes/g
   2 of 2 runs as expected
   2 of them run twice and compared step by step
 
+Nodes may also have one port on different hosts.
+
+  $ for transport in rpc udp; do run faults.json --node "./raftsim-node $transport hosts" | tail -n 1; done
+  AS EXPECTED
+  AS EXPECTED
+
 ## A race between two critical sections is found
 
 Two candidates ask at once, and a voter lets go of its mutex between the check and the vote.
@@ -123,7 +129,7 @@ One place is one cause, whatever the state in its text. That of an assertion is 
   raftsim: --node './odd executes': the program uses child processes, which raftsim cannot simulate. Call that code in the same process, or leave it out
   raftsim: --node './odd maps': the program uses mmap, which raftsim cannot simulate. Give the Raft a store that writes plain files, or uses Node.Store
   raftsim: --node './odd unix': the program uses Unix sockets, which raftsim cannot simulate. Use TCP or net.Pipe
-  raftsim: --node './odd dials': the program connects to port 7099, which belongs to no node. Give it the addresses of Node.Address, or set Options.NodeOfPort
+  raftsim: --node './odd dials': the program connects to port 7099, which belongs to no node. Give it the addresses of Node.Address, or set Options.NodeOfPort or NodeOfHost
 
 ## An endless step is stopped
 

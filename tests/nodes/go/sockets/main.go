@@ -1,13 +1,14 @@
 //go:build raftsim
 
 // The Raft of ../raft over net/rpc, HTTP or UDP, which the first argument names.
-// With a second one, it has the race in Vote.
+// With the second one "race", it has the race in Vote. With "hosts", all nodes have one port.
 package main
 
 import (
 	"bytes"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"io"
 	"net"
 	"net/http"
@@ -28,6 +29,20 @@ func must(err error) {
 	}
 }
 
+var variant = os.Args[len(os.Args)-1]
+
+func address(n *raftsim.Node, id int) string {
+	if variant == "hosts" {
+		return fmt.Sprintf("raft-%d:8080", id)
+	}
+	return n.Address(id)
+}
+
+func nodeOfHost(host string) (id int) {
+	fmt.Sscanf(host, "raft-%d", &id)
+	return id
+}
+
 type transport interface {
 	raft.Transport
 	serve(s *raft.Server)
@@ -41,7 +56,7 @@ type overRPC struct {
 
 func (t *overRPC) serve(s *raft.Server) {
 	must(rpc.Register(s))
-	listener, err := net.Listen("tcp", t.Address(t.ID))
+	listener, err := net.Listen("tcp", address(t.Node, t.ID))
 	must(err)
 	go rpc.Accept(listener)
 }
@@ -50,7 +65,7 @@ func (t *overRPC) serve(s *raft.Server) {
 func (t *overRPC) Call(peer int, method string, args, reply interface{}) (err error) {
 	t.mu.Lock()
 	if t.clients[peer] == nil {
-		t.clients[peer], err = rpc.Dial("tcp", t.Address(peer))
+		t.clients[peer], err = rpc.Dial("tcp", address(t.Node, peer))
 		must(err)
 	}
 	client := t.clients[peer]
@@ -89,7 +104,7 @@ func answer(s *raft.Server, request []byte) []byte {
 type overHTTP struct{ *raftsim.Node }
 
 func (t overHTTP) serve(s *raft.Server) {
-	go http.ListenAndServe(t.Address(t.ID), http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+	go http.ListenAndServe(address(t.Node, t.ID), http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if request, err := io.ReadAll(r.Body); err == nil {
 			w.Write(answer(s, request))
 		}
@@ -98,7 +113,7 @@ func (t overHTTP) serve(s *raft.Server) {
 
 func (t overHTTP) Call(peer int, method string, args, reply interface{}) error {
 	client := http.Client{Timeout: patience}
-	response, err := client.Post("http://"+t.Address(peer), "", bytes.NewReader(pack(method, args)))
+	response, err := client.Post("http://"+address(t.Node, peer), "", bytes.NewReader(pack(method, args)))
 	if err != nil {
 		return err
 	}
@@ -113,7 +128,7 @@ func (t overHTTP) Call(peer int, method string, args, reply interface{}) error {
 type overUDP struct{ *raftsim.Node }
 
 func (t *overUDP) serve(s *raft.Server) {
-	socket, err := net.ListenPacket("udp", t.Address(t.ID))
+	socket, err := net.ListenPacket("udp", address(t.Node, t.ID))
 	must(err)
 	go func() {
 		for b := make([]byte, 1<<22); ; {
@@ -126,7 +141,7 @@ func (t *overUDP) serve(s *raft.Server) {
 
 // Call takes a reply for that of its request because it comes to its port.
 func (t *overUDP) Call(peer int, method string, args, reply interface{}) error {
-	socket, err := net.Dial("udp", t.Address(peer))
+	socket, err := net.Dial("udp", address(t.Node, peer))
 	must(err)
 	defer socket.Close()
 	socket.SetDeadline(time.Now().Add(patience))
@@ -144,7 +159,11 @@ func main() {}
 // This comes after the init of ../raft, and so it is the Run that counts.
 func init() {
 	timeout := [2]time.Duration{300 * time.Millisecond, 600 * time.Millisecond}
-	raftsim.Run(raftsim.Options{ElectionTimeout: timeout}, func(n *raftsim.Node) raftsim.Raft {
+	options := raftsim.Options{ElectionTimeout: timeout}
+	if variant == "hosts" {
+		options.NodeOfHost = nodeOfHost
+	}
+	raftsim.Run(options, func(n *raftsim.Node) raftsim.Raft {
 		t := map[string]transport{
 			"rpc":  &overRPC{Node: n, clients: map[int]*rpc.Client{}},
 			"http": overHTTP{n},
@@ -153,7 +172,7 @@ func init() {
 		s := raft.New(n.ID, n.Nodes, "data/raft.log", t, func(index int, command string) {
 			n.Applied(uint64(index), command)
 		})
-		s.VoteRace = len(os.Args) > 2
+		s.VoteRace = variant == "race"
 		t.serve(s)
 		return raftsim.Raft{State: func() raftsim.State { return raft.State(s) }, Propose: s.Submit}
 	})

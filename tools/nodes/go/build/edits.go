@@ -61,7 +61,7 @@ var edits = []edit{
 	{file: "sync/rwmutex.go", old: "func (rw *RWMutex) RUnlock() {", new: "@ simUnlock();"},
 	{file: "sync/rwmutex.go", old: ") TryRLock() bool {", new: ") TryRLock() (locked bool) { defer simTried(&locked);"},
 
-	// Files and sockets are simulated, and every name is the local host.
+	// Files and sockets are simulated, and so are the names of hosts.
 	{file: "syscall/syscall_linux.go", old: "\nfunc Syscall(", new: "\nfunc unusedSyscall("},
 	{file: "syscall/syscall_linux.go", old: "\nfunc Syscall6(", new: "\nfunc unusedSyscall6("},
 	{file: "syscall/syscall_linux.go", old: "\nfunc RawSyscall(", new: "\nfunc unusedRawSyscall("},
@@ -71,7 +71,7 @@ var edits = []edit{
 	{file: "runtime/netpoll.go", old: "netpollopen(fd, pd)", new: "0; simPollOpen(fd, pd)"},
 	{file: "runtime/netpoll.go", old: "netpollclose(pd.fd)", new: "simPollOpen(pd.fd, nil)"},
 	{file: "net/lookup.go", old: "func (r *Resolver) lookupIPAddr(ctx context.Context, network, host string) ([]IPAddr, error) {",
-		new: "@ return []IPAddr{{IP: IPv4(127, 0, 0, 1)}}, nil;"},
+		new: "@ return simLookup(host), nil;"},
 }
 
 // An addition is a function of the runtime whose text depends on the version.

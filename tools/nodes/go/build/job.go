@@ -213,13 +213,15 @@ import (
 func main() { raftsim.Fail("no init function of the package has called raftsim.Run") }
 `
 
+var lacksPackage = regexp.MustCompile(`module|go\.sum|cannot find package|not in (std|GOROOT)|cgo|build constraints`)
+
 func (j *job) compile() error {
 	_, err := j.goCommand("build", "-o", j.output)
-	if err != nil {
+	if err != nil && lacksPackage.MatchString(err.Error()) {
 		return fmt.Errorf("%w\nraftsim builds without cgo, and downloads nothing. "+
 			"If a module is missing, run 'go mod download' first, or put its source into GOPATH.", err)
 	}
-	return nil
+	return err
 }
 
 // describe tells the state of all files directly in some folders. One that has

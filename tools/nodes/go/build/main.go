@@ -77,7 +77,12 @@ func lock(folder string) error {
 	if err != nil {
 		return err
 	}
+	told := false
 	for began := time.Now(); time.Since(began) < lockPatience; time.Sleep(20 * time.Millisecond) {
+		if !told && time.Since(began) > time.Minute {
+			told = true
+			fmt.Fprintf(os.Stderr, "raftsim: waiting for another build in %s\n", folder)
+		}
 		if err := syscall.Flock(fd, syscall.LOCK_EX|syscall.LOCK_NB); err != syscall.EWOULDBLOCK {
 			return err
 		}

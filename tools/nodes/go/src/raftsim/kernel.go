@@ -39,7 +39,7 @@ func (k *kernel) boot(n *Node) {
 	k.chance = rand.New(rand.NewSource(int64(n.Seed) + 2))
 	k.files.mount(n)
 	k.network.node = n
-	setKernel(k.call)
+	setKernel(k.call, k.network.resolve)
 }
 
 func (k *kernel) open(d descriptor) int {

@@ -39,6 +39,10 @@ type Options struct {
 	// NodeOfPort tells which node has a TCP or UDP port (default: port % 100).
 	NodeOfPort func(port int) int
 
+	// NodeOfHost is for nodes that have one port on different hosts. It gets a name or
+	// an IP address, and returns 0 to leave the matter to the port.
+	NodeOfHost func(host string) int
+
 	// Describe tells raftsim what an Invoke is about: a request if reply is nil,
 	// or else its reply. Without it, messages have the kind "other".
 	Describe func(args, reply interface{}) Message

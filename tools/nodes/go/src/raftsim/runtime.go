@@ -49,7 +49,8 @@ func heapBytes() (now, live uint64)
 //go:linkname isStandard
 func isStandard(function string) bool
 
-// setKernel names what handles all system calls but those of RawSyscall6.
+// setKernel names what handles all system calls but those of RawSyscall6, and what
+// gives the address of a host.
 //
 //go:linkname setKernel
-func setKernel(kernel func(trap uintptr, a [6]uintptr) (uintptr, syscall.Errno))
+func setKernel(kernel func(trap uintptr, a [6]uintptr) (uintptr, syscall.Errno), resolve func(host string) [4]byte)

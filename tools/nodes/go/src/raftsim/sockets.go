@@ -13,8 +13,8 @@ const firstPort = 7000
 // Address is where a node listens, by the default of Options.NodeOfPort.
 func (n *Node) Address(id int) string { return fmt.Sprint("127.0.0.1:", firstPort+id) }
 
-// network has the node's sockets. The host in an address is ignored: the port
-// tells the node.
+// network has the node's sockets. The port in an address tells the node, unless
+// Options.NodeOfHost knows the host.
 type network struct {
 	node  *Node
 	bound map[binding]*socket
@@ -30,7 +30,7 @@ type socket struct {
 	*network
 	binding
 	fd   int
-	peer int // the port that it is connected to
+	peer endpoint // that it is connected to
 
 	listens   bool
 	accepted  []*connection
@@ -38,9 +38,12 @@ type socket struct {
 	datagrams []*datagram
 }
 
+type endpoint struct{ node, port int }
+
 type datagram struct {
 	From, To int // ports
 	Data     []byte
+	sender   int
 }
 
 func (nw *network) socket(family, kind, protocol uintptr) (uintptr, errno) {
@@ -58,24 +61,46 @@ func (nw *network) socket(family, kind, protocol uintptr) (uintptr, errno) {
 	return uintptr(s.fd), 0
 }
 
-// owner is the node that has a port, or 0.
-func (nw *network) owner(port int) int {
-	id := port % 100
-	if of := nw.node.options.NodeOfPort; of != nil {
-		id = of(port)
+// ipOf has the node in it if hosts tell nodes apart.
+func (nw *network) ipOf(node int) [4]byte {
+	if nw.node.options.NodeOfHost == nil || node < 1 || node > nw.node.Nodes {
+		return [4]byte{127, 0, 0, 1}
 	}
-	if id < 1 || id > nw.node.Nodes {
-		return 0
-	}
-	return id
+	return [4]byte{127, 1, 0, byte(node)}
 }
+
+func (nw *network) nodeOfHost(host string) (node int) {
+	if _, err := fmt.Sscanf(host, "127.1.0.%d", &node); err != nil && nw.node.options.NodeOfHost != nil {
+		node = nw.node.options.NodeOfHost(host)
+	}
+	return node
+}
+
+func (nw *network) resolve(host string) [4]byte { return nw.ipOf(nw.nodeOfHost(host)) }
 
 func readPort(address uintptr) int { return int(binary.BigEndian.Uint16(memory(address, 4)[2:])) }
 
-func writePort(address uintptr, port int) {
+// readAddress gives the node 0 if the address belongs to none.
+func (nw *network) readAddress(address uintptr) endpoint {
+	at, options := endpoint{port: readPort(address)}, &nw.node.options
+	if ip := memory(address, 8)[4:]; options.NodeOfHost != nil {
+		at.node = nw.nodeOfHost(fmt.Sprintf("%d.%d.%d.%d", ip[0], ip[1], ip[2], ip[3]))
+	}
+	if at.node == 0 && options.NodeOfPort != nil {
+		at.node = options.NodeOfPort(at.port)
+	} else if at.node == 0 {
+		at.node = at.port % 100
+	}
+	if at.node < 1 || at.node > nw.node.Nodes {
+		at.node = 0
+	}
+	return at
+}
+
+func (nw *network) writeAddress(address uintptr, at endpoint) {
 	in := (*syscall.RawSockaddrInet4)(pointer(address))
-	*in = syscall.RawSockaddrInet4{Family: syscall.AF_INET, Addr: [4]byte{127, 0, 0, 1}}
-	binary.BigEndian.PutUint16(memory(address, 4)[2:], uint16(port))
+	*in = syscall.RawSockaddrInet4{Family: syscall.AF_INET, Addr: nw.ipOf(at.node)}
+	binary.BigEndian.PutUint16(memory(address, 4)[2:], uint16(at.port))
 }
 
 func (s *socket) bind(port int) errno {
@@ -103,14 +128,14 @@ func (s *socket) call(trap uintptr, a [6]uintptr) (uintptr, errno) {
 	case syscall.SYS_ACCEPT4:
 		return s.accept(a[1])
 	case syscall.SYS_CONNECT:
-		return 0, s.connect(readPort(a[1]))
+		return 0, s.connect(s.readAddress(a[1]))
 	case syscall.SYS_GETSOCKNAME:
-		writePort(a[1], s.port)
+		s.writeAddress(a[1], endpoint{s.node.ID, s.port})
 	case syscall.SYS_GETPEERNAME:
-		if s.peer == 0 {
+		if s.peer.node == 0 {
 			return 0, syscall.ENOTCONN
 		}
-		writePort(a[1], s.peer)
+		s.writeAddress(a[1], s.peer)
 	case syscall.SYS_READ, syscall.SYS_RECVFROM:
 		if s.conn != nil {
 			return s.conn.read(memory(a[1], a[2]))
@@ -134,14 +159,13 @@ func (s *socket) call(trap uintptr, a [6]uintptr) (uintptr, errno) {
 }
 
 // connect succeeds at once, so that a Raft can dial while it starts.
-func (s *socket) connect(port int) errno {
-	to := s.owner(port)
-	if to == 0 {
+func (s *socket) connect(to endpoint) errno {
+	if to.node == 0 {
 		Fail("the program connects to port %d, which belongs to no node. Give it the addresses "+
-			"of Node.Address, or set Options.NodeOfPort", port)
+			"of Node.Address, or set Options.NodeOfPort or NodeOfHost", to.port)
 	}
-	if s.peer = port; s.stream {
-		s.conn = s.dial(to, port)
+	if s.peer = to; s.stream {
+		s.conn = s.dial(to.node, to.port)
 		s.conn.fd, s.port = s.fd, s.conn.ownPort()
 	} else if s.port == 0 {
 		// A late reply must not reach the next socket, nor one of the next life.
@@ -157,8 +181,9 @@ func (s *socket) accept(address uintptr) (uintptr, errno) {
 	}
 	c := s.accepted[0]
 	s.accepted = s.accepted[1:]
-	c.fd = s.node.kernel.open(&socket{network: s.network, binding: s.binding, peer: c.ownPort(), conn: c})
-	writePort(address, c.ownPort())
+	peer := endpoint{c.peer, c.ownPort()}
+	c.fd = s.node.kernel.open(&socket{network: s.network, binding: s.binding, peer: peer, conn: c})
+	s.writeAddress(address, peer)
 	return uintptr(c.fd), 0
 }
 
@@ -179,28 +204,28 @@ func (s *socket) readDatagram(b []byte, address uintptr) (uintptr, errno) {
 	}
 	d := s.datagrams[0]
 	if s.datagrams = s.datagrams[1:]; address != 0 {
-		writePort(address, d.From)
+		s.writeAddress(address, endpoint{d.sender, d.From})
 	}
 	return uintptr(copy(b, d.Data)), 0
 }
 
 func (s *socket) writeDatagram(b []byte, address uintptr) errno {
-	d := &datagram{From: s.port, To: s.peer, Data: *copied(b)}
+	to := s.peer
 	if address != 0 {
-		d.To = readPort(address)
+		to = s.readAddress(address)
 	}
-	to := s.owner(d.To)
-	if to == 0 {
+	if to.node == 0 {
 		return syscall.EHOSTUNREACH
 	}
-	s.node.send(&packet{To: to, Message: Message{Label: "udp"}, Datagram: d})
+	d := &datagram{From: s.port, To: to.port, Data: *copied(b)}
+	s.node.send(&packet{To: to.node, Message: Message{Label: "udp"}, Datagram: d})
 	return 0
 }
 
 func (nw *network) receive(from int, p *packet) {
 	if d := p.Datagram; d != nil {
 		if s := nw.bound[binding{port: d.To}]; s != nil {
-			s.datagrams = append(s.datagrams, d)
+			d.sender, s.datagrams = from, append(s.datagrams, d)
 			wakePoller(s.fd)
 		}
 	}

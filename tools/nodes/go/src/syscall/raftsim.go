@@ -9,8 +9,13 @@ import _ "unsafe"
 
 var simKernel func(trap uintptr, a [6]uintptr) (uintptr, Errno)
 
+// SimResolve is for package net.
+var SimResolve func(host string) [4]byte
+
 //go:linkname simSetKernel raftsim.setKernel
-func simSetKernel(kernel func(uintptr, [6]uintptr) (uintptr, Errno)) { simKernel = kernel }
+func simSetKernel(kernel func(uintptr, [6]uintptr) (uintptr, Errno), resolve func(string) [4]byte) {
+	simKernel, SimResolve = kernel, resolve
+}
 
 //go:uintptrescapes
 func Syscall6(trap, a1, a2, a3, a4, a5, a6 uintptr) (r1, r2 uintptr, err Errno) {
