@@ -71,11 +71,26 @@ static void withdraw_vote(struct sim_checker *checker, uint32_t id)
     }
 }
 
+/* It could campaign in that term again, and win by the votes that were given
+ * for a log which it has lost. */
+static bool has_lost_campaign(const struct sim_checker *checker,
+                              const struct checker_node *node, sim_tip tip,
+                              uint64_t term)
+{
+    return term < node->asked_term &&
+           sim_position_compare(sim_log_tree_position(checker->tree, tip),
+                                node->asked_with) < 0;
+}
+
 static void judge(struct sim_checker *checker, uint32_t id, sim_tip tip,
                   struct sim_hard_state found)
 {
     const struct checker_node *node = &checker->nodes[id];
     struct sim_hard_state promised = node->promised;
+    if (has_lost_campaign(checker, node, tip, found.term) &&
+        node->asked_term > promised.term) {
+        promised = (struct sim_hard_state){.term = node->asked_term};
+    }
     if (found.term < promised.term) {
         sim_show_term(&checker->evidence, "it restarted in", found.term);
         sim_show_term(&checker->evidence, "others relied on", promised.term);
@@ -122,4 +137,5 @@ void sim_checker_recover(struct sim_checker *checker, uint32_t id, sim_tip tip,
     judge(checker, id, tip, found);
     node->hard_state = (struct sim_hard_state){.term = 0};
     node->had_snapshot = 0;
+    node->asked_term = 0;
 }

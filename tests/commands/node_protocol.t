@@ -326,3 +326,17 @@ A swarm names nodes that only its larger clusters have.
   hash abd0afcac96a83b1
   $ raftsim run ../tests/released/program.json --node "'$python' -S ../tools/nodes/template.py" | pick '^hash'
   hash abd0afcac96a83b1
+
+## A candidate must not lose both its term and the log with which it asked
+
+Node 2's disk hangs. It asks for votes with entries that are not durable, and crashes.
+
+  $ echo '{"description": "x", "duration": "1s", "workload": {"rate": "100/s", "stop": "130ms"}, "faults": [
+  >     {"at": "0s", "expire_timer": 1}, {"at": "60ms", "disk": {"nodes": 2, "fsync": "10s"}, "for": "157ms"},
+  >     {"at": "190ms", "isolate": 1, "for": "300ms"}, {"at": "200ms", "expire_timer": 2},
+  >     {"at": "215ms", "crash": 2, "unfinished_writes": "lost", "for": "5ms"}]}' >x.json
+  $ check asks-early
+  "check":"durable_before_acknowledged.term_forgotten"
+  [1]
+  $ check ''
+  "verdict":"as_expected"

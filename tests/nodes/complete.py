@@ -23,7 +23,7 @@ DEFECTS = {
     "forgets-vote", "forgets-term", "acks-early", "never-syncs", "splits-snapshot",
     "skips-entry", "restores-old", "commit-goes-back", "reads-at-once", "refuses-logged",
     "changes-at-once", "single-quorum", "long-lease", "large-messages",
-    "promotes-early",
+    "promotes-early", "asks-early",
 }
 ARGS = set(sys.argv[1:])
 assert ARGS <= VARIANTS | DEFECTS, ARGS - VARIANTS - DEFECTS
@@ -167,7 +167,9 @@ class Node:
         self.flush()
         self.advance()
         self.flush()
-        self.waiting += [(0 if "acks-early" in ARGS else self.sync, m) for m in self.out]
+        for m in self.out:
+            asks = "asks-early" in ARGS and m["kind"] == "vote_request"
+            self.waiting.append((0 if asks or "acks-early" in ARGS else self.sync, m))
         send = [m for sync, m in self.waiting if sync <= self.synced]
         self.waiting = [(sync, m) for sync, m in self.waiting if sync > self.synced]
         if "opaque" in ARGS:
