@@ -89,8 +89,9 @@ static bool has_open_request(const struct rule_step *s)
                     rec__get(rec, at)->kind == REC_STEP;
          i++, at = rec__get(rec, at)->before) {
         const struct rec_message *input = rec__input(rec, at);
-        open +=
-            input != NULL && input->message.kind == SIM_MESSAGE_APPEND_REQUEST;
+        open += input != NULL &&
+                input->message.kind == SIM_MESSAGE_APPEND_REQUEST &&
+                input->message.term == s->input->message.term;
         open -= count_answers(rec, at);
     }
     return open > 0;

@@ -325,7 +325,7 @@ Another node stays in the command that repeats the run.
 
   $ echo '{"description": "x", "workload": {"clients": 0}}' >storm.json
   $ DOES='[ $n != 1 ] || { me=${input#*\"node\":}; m="{\"to\":$((${me%%,*} % 3 + 1)),\"kind\":\"other\"}"; }
-  >   more=",\"send\":[$m,$m,$m,$m,$m,$m,$m,$m]"' run storm.json -m 5000 --node "sh $follower" |
+  >   more=",\"send\":[$m,$m,$m,$m,$m,$m,$m,$m],\"declare\":{\"assumes\":[\"late_messages\"]}"' run storm.json -m 5000 --node "sh $follower" |
   >   unwrap | pick -o 'SEND while [0-9]* messages' | uniq
   SEND while 10020 messages
   [3]
@@ -368,7 +368,7 @@ This leader sends 3,000 for each, over a slow link.
   >     if given["input"] == "start":
   >         me, last = given["node"], 0
   >     answer = {"role": "leader" if me == 1 and last else "follower", "term": 1, "vote": 1}
-  >     answer["declare"] = {"shows": ["role", "log"]}
+  >     answer["declare"] = {"shows": ["role", "log"], "assumes": ["late_messages"]}
   >     if me != 1 and given["input"] == "command":
   >         answer["rejected"] = 1
   >     if me == 1 and given["input"] == "command":
