@@ -108,9 +108,19 @@ var deeds = map[string]func(n *raftsim.Node){
 	"dials":    func(*raftsim.Node) { net.Dial("tcp", "localhost:7099") },
 	"polls": func(*raftsim.Node) {
 		go func() {
+		spin:
 			for !never {
+				continue spin
 			}
 		}()
+		for began, round := time.Now(), 0; round < 2000; round++ { // these loops end, and take no time
+			for left := 1000; left > 0; {
+				left--
+			}
+			if time.Since(began) > 0 {
+				panic("a loop was held up")
+			}
+		}
 		go func() {
 			for {
 				mutex.Lock()

@@ -38,7 +38,7 @@ type listed struct {
 	Standard              bool
 	Deps                  []string
 	Error                 *struct{ Err string }
-	Module                *struct{ GoMod string }
+	Module                *struct{ GoMod, Version string }
 }
 
 func (t *toolchain) newJob(dir string, fields []string) *job {

@@ -181,7 +181,6 @@ func (l *lab) add(sources []*source) error {
 			}
 		}
 	}
-	l.watchLoops(sources)
 	l.lay(sources)
 	return nil
 }

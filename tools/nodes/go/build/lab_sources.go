@@ -32,7 +32,7 @@ type source struct {
 func parseFolder(folder string) (sources []*source, first error) {
 	entries, first := os.ReadDir(folder)
 	target := build.Default
-	target.BuildTags = []string{"faketime", "raftsim"}
+	target.BuildTags, target.CgoEnabled = []string{"faketime", "raftsim"}, false
 	for _, entry := range entries {
 		name := entry.Name()
 		if matches, _ := target.MatchFile(folder, name); !matches ||
@@ -76,10 +76,10 @@ func (s *source) edited() []byte {
 
 func importPath(spec *ast.ImportSpec) string { return strings.Trim(spec.Path.Value, "\"`") }
 
-// lay puts the edited files over the real ones.
+// lay puts the edited files, with their loops watched, over the real ones.
 func (j *job) lay(sources []*source) {
 	for _, s := range sources {
-		if len(s.edits) > 0 {
+		if s.watchLoops(); len(s.edits) > 0 {
 			j.files[s.path] = s.edited()
 		}
 	}

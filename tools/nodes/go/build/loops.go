@@ -1,30 +1,46 @@
 package main
 
 import (
-	"fmt"
 	"go/ast"
+	"go/token"
 	"path/filepath"
 	"strings"
 )
 
-const loopsText = "package %s\n\nimport \"raftsim\"\n\nvar raftsimLoops [%d]raftsim.Loop\n"
-
-// watchLoops lets the loops of a package give way if they poll a variable. Nothing
+// watchLoops lets the loops of a file give way if they poll a variable. Nothing
 // preempts a goroutine, so such a loop would never end.
-func (j *job) watchLoops(sources []*source) {
-	count := 0
-	for _, s := range sources {
-		s.inspect(s.File, func(n ast.Node) {
-			if loop, is := n.(*ast.ForStmt); is && loop.Post == nil {
-				at := loop.Body.Lbrace + 1
-				s.edits[&ast.BadStmt{From: at, To: at}] = fmt.Sprintf("raftsimLoops[%d].Turn();", count)
-				count++
+func (s *source) watchLoops() {
+	starts, isTarget := map[ast.Stmt]*ast.LabeledStmt{}, map[string]bool{}
+	var loops []*ast.ForStmt
+	s.inspect(s.File, func(n ast.Node) {
+		switch n := n.(type) {
+		case *ast.LabeledStmt:
+			starts[n.Stmt] = n
+		case *ast.BranchStmt:
+			if n.Tok == token.GOTO && n.Label != nil {
+				isTarget[n.Label.Name] = true
 			}
-		})
+		case *ast.ForStmt:
+			if n.Post == nil {
+				loops = append(loops, n)
+			}
+		}
+	})
+	inserts := map[token.Pos]string{}
+	for _, loop := range loops {
+		start := loop.Pos()
+		if label := starts[loop]; label != nil {
+			if start = label.Pos(); isTarget[label.Label.Name] || starts[label] != nil {
+				continue // a block around it would hide the label
+			}
+		}
+		inserts[start] += "{ var raftsimLoop raftsimKit.Loop; "
+		inserts[loop.Body.Lbrace+1] += "raftsimLoop.Turn();"
+		inserts[loop.End()] += "}"
+		inserts[s.Name.End()] = `; import raftsimKit "raftsim"`
 	}
-	if count > 0 {
-		name := filepath.Join(filepath.Dir(sources[0].path), "raftsim_loops.go")
-		j.files[name] = []byte(fmt.Sprintf(loopsText, sources[0].Name.Name, count))
+	for at, text := range inserts {
+		s.edits[&ast.BadStmt{From: at, To: at}] = text
 	}
 }
 
@@ -32,11 +48,11 @@ func (j *job) watchLoops(sources []*source) {
 func (j *job) watchOwnLoops(all []listed, top string) {
 	for _, p := range all {
 		below, _ := filepath.Rel(top, p.Dir)
-		if p.Standard || p.Dir == "" || strings.HasPrefix(below, "..") || strings.HasPrefix(below, "vendor/") {
+		isLibrary := p.Standard || strings.HasPrefix(below, "vendor/") || p.Module != nil && p.Module.Version != ""
+		if isLibrary || p.Dir == "" || strings.HasPrefix(below, "..") {
 			continue
 		}
 		if sources, err := parseFolder(p.Dir); err == nil { // or else the compiler tells what is wrong
-			j.watchLoops(sources)
 			j.lay(sources)
 		}
 	}

@@ -8,7 +8,7 @@ import (
 
 const (
 	busyTurns  = 100000  // in one step: some goroutine polls without blocking
-	spinTurns  = 1000000 // of one loop in one step: it polls, although it takes no lock
+	spinTurns  = 1000000 // of a loop in one step: it polls, although it takes no lock
 	pollTurns  = 20      // that a place which polls gets in a step
 	delayShare = 16      // delays take at most one part in so many of a life
 	hotVisits  = 64      // a place does not become less likely after so many
@@ -76,7 +76,7 @@ func turn(atLock bool, held int) {
 	t := &the.turns
 	if t.count++; t.polls || t.count > busyTurns {
 		p := t.here()
-		t.visitBusy(p, busyTurns/10)
+		t.visitBusy(p, busyTurns/10, pollTurns)
 		t.polls = t.polls || p.polls
 	}
 	if !atLock || !t.open {
@@ -94,23 +94,24 @@ func turn(atLock bool, held int) {
 	}
 }
 
-// Loop is for the build command, which has one for each loop of the program that
-// does not count.
+// Loop is for the build command, which makes one whenever the program enters a loop
+// that does not count.
 type Loop struct{ place }
 
-// Turn begins the loop's body.
-func (l *Loop) Turn() { the.turns.visitBusy(&l.place, spinTurns) }
+// Turn begins the loop's body. One that polls still gets many turns in a step,
+// because it may only be long.
+func (l *Loop) Turn() { the.turns.visitBusy(&l.place, spinTurns, spinTurns/100) }
 
 // visitBusy lets a goroutine that polls wait for the next step, which it would
 // otherwise keep from coming. A place polls if a step has come to it so often.
-func (t *turns) visitBusy(p *place, often int) {
+func (t *turns) visitBusy(p *place, often, allowed int) {
 	if p.step != t.step {
 		p.step, p.turns = t.step, 0
 	}
 	if p.turns++; p.turns > often {
 		p.polls = true
 	}
-	if p.polls && p.turns > pollTurns {
+	if p.polls && p.turns > allowed {
 		wait := the.clock.alarm(the.ElectionMin / 16)
 		t.polling = append(t.polling, wait)
 		<-wait.rung
