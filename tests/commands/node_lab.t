@@ -19,7 +19,7 @@ A Raft with the interface of the MIT 6.5840 labs: tools/nodes/go/LAB.md.
   $ raftsim test --node 'my lab' --runs 10 --rules -j 1 -q 2>found | pick '^(snapshots|PASSED|FAILED)'
   snapshots passed 1 run
   PASSED: 10 runs; 1 topic not reached
-  $ sed -n '/^  /p' found | sed 's/[0-9]*ms/Nms/g'
+  $ sed -n '/^  /p' found
     log            durable.Tail
     entry-term     Epoch
     vote           durable.Choice
@@ -35,7 +35,7 @@ A Raft with the interface of the MIT 6.5840 labs: tools/nodes/go/LAB.md.
     term           Elect: Epoch
     term           Extend: Epoch
     term           Replace: Epoch
-    election timeouts of Nms to Nms
+    election timeouts of 300ms to 600ms
   $ diff -r "$lab/" 'my lab'
 
 ## Planted defects are found
@@ -94,7 +94,7 @@ A Raft with the interface of the MIT 6.5840 labs: tools/nodes/go/LAB.md.
   $ raftsim run calm.json --node './lab early-cut,trusts-commit' | tail -n 1
   AS EXPECTED
 
-Nobody relies on a candidate's term and own vote until it leads. Nodes 1 and 2 campaign at once.
+A candidate whose log is saved needs its term and own vote only when it leads. Nodes 1 and 2 campaign at once.
 
   $ scenario '"nodes": 3, "workload": {"clients": 0}, "faults": [{"at": "0s", "isolate": 3, "for": "50ms"},
   >     {"at": "0s", "expire_timer": 1}, {"at": "0s", "expire_timer": 2}]' >rivals.json

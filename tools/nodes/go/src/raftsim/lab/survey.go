@@ -12,9 +12,10 @@ import (
 )
 
 const (
-	surveySize = 5
-	surveyWait = 20 * time.Second // for an election; the lab allows 5
-	doomed     = 8                // entries of a leader that is cut off
+	surveySize  = 5
+	surveyWait  = 20 * time.Second // for an election; the lab allows 5
+	doomed      = 8                // entries of a leader that is cut off
+	timeoutUnit = 50 * time.Millisecond
 
 	withoutLogLoss = "only terms, leaders and what is applied are checked"
 )
@@ -455,12 +456,19 @@ func (s *survey) report(loss string) {
 			s.Timeout[1] = each
 		}
 	}
+	// They scale the clock. Round numbers let a failure replay after a change of the code.
+	if s.Timeout[0] >= 2*timeoutUnit {
+		s.Timeout[0] = (s.Timeout[0] + timeoutUnit/10).Truncate(timeoutUnit)
+		s.Timeout[1] = (s.Timeout[1] + timeoutUnit*9/10).Truncate(timeoutUnit)
+	}
 	text, _ := json.Marshal(s.layout)
 	lines := []string{"layout " + base64.StdEncoding.EncodeToString(text), "loss " + loss}
 	for _, line := range s.summary() {
 		lines = append(lines, "found "+line)
 	}
-	lines = append(lines, fmt.Sprintf("found election timeouts of %v to %v", s.Timeout[0], s.Timeout[1]))
+	if s.timeout != nil {
+		lines = append(lines, fmt.Sprintf("found election timeouts of %v to %v", s.Timeout[0], s.Timeout[1]))
+	}
 	for _, note := range s.notes {
 		lines = append(lines, "note "+note)
 	}

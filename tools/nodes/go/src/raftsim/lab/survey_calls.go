@@ -39,7 +39,9 @@ func (s *survey) call(from, to *member, name string, args, reply interface{}) bo
 		time.Sleep(50 * time.Millisecond)
 		return false
 	}
-	to.heard, to.asked = time.Now(), time.Time{}
+	if _, hasSnapshot := markIn(x.body); !hasSnapshot { // that may not restart the timer
+		to.heard, to.asked = time.Now(), time.Time{}
+	}
 	answer := encode(s.deliver(x).Interface())
 	if s.parting != "" && carries(sent, s.parting) {
 		to.cut = true
