@@ -257,7 +257,7 @@ func (s *survey) round(compacts bool) bool {
 	s.leader.slow = !compacts // so that its commit index gets ahead of what it applies
 	marks := [...]mark{s.propose(), s.propose(), s.propose(), s.propose()}
 	s.leader.slow = false
-	if at := marks[2]; compacts && at.index > 0 && marks[3].index > 0 {
+	if at := marks[1]; compacts && at.index > 0 && marks[3].index > 0 {
 		s.compact(at)
 	}
 	if s.rounds++; s.rounds%2 == 1 { // not always, or the two would differ by a constant
