@@ -306,7 +306,7 @@ This log keeps each command in a list.
   note: no slice has structs with the commands, so only terms, leaders and what is applied are checked
   $ passes partitions ./lab
   AS EXPECTED
-  $ raftsim build-go "$lab" --field commit=delivered 2>&1 | pick '^commit'
+  $ copy plain; raftsim build-go plain --field commit=delivered 2>&1 | pick '^commit'
   commit delivered
 
 ## A slice may have leftovers behind the log's end
