@@ -191,10 +191,11 @@ Test(why, the_members_that_decide_are_told)
                  &broken_counts_unsent.base, 1, 24);
     cr_assert(told.told && told.story.has_breach);
     cr_assert_not_null(why_line(&told.story, "(voters 1, 2, 3, 4, 5; old"));
-    cr_assert_not_null(why_line(
-        &told.story, "acknowledged by 1 (1 of 5 new voters, 1 of 3 old voters), "
-                     "which is not a majority of voters 1, 2, 3, 4, 5; old "
-                     "voters 1, 2, 3; appends entry 7 of term 1 (members"));
+    cr_assert_not_null(
+        why_line(&told.story,
+                 "acknowledged by 1 (1 of 5 new voters, 1 of 3 old voters), "
+                 "which is not a majority of voters 1, 2, 3, 4, 5; old "
+                 "voters 1, 2, 3; appends entry 7 of term 1 (members"));
     sim_why_story_free(&told.story);
 }
 
