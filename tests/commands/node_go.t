@@ -42,7 +42,7 @@ Two candidates ask at once, and a voter lets go of its mutex between the check a
   $ build $rafts/sockets
   $ scenario '"nodes": 5, "workload": {"clients": 0}, "faults": [{"at": "0s", "expire_timer": [1, 2]}]' |
   >     sed 's/"1s"/"30ms"/' >two.json
-  $ run two.json --node './raftsim-node rpc race' --seeds 1..8 | pick -o 'one_vote_per_term was violated' | uniq
+  $ run two.json --node './raftsim-node rpc race' --seeds 1..24 | pick -o 'one_vote_per_term was violated' | uniq
   one_vote_per_term was violated
   [1]
 

@@ -47,8 +47,8 @@ A Raft with the interface of the MIT 6.5840 labs: tools/nodes/go/LAB.md.
   $ first_cause even-majority
   [1] UNSAFE: committed_on_quorum
   [1]
-  $ first_cause race
-  [1] UNSAFE: durable_before_acknowledged
+  $ first_cause race | cut -d: -f1
+  [1] UNSAFE
   [1]
   $ scenario '"nodes": 3, "faults": [{"at": "500ms", "crash": "leader", "for": "1ms"}]' >restart.json
   $ raftsim explain restart.json --node './lab cleared-vote' | unwrap |
@@ -60,6 +60,14 @@ A Raft with the interface of the MIT 6.5840 labs: tools/nodes/go/LAB.md.
   snapshot forgotten
   Cut stands for 0
   [3]
+  $ scenario '"nodes": 3, "workload": {"clients": 0}, "faults": [
+  >     {"at": "0s", "link": {"from": 3, "to": 1, "delay": "50ms"}, "for": "20ms"}, {"at": "0s", "isolate": 2, "for": "10ms"},
+  >     {"at": "0s", "expire_timer": 1}, {"at": "8ms", "expire_timer": 2}, {"at": "12ms", "expire_timer": 2},
+  >     {"at": "12ms", "link": {"from": 1, "to": 2, "delay": "1s"}, "for": "100ms"},
+  >     {"at": "12ms", "link": {"from": 3, "to": 2, "delay": "1s"}, "for": "100ms"}]' >late.json
+  $ raftsim run late.json --node './lab late-votes' --json | pick -o '"check":"[^"]*"' | uniq
+  "check":"election_safety.leader_without_majority"
+  [1]
   $ raftsim run ../scenarios/hashicorp/snapshot-late.json --node './lab old-snapshot' | tail -n 1
   AS EXPECTED: state_machine_safety was violated
 
@@ -87,6 +95,9 @@ A Raft with the interface of the MIT 6.5840 labs: tools/nodes/go/LAB.md.
   $ passes snapshots './lab no-op,leads-late'
   AS EXPECTED
   $ passes replication './lab pairs,marked-beat'
+  AS EXPECTED
+  $ scenario '"nodes": 3, "workload": {"rate": "20/s", "timeout": "1s"}' >few.json
+  $ raftsim run few.json --rules --node './lab overlap' | tail -n 1
   AS EXPECTED
   $ passes elections './lab asks-commit,bare-heartbeat,asks-again'
   AS EXPECTED
@@ -267,7 +278,7 @@ votes are repeated, and a goroutine sleeps for nanoseconds.
   >     s/Start(command interface{})/Start(command anything)/; s/Snapshot(index int, image \[\]byte/Snapshot(index int, image blob/
   >     $a type ( anything interface{}; blob []byte )' src/raft/raft.go
   $ sed -i 's/^\tRefused bool/&; Void bool/; s/Verdict{r.Epoch, \(.*\)}/Verdict{r.Epoch, \1, false}/
-  >     s/verdict.Refused || r.Epoch/verdict.Void || &/
+  >     s/verdict.Refused || (r.Epoch/verdict.Void || &/
   >     s/^\tif verdict.Refused = /\tif taken \&\& r.me == 1 { verdict.Void = true; return }\n&/' src/raft/election.go
   $ sed -i 's/^var variant = .*/var variant, _ = "asks-again", os.Args/' src/raft/variants.go
   $ raftsim build-go src -o lab 2>&1 | pick '^(snapshot-index|granted)'

@@ -61,7 +61,7 @@ func (r *Raft) campaign(trial bool) {
 		}
 		r.mu.Lock()
 		defer r.mu.Unlock()
-		if r.learn(verdict.Epoch); verdict.Refused || r.Epoch != epoch || r.role != role {
+		if r.learn(verdict.Epoch); verdict.Refused || (r.Epoch != epoch || r.role != role) && !countsLate {
 			return
 		}
 		if votes++; 2*votes > len(r.peers) && trial {

@@ -8,6 +8,7 @@ type Batch struct {
 	After, AfterEpoch int
 	Records           []record
 	Settled           int
+	Overlap           int // so many of Records are not new
 }
 
 // Image has the leader's snapshot.
@@ -112,6 +113,9 @@ func (r *Raft) replicate(peer, epoch int) bool {
 	if batch, is := request.(*Batch); is && marksHeartbeat && len(batch.Records) == 0 {
 		batch.Records = []record{{Epoch: -1}}
 	}
+	if batch, is := request.(*Batch); is && repeatsEntry && batch.After > r.Cut && len(batch.Records) > 0 {
+		batch.Records, batch.Overlap = r.after(batch.After-1), 1
+	}
 	r.mu.Unlock()
 
 	var receipt Receipt
@@ -143,7 +147,7 @@ func (r *Raft) request(after int) (method string, request interface{}, end int) 
 	if after > r.end() {
 		after = r.end()
 	}
-	batch := &Batch{r.Epoch, r.me, after, r.epochAt(after), r.after(after), r.settled}
+	batch := &Batch{r.Epoch, r.me, after, r.epochAt(after), r.after(after), r.settled, 0}
 	return "Raft.Extend", batch, r.end()
 }
 
@@ -191,7 +195,7 @@ func (r *Raft) Extend(batch *Batch, receipt *Receipt) {
 	if !r.follow(batch.Epoch, batch.From, receipt) {
 		return
 	}
-	if len(batch.Records) == 1 && batch.Records[0].Epoch < 0 {
+	if batch.Records = batch.Records[batch.Overlap:]; len(batch.Records) == 1 && batch.Records[0].Epoch < 0 {
 		batch.Records = nil
 	}
 	// What the snapshot covers is committed, so it is the leader's, too.

@@ -20,6 +20,7 @@ var (
 	dropsSnapshot  = has("lost-snapshot")  // the state is saved without the snapshot
 	clearsVote     = has("cleared-vote")   // a winner clears its vote
 	forgetsCut     = has("lost-index")     // a restart loses the snapshot's index
+	countsLate     = has("late-votes")     // votes of an earlier term make a leader
 	staysCandidate = has("two-minds")      // a candidate votes for a rival, and goes on counting itself
 )
 
@@ -38,6 +39,7 @@ var (
 	waitsAnew      = has("waits-anew")     // each new term restarts the election timer, as in etcd
 	servesInPairs  = has("pairs")          // a request with entries waits a while for another
 	marksHeartbeat = has("marked-beat")    // a heartbeat has one entry that is none
+	repeatsEntry   = has("overlap")        // a request begins with the entry before the new ones
 	staysLoyal     = has("loyal")          // a follower that hears its leader ignores candidates and their terms
 	grantsStale    = has("stale-grant")    // a request of an old term can get the vote of this one
 	votesOnce      = has("new-terms-only") // it votes only as it enters a term, and does not save that

@@ -49,9 +49,9 @@ type findings struct {
 	layout
 	given    map[*meaning]string // by the user
 	evidence map[subject]*samples
-	kinds    map[string]string // of methods
-	entries  map[string]*place // of those that append
-	lengths  map[string]int    // of the slices of a new Raft
+	kinds    map[string]string   // of methods
+	entries  map[string]*holding // of those that append
+	lengths  map[string]int      // of the slices of a new Raft
 	notes    []string
 }
 
@@ -149,7 +149,8 @@ func (f *findings) findMethods() {
 			m.Index, m.LogTerm, m.Granted = need(lastIndex), need(lastTerm), need(granted)
 		case "append":
 			m.Index, m.LogTerm, m.Granted = need(prevIndex), need(prevTerm), need(success)
-			m.Entries, m.Commit, m.Match = f.entries[name], f.find(leaderCommit, name), f.find(matchIndex, name)
+			m.Entries, m.Command = &f.entries[name].slice, &f.entries[name].command
+			m.Commit, m.Match = f.find(leaderCommit, name), f.find(matchIndex, name)
 		}
 		if len(f.notes) > before {
 			continue

@@ -34,6 +34,7 @@ type method struct {
 	Term            *place
 	Index, LogTerm  *place // the candidate's last entry, or the one before Entries
 	Entries, Commit *place
+	Command         *place  // in an element of Entries
 	Granted, Match  *place  // in the reply
 	Provisos        []place // flags that go with every "yes", such as one that the reply is valid
 }
@@ -80,9 +81,6 @@ func (l *layout) request(name string, args interface{}) *raftsim.Message {
 	case known.Kind == "append" && !hasSnapshot:
 		m.Kind, m.PrevIndex, m.PrevTerm = "append_request", known.Index.number(v), known.LogTerm.number(v)
 		m.Entries, m.Commit = known.Entries.length(v), known.Commit.number(v)
-		if index, _ := scalar(known.Index.in(v)); index+known.Index.Add < 0 && m.Entries > 0 {
-			m.Entries-- // the first is the log's placeholder
-		}
 	case known.Kind == "install" && hasSnapshot:
 		m.Kind, m.LastIndex, m.LastTerm = "install_request", snapshot.index, snapshot.term
 	}

@@ -243,7 +243,7 @@ func (n *node) call(to int, method string, args, reply interface{}) bool {
 		raise(&n.asks, m.Term) // a request may be sent again in a later term
 	case m.Kind == "append_request":
 		raise(&n.led, m.Term)
-		n.completeHeartbeat(m, reflect.ValueOf(args))
+		n.correctAppend(m, reflect.ValueOf(args))
 	}
 	n.reach(m.Term)
 	got := n.sim.Call(to, m, time.Duration(n.chance.Intn(2))*2*n.Timeout[1])
@@ -253,15 +253,23 @@ func (n *node) call(to int, method string, args, reply interface{}) bool {
 	return got != nil
 }
 
-// completeHeartbeat is for a leader that marks a heartbeat by an entry that is
-// none, or gives -1 as the term of an entry that it knows the follower to have. The
+// correctAppend goes by the sender's log. The first element of a request may be no
+// new entry, but the previous one, the placeholder, or the mark of a heartbeat. And a
+// leader may give -1 as the term of an entry that it knows the follower to have. The
 // follower is still held to having that entry.
-func (n *node) completeHeartbeat(m *raftsim.Message, args reflect.Value) {
+func (n *node) correctAppend(m *raftsim.Message, args reflect.Value) {
 	known, log := n.Methods[m.Label], n.logOf(n.raft)
-	isOwnEntry := log.has(m.PrevIndex+1) && log.entry(m.PrevIndex+1).Command == ""
-	if m.Entries == 1 && !isOwnEntry &&
-		commandOf(n.Command.in(known.Entries.in(args).Index(0))) == "" && holdings(args) == nil {
-		m.Entries = 0
+	fitsWithout := func(leading int) bool {
+		for i := leading; i < m.Entries; i++ {
+			index := m.PrevIndex + uint64(1+i-leading)
+			if !log.has(index) || log.entry(index).Command != commandOf(known.Command.in(known.Entries.in(args).Index(i))) {
+				return false
+			}
+		}
+		return true
+	}
+	if !fitsWithout(0) && fitsWithout(1) {
+		m.Entries--
 	}
 	if term, _ := scalar(known.LogTerm.in(args)); m.Entries > 0 || term+known.LogTerm.Add >= 0 {
 		return
@@ -370,7 +378,8 @@ func (n *node) state() raftsim.State {
 		n.settled = n.current
 	}
 	leads := n.leads || n.led == n.current && n.settled < n.current && log.entry(log.last).Term == n.current
-	if leads && (n.notes.VoteTerm != n.current || n.notes.Vote != n.sim.ID) {
+	// One that leads a term in which it has not asked, and voted for another, has no vote of its own.
+	if leads && (n.notes.VoteTerm != n.current || n.notes.Vote != n.sim.ID && n.asks == n.current) {
 		n.vote(n.current, n.sim.ID)
 	}
 	upcoming := n.service.upcoming

@@ -480,7 +480,7 @@ func runSurvey(create interface{}, fields []string) {
 	s := &survey{
 		findings: findings{
 			given: map[*meaning]string{}, evidence: map[subject]*samples{},
-			kinds: map[string]string{}, entries: map[string]*place{}, lengths: map[string]int{},
+			kinds: map[string]string{}, entries: map[string]*holding{}, lengths: map[string]int{},
 		},
 		campaigns: map[string]bool{}, sent: map[string]bool{}, past: map[string]*exchange{},
 	}

@@ -81,7 +81,7 @@ func (s *survey) studyRequest(x *exchange, shape string, args reflect.Value) {
 		s.sample(lastIndex, x.method, args, x.index)
 		s.sample(lastTerm, x.method, args, x.logTerm)
 	case carried != nil && x.locate(&log, carried[0], args):
-		x.kind, s.entries[x.method] = "append", &carried[0].slice
+		x.kind, s.entries[x.method] = "append", &carried[0]
 		s.sample(prevIndex, x.method, args, x.index)
 		s.sample(prevTerm, x.method, args, x.logTerm)
 		s.sample(leaderCommit, x.method, args, s.Commit.number(x.from.raft))
