@@ -90,6 +90,8 @@ A Raft with the interface of the MIT 6.5840 labs: tools/nodes/go/LAB.md.
   $ built
   $ passes crashes './lab leader-as-vote,old-term'
   AS EXPECTED
+  $ passes crashes './lab marked-vote'
+  AS EXPECTED
   $ passes elections './lab old-term,no-own-vote,loyal'
   AS EXPECTED
   $ passes snapshots './lab no-op,leads-late'

@@ -176,6 +176,10 @@ func (r *Raft) follow(epoch, from int, receipt *Receipt) bool {
 		r.Choice = from
 		r.save()
 	}
+	if marksVote && r.Choice < len(r.peers) {
+		r.Choice = len(r.peers) + epoch
+		r.save()
+	}
 	r.role, r.heard = follower, time.Now()
 	r.postponeElection()
 	return true

@@ -40,6 +40,7 @@ var (
 	servesInPairs  = has("pairs")          // a request with entries waits a while for another
 	marksHeartbeat = has("marked-beat")    // a heartbeat has one entry that is none
 	repeatsEntry   = has("overlap")        // a request begins with the entry before the new ones
+	marksVote      = has("marked-vote")    // a number that is no server's replaces the vote
 	staysLoyal     = has("loyal")          // a follower that hears its leader ignores candidates and their terms
 	grantsStale    = has("stale-grant")    // a request of an old term can get the vote of this one
 	votesOnce      = has("new-terms-only") // it votes only as it enters a term, and does not save that

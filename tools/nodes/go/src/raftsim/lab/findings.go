@@ -151,6 +151,9 @@ func (f *findings) findMethods() {
 			m.Index, m.LogTerm, m.Granted = need(prevIndex), need(prevTerm), need(success)
 			m.Entries, m.Command = &f.entries[name].slice, &f.entries[name].command
 			m.Commit, m.Match = f.find(leaderCommit, name), f.find(matchIndex, name)
+			if m.Commit != nil && m.Index != nil && m.Commit.Name == m.Index.Name { // they agree when all is calm
+				m.Commit = nil
+			}
 		}
 		if len(f.notes) > before {
 			continue

@@ -143,8 +143,9 @@ func raise(number *uint64, to uint64) {
 }
 
 // hasVote is false only if the Raft needs a field for its vote, and that holds none.
+// A number that is no server's may still keep it from voting again.
 func (n *node) hasVote() bool {
-	return n.Vote == nil || n.VotesOnce || n.Vote.number(n.raft)-1 < uint64(n.sim.Nodes)
+	return n.Vote == nil || n.VotesOnce || n.Vote.number(n.raft) > 0
 }
 
 // votesForItself goes by its grants if the field for the vote is not known.

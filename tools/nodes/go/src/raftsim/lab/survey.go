@@ -344,7 +344,9 @@ func (s *survey) run(create interface{}) error {
 		s.report("snapshots are not tested")
 		s.findSnapshots()
 	}
-	if !s.VotesOnce {
+	if s.ballot == nil {
+		s.notes = append(s.notes, "no candidate raises its term before it asks for votes, so votes are not checked")
+	} else if !s.VotesOnce {
 		s.need(theVote, "", "a vote that a restart loses is noticed only when another is given")
 	}
 	if hasLeftovers {
