@@ -95,7 +95,7 @@ The leader cannot commit, so four clients repeat their commands for a second.
   $ scenario '"nodes": 3, "workload": {"clients": 4, "timeout": "5ms"}, "expect": {"progress_within": "never"},
   >     "faults": [{"at": "0s", "expire_timer": 1}, {"at": "100ms", "pause": [2, 3]}]' >buried.json
   $ run buried.json --node $rafts/raft --trace - | pick -o '\] 1 writes #[0-9]+: entry [0-9]+' | sed -n '$s/.*: //p'
-  entry [3-7][0-9] (re)
+  entry 6[0-9] (re)
 
 ## A panic or an exit is a finding with its place
 

@@ -47,8 +47,8 @@ A Raft with the interface of the MIT 6.5840 labs: tools/nodes/go/LAB.md.
   $ first_cause even-majority
   [1] UNSAFE: committed_on_quorum
   [1]
-  $ first_cause race | cut -d: -f1
-  [1] UNSAFE
+  $ first_cause race
+  \[1\] UNSAFE: (durable_before_acknowledged|committed_on_quorum) (re)
   [1]
   $ scenario '"nodes": 3, "faults": [{"at": "500ms", "crash": "leader", "for": "1ms"}]' >restart.json
   $ raftsim explain restart.json --node './lab cleared-vote' | unwrap |
