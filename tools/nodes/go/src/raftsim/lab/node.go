@@ -164,17 +164,19 @@ func (n *node) vote(term uint64, candidate int) {
 
 // shownVote is the one that it has acted on, until it clears its field.
 func (n *node) shownVote() int {
-	isNew := n.votes
-	if n.votes = false; n.hasVote() && n.asked.IsZero() {
+	isNew, atRest := n.votes, n.asked.IsZero()
+	n.votes = false
+	if atRest && n.hasVote() {
 		n.held = n.current
 	}
+	isCleared := atRest && !isNew && n.held == n.current && !n.hasVote()
 	switch {
+	case n.notes.VoteTerm == n.current && !isCleared:
+		return n.notes.Vote
 	case n.notes.VoteTerm != n.current && n.asks == n.current && n.asks > 0:
 		return n.sim.ID
-	case n.notes.VoteTerm != n.current, !isNew && n.held == n.current && n.asked.IsZero() && !n.hasVote():
-		return 0
 	}
-	return n.notes.Vote
+	return 0
 }
 
 // A solution saves its whole log each time. Only blocks that differ are stored.
