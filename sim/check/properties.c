@@ -4,7 +4,7 @@
 #include <assert.h>
 
 #include "sim/check/internal.h"
-#include "sim/node/program.h"
+#include "sim/node/traits.h"
 
 /* --- why a type's nodes cannot be checked; NULL: they can ----------------- */
 
@@ -57,9 +57,7 @@ static const char *hides_snapshots(const struct sim_node_type *type)
 
 static const char *hides_log(const struct sim_node_type *type)
 {
-    const struct sim_program *program = sim_program_of(type);
-    return program != NULL && program->hides_log ? "it does not show its log"
-                                                 : NULL;
+    return sim_traits_of(type).hides_log ? "it does not show its log" : NULL;
 }
 
 static const char *hides_leaders_log(const struct sim_node_type *type)
@@ -69,21 +67,20 @@ static const char *hides_leaders_log(const struct sim_node_type *type)
 
 static const char *hides_vote(const struct sim_node_type *type)
 {
-    const struct sim_program *program = sim_program_of(type);
-    return program != NULL && program->hides_vote ? "it does not show its vote"
-                                                  : hides_messages(type);
+    return sim_traits_of(type).hides_vote ? "it does not show its vote"
+                                          : hides_messages(type);
 }
 
 static const char *hides_storage(const struct sim_node_type *type)
 {
-    return sim_program_of(type) != NULL && !sim_has_own_data(type)
+    return sim_traits_of(type).borrows_storage
                ? "raftsim does the storing for it"
                : hides_messages(type);
 }
 
 static const char *hides_images(const struct sim_node_type *type)
 {
-    return sim_program_of(type) != NULL && hides_snapshots(type) == NULL
+    return sim_traits_of(type).hides_images && hides_snapshots(type) == NULL
                ? "raftsim cannot see into its snapshots"
                : hides_snapshots(type);
 }

@@ -41,7 +41,7 @@ static bool covers(const struct sim_checker *checker,
     return found.term > wanted.term ||
            (found.term == wanted.term &&
             (wanted.vote == SIM_NONE || found.vote == wanted.vote ||
-             checker->hides_vote));
+             checker->traits.hides_vote));
 }
 
 /* Node `id` has forgotten the last vote that it showed, which may never have
@@ -59,7 +59,7 @@ static void withdraw_vote(struct sim_checker *checker, uint32_t id)
     }
     sim_set_add(&candidate->withdrawn, id);
     if (election == NULL || election->node != vote.vote ||
-        checker->members_at_commit || checker->hides_vote) {
+        checker->members_at_commit || checker->traits.hides_vote) {
         return;
     }
     struct sim_set votes = checker__votes(checker, vote.vote, vote.term);

@@ -220,7 +220,7 @@ void checker__take_request(struct sim_checker *checker,
 {
     checker->request = checker->is_told_all ? seen->input : NULL;
     checker->accepts = false;
-    if (checker->of_programs) {
+    if (checker->traits.answers_later) {
         note_taken(checker, seen);
     }
     if (checker->request != NULL && seen->input->kind == SIM_INPUT_CHANGE) {
@@ -246,9 +246,10 @@ void checker__take_request(struct sim_checker *checker,
             (struct checker_change){.term = checker->accepted.term,
                                     .members = *seen->input->change.members};
     }
-    checker->accepts = (seen->input->kind == SIM_INPUT_PROPOSAL ||
-                        seen->input->kind == SIM_INPUT_SESSION) &&
-                       (checker->accepted.index > 0 || !checker->of_programs);
+    checker->accepts =
+        (seen->input->kind == SIM_INPUT_PROPOSAL ||
+         seen->input->kind == SIM_INPUT_SESSION) &&
+        (checker->accepted.index > 0 || !checker->traits.answers_later);
 }
 
 bool checker__accepts(struct sim_checker *checker, uint32_t id)

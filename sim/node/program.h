@@ -93,18 +93,13 @@ struct sim_program {
     struct sim_program_end (*end)(const struct sim_node *node);
 };
 
-/* NULL if the type's nodes are not programs. */
+/* NULL if the type's nodes are not programs. Other modules ask
+ * sim/node/traits.h. */
 static inline const struct sim_program *
 sim_program_of(const struct sim_node_type *type)
 {
     return type->size > offsetof(struct sim_node_type, program) ? type->program
                                                                 : NULL;
-}
-
-static inline bool sim_has_own_data(const struct sim_node_type *type)
-{
-    const struct sim_program *program = sim_program_of(type);
-    return program != NULL && program->storage != SIM_STORAGE_LENT;
 }
 
 #endif

@@ -172,8 +172,8 @@ void sim_recorder_set_node(struct sim_recorder *rec, uint32_t node,
 {
     assert(node >= 1);
     assert(node <= rec->n);
-    rec->machines[node] =
-        (struct rec_machine){.type = type, .options = options};
+    rec->machines[node] = (struct rec_machine){
+        .type = type, .traits = sim_traits_of(type), .options = options};
 }
 
 void sim_recorder_set_time(struct sim_recorder *rec, uint64_t step,

@@ -17,6 +17,7 @@
 
 #include "sim/check/checks.h"
 #include "sim/clients/clients.h"
+#include "sim/node/traits.h"
 #include "sim/record/timeline.h"
 #include "sim/trace/event.h"
 
@@ -89,6 +90,7 @@ struct rec_record {
 /* What is known of a node in its latest life. */
 struct rec_machine {
     const struct sim_node_type *type;
+    struct sim_traits traits;
     const struct sim_node_options *options; /* NULL: nothing is known */
     uint64_t hard_state_write; /* its latest, until it is reported; else 0 */
 };

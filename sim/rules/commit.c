@@ -45,16 +45,15 @@ static bool hides_commits(const struct rule_step *s)
  * for the thread that applies. */
 static bool applies_late(const struct rule_step *s)
 {
-    return hides_commits(s) &&
-           (s->r->input == SIM_INPUT_WRITTEN ||
-            rec__assumes(s->rec, s->r->node, SIM_ASSUMES_LATE_MESSAGES));
+    return hides_commits(s) && (s->r->input == SIM_INPUT_WRITTEN ||
+                                s->machine->traits.batches_events);
 }
 
 /* Where a leader may show late what it learned as a follower, or learn it from
  * a message that cannot be read, only the first commit must be by counting. */
 static bool repeats_commit(const struct rule_step *s)
 {
-    if (!rec__assumes(s->rec, s->r->node, SIM_ASSUMES_LATE_MESSAGES)) {
+    if (!s->machine->traits.batches_events) {
         return false;
     }
     for (uint32_t i = s->record; i-- > 0;) {

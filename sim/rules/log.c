@@ -79,8 +79,7 @@ static int count_answers(const struct sim_recorder *rec, uint32_t record)
 static bool has_open_request(const struct rule_step *s)
 {
     const struct sim_recorder *rec = s->rec;
-    if (!rec__assumes(rec, s->r->node, SIM_ASSUMES_LATE_MESSAGES) ||
-        rec->machines[s->r->node].type->program == NULL) {
+    if (!s->machine->traits.has_threads) {
         return false;
     }
     int open = 0;

@@ -1,7 +1,6 @@
 /* Rules about what a message promises, and what a leader sends. */
 #include <inttypes.h>
 
-#include "sim/node/program.h"
 #include "sim/rules/internal.h"
 
 /* So many answers show that a follower is there. */
@@ -38,15 +37,13 @@ bool rules__lacks_vote(const struct rule_message *m)
     }
     struct sim_hard_state disk = m->disk->disk;
     uint64_t term = sent->message.term;
-    const struct sim_node_type *type = m->rec->machines[sent->from].type;
-    if (asks && disk.term == term && disk.vote == SIM_NONE && type != NULL &&
-        sim_has_own_data(type)) {
+    const struct sim_traits *traits = &m->rec->machines[sent->from].traits;
+    if (asks && disk.term == term && disk.vote == SIM_NONE &&
+        traits->owns_storage) {
         return false; /* it is still writing its own vote, as checkers allow */
     }
-    bool is_late =
-        disk.term > term &&
-        (m->made->view.hard_state.term == term ||
-         rec__assumes(m->rec, sent->from, SIM_ASSUMES_LATE_MESSAGES));
+    bool is_late = disk.term > term && (m->made->view.hard_state.term == term ||
+                                        traits->batches_events);
     return !is_late &&
            (disk.term != term || disk.vote != (asks ? sent->from : sent->to));
 }
@@ -67,7 +64,7 @@ static bool promises_entries(const struct rule_message *m)
 {
     return rec__is_acknowledgement(&m->sent->message) &&
            m->sent->message.match_index > 0 &&
-           !rec__assumes(m->rec, m->sent->from, SIM_ASSUMES_LATE_MESSAGES);
+           !m->rec->machines[m->sent->from].traits.batches_events;
 }
 
 /* Whether the log `tip` has the entry that the message acknowledges. */

@@ -434,8 +434,9 @@ static void burst(struct sim_audit *audit)
  * need not show that they are committed. */
 static uint64_t burst_us(const struct sim_audit *audit)
 {
-    bool is_over = sim_clients_outstanding(audit->clients) == 0 &&
-                   is_settled(audit, audit->cluster->type->program != NULL);
+    bool is_over =
+        sim_clients_outstanding(audit->clients) == 0 &&
+        is_settled(audit, audit->cluster->traits.appends_own_entries);
     return is_over ? audit->cluster->now_us - audit->attempt_us + 1 : 0;
 }
 

@@ -125,11 +125,10 @@ static struct beginning begin_cluster(struct sim_cluster *cluster)
 static void preload(struct sim_cluster *cluster, uint32_t node,
                     struct beginning begin)
 {
-    const struct sim_program *program = cluster->type->program;
     const struct sim_initial *initial =
-        program == NULL || program->takes_initial
-            ? initial_of(cluster->scenario, node)
-            : NULL;
+        cluster->traits.refuses_initial_logs
+            ? NULL
+            : initial_of(cluster->scenario, node);
     if (initial != NULL) {
         begin.log = grow_initial_log(cluster->tree, begin.log, initial);
     }

@@ -44,6 +44,9 @@ static void take_recovery(struct sim_cluster *cluster, uint32_t node,
 bool cluster__begin_program(struct sim_cluster *cluster, uint32_t node,
                             const struct sim_image *image)
 {
+    if (cluster->type->program == NULL) {
+        return false;
+    }
     struct sim_machine *machine = &cluster->machines[node];
     struct sim_program_start start = {
         .now_us =
@@ -64,6 +67,14 @@ bool cluster__begin_program(struct sim_cluster *cluster, uint32_t node,
     }
     take_recovery(cluster, node, &found);
     return true;
+}
+
+void cluster__note_program_end(struct sim_cluster *cluster, uint32_t node)
+{
+    const struct sim_program *program = cluster->type->program;
+    if (program != NULL && cluster->contract[0] == '\0') {
+        cluster->program_end = program->end(cluster->machines[node].node);
+    }
 }
 
 /* --- data of its own ------------------------------------------------------ */

@@ -28,6 +28,9 @@ PUBLIC = {
     "sim/simulation.h": "sim/run",
 }
 
+# Only these may read the field `program` of a node's type; the last one sets it.
+KNOW_PROGRAMS = ("sim/node/", "sim/world/programs.c", "tools/load/program.c")
+
 INCLUDE = re.compile(r'^[ \t]*#[ \t]*include[ \t]*"([^"]+)"', re.MULTILINE)
 
 
@@ -77,6 +80,18 @@ def calls_of_observers(top: Path) -> list[str]:
     ]
 
 
+def questions_for_programs(top: Path) -> list[str]:
+    """Files that ask whether a node is a program, in place of reading a trait."""
+    question = re.compile(r"\b(?:\w*type|complete)(?:->|\.)program\b|\bsim_program_of\b")
+    return [
+        f"{name}: {match[0]} is private; read a field of sim/node/traits.h"
+        for folder in ("sim", "tools")
+        for path in sorted((top / folder).rglob("*.[ch]"))
+        if not (name := path.relative_to(top).as_posix()).startswith(KNOW_PROGRAMS)
+        for match in question.finditer(path.read_text(encoding="utf-8"))
+    ]
+
+
 def unlisted_tests(top: Path) -> list[str]:
     """Test files that the meson.build beside them forgets: they would never run."""
     faults = []
@@ -106,6 +121,7 @@ def main() -> int:
         if not (top / module / "README.md").is_file()
     ]
     faults += calls_of_observers(top) + unlisted_tests(top)
+    faults += questions_for_programs(top)
     for fault in faults:
         print(fault, file=sys.stderr)
     return 1 if faults else 0

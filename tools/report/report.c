@@ -1,5 +1,5 @@
 #include "tools/report/report.h"
-#include "sim/node/program.h"
+#include "sim/node/traits.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -165,7 +165,9 @@ static void print_story(FILE *out, const struct report *report)
     if (report->difference != NULL) {
         report_print_difference(
             report->difference,
-            sim_program_of(report->options->simulation.node_type) != NULL, out);
+            sim_traits_of(report->options->simulation.node_type)
+                .answers_in_text,
+            out);
     } else if (report->differs) {
         fputc('\n', out);
         terminal_wrap(out,

@@ -8,7 +8,7 @@
 #include "sim/base/memory.h"
 #include "sim/faults/asks.h"
 #include "sim/node/node_type.h"
-#include "sim/node/program.h"
+#include "sim/node/traits.h"
 #include "tools/cli/help.h"
 #include "tools/cli/self.h"
 #include "tools/cli/shipped.h"
@@ -193,8 +193,7 @@ static void begin(struct test *test)
         test->time_us = USUAL_TIME_US;
     }
     verdict->node = sim_strdup(test->request.node);
-    const struct sim_program *program = sim_program_of(test->type);
-    bool has_files = program != NULL && program->storage == SIM_STORAGE_FILES;
+    bool has_files = sim_traits_of(test->type).has_files;
     uint32_t features =
         test->type->features | (has_files ? SIM_FEATURE_FILES : 0u);
     for (uint32_t topic = 0; topic < test_n_topics; topic++) {

@@ -1,0 +1,34 @@
+#include "sim/node/traits.h"
+
+#include "sim/node/program.h"
+
+struct sim_traits sim_traits_of(const struct sim_node_type *type)
+{
+    if (type == NULL) {
+        return (struct sim_traits){.batches_events = false};
+    }
+    bool batches_events = (type->assumes & SIM_ASSUMES_LATE_MESSAGES) != 0;
+    const struct sim_program *program = sim_program_of(type);
+    if (program == NULL) {
+        return (struct sim_traits){.batches_events = batches_events};
+    }
+    return (struct sim_traits){
+        .batches_events = batches_events,
+        .has_threads = batches_events,
+        .answers_later = true,
+        .appends_own_entries = true,
+        .skips_empty_entries = true,
+        .owns_storage = program->storage != SIM_STORAGE_LENT,
+        .hides_vote = program->hides_vote,
+        .hides_log = program->hides_log,
+        .borrows_storage = program->storage == SIM_STORAGE_LENT,
+        .has_files = program->storage == SIM_STORAGE_FILES,
+        .hides_images = true,
+        .refuses_initial_logs = !program->takes_initial,
+        .needs_old_logs = true,
+        .orders_applies = true,
+        .has_stale_hints = true,
+        .answers_in_text = true,
+        .timeouts_us = program->timeouts_us,
+    };
+}

@@ -1,0 +1,72 @@
+/* What a node hides from the simulator, and what it is excused from.
+ *
+ * The world, the checks and the rules ask this record, and never whether a node
+ * is a program. All fields are false for the strictest case: a pure state
+ * machine that shows everything, such as raft/. Each excuse names the history
+ * that needs it.
+ */
+#ifndef SIM_TRAITS_H
+#define SIM_TRAITS_H
+
+#include "sim/node.h"
+
+struct sim_traits {
+    /* --- excuses --- */
+
+    /* It takes several inputs before it shows their effects, so a message may
+     * leave in a later term than its own. It grants a vote in term 2 while a
+     * write is under way, hears of term 3, and only then sends the vote. */
+    bool batches_events;
+    /* It batches events because its threads run in any order. A step may then
+     * finish an earlier request, and a vote may never be shown: it votes in
+     * term 2 and goes on to term 3 within one step. */
+    bool has_threads;
+    /* It may accept a request at index 0, which means that it does not know the
+     * position yet, and may reject that request in a later step. */
+    bool answers_later;
+    /* It may append entries of its own at any time, and need not show that they
+     * are committed. Its log then never comes to rest. */
+    bool appends_own_entries;
+    /* It may keep entries without a command from its state machine. After an
+     * election, its last applied index then stays below its commit index. */
+    bool skips_empty_entries;
+    /* It keeps its own data on the simulated disk, and its writes only show
+     * what is in its memory. It is held to what it has promised, when it starts
+     * again. It may ask for votes before it has stored its own. */
+    bool owns_storage;
+    /* It does not show its vote, so a leader may have votes that were not seen.
+     * Votes are concluded from messages, where these can be read. */
+    bool hides_vote;
+    /* It does not show its log. The entries that it applies stand in for it, so
+     * a leader may seem to lack what is committed. */
+    bool hides_log;
+
+    /* --- how the world treats it --- */
+
+    /* The simulator stores what it shows, so it cannot forget to. */
+    bool borrows_storage;
+    /* Its data is in files, which /disk/loses_unsynced applies to. */
+    bool has_files;
+    /* Its snapshots are in a format that the simulator cannot read. */
+    bool hides_images;
+    /* It cannot be started from the logs of /initial. */
+    bool refuses_initial_logs;
+    /* It may name any log of the run as its own, so none can be freed. */
+    bool needs_old_logs;
+    /* Its Raft, and not an adapter, decides in which order entries are applied.
+     * A wrong order is then a violation, and not a breach of the contract. */
+    bool orders_applies;
+    /* Clients ignore the leader that it names once it has been removed. */
+    bool has_stale_hints;
+    /* Its outputs are read from lines of text, which can be compared. */
+    bool answers_in_text;
+    /* Its own shortest and longest election timeout together; 0: it has none,
+     * and obeys the scenario. */
+    uint64_t timeouts_us;
+};
+
+/* Returns the traits of a type, whose table may be of an earlier release. NULL
+ * stands for a node of which nothing is known. */
+struct sim_traits sim_traits_of(const struct sim_node_type *type);
+
+#endif
