@@ -239,6 +239,13 @@ struct program_limits program_limits(const struct sim_node_type *type)
                                  : (struct program_limits){0};
 }
 
+const struct arguments *program_substituted(const struct sim_node_type *type)
+{
+    static const struct arguments none = {0};
+    return program_is_type(type) ? &((const struct program *)type)->substituted
+                                 : &none;
+}
+
 /* The names of its words without folders, as a name of a type can be: the end
  * of "python3-my-raft.py". */
 static void name_it(struct program *program)
@@ -316,6 +323,7 @@ void program_forget(void)
     struct program *program = latest;
     latest = program->before;
     arguments_free(&program->words);
+    arguments_free(&program->substituted);
     free(program->word);
     free(program);
 }

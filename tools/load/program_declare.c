@@ -52,6 +52,9 @@ const struct help_line program_declaration_keys[] = {
     {"max_value_bytes", "Portable runs have no larger values."},
     {"stays_alive", "true: a life ends with the input stop, and the process is "
                     "used again for any node of any run."},
+    {"substituted", "A list with a text for each library that its build took "
+                    "in place of the one that its sources ask for. Every "
+                    "verdict names them."},
     {NULL, NULL},
 };
 
@@ -221,6 +224,21 @@ static void take_name(struct program *program, struct sim_json *json,
     }
 }
 
+static void take_substituted(struct program *program, struct sim_json *json,
+                             const struct sim_json_value *object)
+{
+    PROGRAM_FOR_EACH(item, json, object, "substituted")
+    {
+        const char *text = sim_json_string(item);
+        if (text != NULL && text[0] != '\0') {
+            arguments_add(&program->substituted, "%s", text);
+        } else {
+            sim_json_unfit(json, item, "a library",
+                           "write its name and versions as a string");
+        }
+    }
+}
+
 static void take_object(struct program *program, struct sim_json *json,
                         const struct sim_json_value *object)
 {
@@ -254,6 +272,7 @@ static void take_object(struct program *program, struct sim_json *json,
     take_shown(program, json, object);
     take_timeouts(program, json, object);
     take_name(program, json, object);
+    take_substituted(program, json, object);
 }
 
 bool program__take_declaration(struct program *program, const char *line)

@@ -36,6 +36,7 @@ struct program {
     bool stays_alive;
     bool is_silent; /* it did not answer when it was asked what it declares */
     struct program_limits limits;
+    struct arguments substituted;
     struct program *before;
 };
 

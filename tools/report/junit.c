@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "sim/base/utf8.h"
+#include "tools/report/implementation.h"
 
 /* What stands for a character that XML has not, also not escaped. */
 #define REPLACEMENT "\xef\xbf\xbd"
@@ -54,6 +55,17 @@ void junit_add_escaped(struct sim_text *text, const char *plain, bool attribute)
         }
         plain += size == 0 ? 1 : size;
     }
+}
+
+void junit_add_implementation(struct sim_text *cases, const char *node,
+                              const struct arguments *substituted)
+{
+    char *words = implementation_words(node, substituted);
+    sim_text_put(cases, "    <properties>\n"
+                        "      <property name=\"implementation\" value=\"");
+    junit_add_escaped(cases, words, true);
+    sim_text_put(cases, "\"/>\n    </properties>\n");
+    free(words);
 }
 
 void junit_begin_case(struct sim_text *text, const char *class,

@@ -9,6 +9,7 @@
 #define TOOLS_JUNIT_H
 
 #include "sim/base/text.h"
+#include "tools/cli/arguments.h"
 
 struct junit_counts {
     uint64_t cases, failed, skipped;
@@ -17,6 +18,11 @@ struct junit_counts {
 /* Appends any text, as the value of an attribute or as content. */
 void junit_add_escaped(struct sim_text *text, const char *plain,
                        bool attribute);
+
+/* Appends the properties of a suite, which stand before its first case. They
+ * name the implementation (implementation.h). */
+void junit_add_implementation(struct sim_text *cases, const char *node,
+                              const struct arguments *substituted);
 
 /* Up to the end of its attributes. */
 void junit_begin_case(struct sim_text *text, const char *class,

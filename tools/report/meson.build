@@ -2,6 +2,7 @@ command_sources += files(
   'ending.c',
   'explain_json.c',
   'features.c',
+  'implementation.c',
   'junit.c',
   'remark_counts.c',
   'report.c',
