@@ -70,7 +70,8 @@ Inputs and answers take turns there.
 
 ## A program that does not keep to the protocol is named
 
-  $ does() { DOES=$1 run x.json --json --node "sh $follower" | pick -o '"contract":"([^"\\]|\\.)*"'; }
+  $ does() { DOES="case \$input in *node??1,*) $1 ;; esac" run x.json --json --node "sh $follower" |
+  >   pick -o '"contract":"([^"\\]|\\.)*"'; }
   $ does 'echo no way >&2; exit 1'
   "contract":"node 1: the program ended with exit code 1: no way"
   [3]
@@ -91,6 +92,85 @@ Inputs and answers take turns there.
   [3]
   $ does 'printf "hello\n{}\n"'
   "contract":"node 1: the program printed a line that is no answer: hello; print anything else to standard error"
+  [3]
+
+A line of a log is not taken for the error.
+
+  $ for log in 'using the mirror' 'using the cache' 'no error so far'; do
+  >   DOES="[ \$n -lt 2 ] || { echo $log >&2; echo disk is full >&2; exit 1; }" \
+  >     raftsim run x.json --json --node "sh $follower" 2>/dev/null | members check contract | sort -u
+  > done | sort | uniq -c
+        3 "check":"contract.step_refused_input"
+        3 "contract":"node 1: the program ended with exit code 1: disk is full"
+  [3]
+
+## A program that never gives a first answer ends each command at once
+
+  $ echo 'def f(:' >syntax.py; echo 'import nowhere' >module.py; echo 'print("hi")' >prints.py; : >empty.py
+  $ sed 's/Random(start\["seed"\])/Random(seed)/' $template >declares.py
+  $ for file in missing syntax module prints empty declares; do
+  >   refused run x.json --node "$(interpreter) -S $file.py" | pick -o ': the program .*' | sed 's/code 2: .*/code 2/'
+  > done
+  : the program ended with exit code 2
+  : the program ended with exit code 1: SyntaxError: invalid syntax
+  : the program ended with exit code 1: ModuleNotFoundError: No module named 'nowhere'
+  : the program printed a line that is no answer: hi; print anything else to standard error
+  : the program ended with exit code 0
+  : the program ended with exit code 1: NameError: name 'seed' is not defined
+  $ echo 'echo first >&2; echo second >&2; exit 9' >fails
+  $ refused run x.json --node 'sh fails'
+  first
+  second
+  raftsim: --node 'sh fails': the program ended with exit code 9: second
+  It gave no valid answer to its first input, so nothing was tested. See 'raftsim help protocol'.
+  $ for command in test 'sweep x.json --seeds 1..9' 'explain x.json' 'shrink x.json -o o.json' 'measure x.json' \
+  >     'compare x.json --node builtin'; do
+  >   refused raftsim $command --node 'sh fails' | pick -o 'exit code 9: second'
+  > done | uniq -c
+        6 exit code 9: second
+
+## A program that starts as another node, or in its first life, has a defect
+
+  $ scenario '"workload": {"clients": 0}, "faults": [{"at": "10ms", "crash": 3, "for": "1ms"}]' >y.json
+  $ for start in '"node":1,' '"node":2,' '"life":2,'; do
+  >   DOES="more=',\"declare\":{}'; case \$input in *'\"life\"'*) case \$input in *'$start'*) exit 7 ;; esac ;; esac" \
+  >     run y.json --node "sh $follower" | pick -o 'node .: the program ended with exit code 7' | uniq
+  > done
+  node 1: the program ended with exit code 7
+  node 2: the program ended with exit code 7
+  node 3: the program ended with exit code 7
+  [3]
+
+## A saved failure of a first start still opens
+
+Releases saved such failures.
+
+  $ DOES='case $input in *node??1,*) exit 7 ;; esac' run x.json --node "sh $follower" --failures f >out
+  [3]
+  $ export DOES='exit 7'
+  $ raftsim replay f/x-1.json | pick STILL
+  STILL FAILING in the same way
+  [3]
+  $ raftsim explain f/x-1.json | unwrap | pick -o 'ended with exit code 7' | uniq
+  ended with exit code 7
+
+## The error of a node that crashes comes first, without a table
+
+  $ DOES='[ $n -lt 2 ] || { echo "KeyError: 3" >&2; exit 1; }' run x.json --node "sh $follower" | sed '/The last steps/,/^FAILED/d; /^To /d'
+  KeyError: 3
+  x.json, seed 1
+    x
+  
+    A node crashed:
+      node 1: the program ended with exit code 1: KeyError: 3
+  
+  [3]
+
+## A state that no answer can show is a finding
+
+  $ DOES='[ $n -lt 2 ] || { echo "{\"invalid\": \"its term is -1\"}"; read -r x; }' run x.json --node "sh $follower" |
+  >   pick 'invalid state' | uniq
+  node 1: the program reached an invalid state: its term is -1
   [3]
 
 ## Programs end with a raftsim that is killed
@@ -157,13 +237,13 @@ If it ends at some time of its own, that is what is wrong with it.
 
   $ cp $follower mine.sh; echo '{"description": "x", "duration": "500ms"}' >y.json
   $ run y.json --node 'sh mine.sh' --failures f >out; rm mine.sh
-  $ raftsim replay f/y-1.json 2>&1 | pick -o 'FAIL.*|^raftsim: .* cannot replay it'
-  raftsim: f/y-1.json: cannot replay it
+  $ raftsim replay f/y-1.json 2>&1 | pick -o 'FAIL.*|^raftsim: --node .sh mine.sh.: the program ended'
+  raftsim: --node 'sh mine.sh': the program ended
   [2]
 
 ## Answers of the usual mistakes say what to write
 
-  $ answers() { echo "$1" >answer; DOES='cat answer; read -r x' run x.json --node "sh $follower" |
+  $ answers() { echo "$1" >answer; DOES='case $input in *node??1,*) cat answer; read -r x ;; esac' run x.json --node "sh $follower" |
   >   unwrap | pick -o 'node .: .*' | sed -n '1s/ The last .*//;1s/ FAILED.*//;1p'; }
   $ base='"role": "follower", "term": 0, "vote": null'
   $ answers '{"role": "follower", "term": 0, "vote": "n1"}'
@@ -300,7 +380,7 @@ Another node stays in the command that repeats the run.
   $ run x.json --node "DOES='echo \$PYTHONHASHSEED \$PYTHONUNBUFFERED; read -r x' sh $follower" |
   > unwrap | pick -o 'no answer: [^;]*' | uniq
   no answer: 0 1
-  [3]
+  [2]
   $ printf '#!/bin/sh\r\n' >dos; chmod +x dos; refused run x.json --node ./dos
   raftsim: --node './dos': the first line of ./dos ends with CR LF, so its interpreter is not found; convert the file, or name the interpreter in --node
   $ mkdir -p nodes/python 'my raft'; export RAFTSIM_NODES=$PWD/nodes

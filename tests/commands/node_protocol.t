@@ -258,7 +258,7 @@ Nor does raftsim see how far a learner has come.
   >   ../tests/nodes/complete.py >keeps.py
   $ complete="'$python' -S keeps.py" run '' | unwrap | pick -o '/store/0: [^;]*' | uniq
   /store/0: an object is not a change
-  [3]
+  [2]
 
 ## A commit that waits for raftsim's disk is not judged by later members
 
@@ -316,7 +316,7 @@ A swarm names nodes that only its larger clusters have.
 
   $ story "$power"; echo "echo >>starts; exec $complete" >counted
   $ raftsim run x.json --seeds 1..2 --node 'sh counted' >out; wc -l <starts
-  4
+  5
   $ run '' --double-check 1 | pick 'double check'
   double check run twice, identical in every step
 

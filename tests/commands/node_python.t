@@ -188,7 +188,7 @@ It logs them at once, and commits one at a time.
   $ raftsim sweep idle.json too.json --seeds 1..2 --node 'sh counted' -j 1 -q | tail -n 1
   4 of 4 runs as expected
   $ wc -l <starts
-  5
+  6
 
 ## A failure is saved, replayed, explained and shown
 

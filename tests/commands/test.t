@@ -167,7 +167,7 @@ This one votes for any log.
 
 ## A broken contract and a hang are broken too
 
-  $ DOES='echo nonsense' check --node "$follower" --runs 1 --no-shrink | causes
+  $ DOES='[ $n = 1 ] || echo nonsense' check --node "$follower" --runs 1 --no-shrink | causes
   [1] BROKEN: contract.step_refused_input
   FAILED: 1 cause in 1 run
   [3]
@@ -179,7 +179,7 @@ This one votes for any log.
 
 ## A waived crash does not waive an invalid answer
 
-  $ DOES='case $input in *\"nodes\":4*) echo nonsense ;; *) echo "{\"crashed\": \"Bad\"}" ;; esac; read -r x' \
+  $ DOES='case $input in *\"nodes\":4*) echo nonsense ;; *\"start\"*) ;; *) echo "{\"crashed\": \"Bad\"}" ;; esac' \
   >   check --node "$follower" --runs 14 --no-shrink --allow contract.program_crashed | causes
   [1] BROKEN: contract.step_refused_input
   [2] allowed: contract.program_crashed: Bad
@@ -206,7 +206,7 @@ A shard does not pass then either.
 
 Runs on 3 nodes have a waived crash, and the first on 4 does not end.
 
-  $ DOES='case $input in *\"nodes\":4*) sleep 60 ;; *) echo "{\"crashed\": \"Bad\"}"; read -r x ;; esac' \
+  $ DOES='case $input in *\"nodes\":4*) sleep 60 ;; *\"start\"*) ;; *) echo "{\"crashed\": \"Bad\"}"; read -r x ;; esac' \
   >   check --node "$follower" -j 1 --time 3s --allow contract |
   >   pick -o 'a run, which may be a stall|run test/[a-z]* --seed [0-9]*|^(PASSED|UNDECIDED)'
   a run, which may be a stall

@@ -297,6 +297,11 @@ const char *artifact_words(const struct artifact *artifact, char *room)
     return told ? artifact->text : failure_print(&artifact->failure, room);
 }
 
+bool artifact_fails_at_start(const struct artifact *artifact)
+{
+    return artifact->failure.type == FAILURE_CONTRACT && artifact->steps <= 1;
+}
+
 void artifact_clear(struct artifact *artifact)
 {
     free(artifact->text);

@@ -111,6 +111,9 @@ bool artifact_parse(const char *path, const struct input_text *text,
  * failure_print(), into `room`, which has FAILURE_TEXT_SIZE bytes. */
 const char *artifact_words(const struct artifact *artifact, char *room);
 
+/* Returns whether the node failed at its very first input. */
+bool artifact_fails_at_start(const struct artifact *artifact);
+
 void artifact_clear(struct artifact *artifact);
 
 #endif

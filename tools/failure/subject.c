@@ -77,6 +77,8 @@ enum exit_code subject_read(struct subject *subject,
         return EXIT_BAD_INPUT;
     }
     if (is_failure) {
+        subject->request.may_not_start =
+            artifact_fails_at_start(&subject->artifact);
         code = run_request_load(&subject->request, subject->artifact.node,
                                 subject->path, line, &simulation->node_type);
     }

@@ -1,5 +1,6 @@
 command_sources += files(
   'consent.c',
+  'error_line.c',
   'launch.c',
   'node.c',
   'program.c',

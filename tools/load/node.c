@@ -161,6 +161,12 @@ enum exit_code node_load_saved(const char *word, const char *path,
     return allowed ? choose(word, type) : EXIT_BAD_INPUT;
 }
 
+enum exit_code node_check_start(const struct sim_node_type *type)
+{
+    return !program_is_type(type) || program_check_start() ? EXIT_AS_EXPECTED
+                                                           : EXIT_BAD_INPUT;
+}
+
 uint64_t node_patience_us(const struct sim_node_type *type)
 {
     return program_is_type(type) ? PROGRAM_SILENCE_US : WORKERS_SILENCE_US;

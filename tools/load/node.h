@@ -24,6 +24,11 @@ enum exit_code node_load_saved(const char *word, const char *path,
                                const char *program, const char *command,
                                const struct sim_node_type **type);
 
+/* Checks that the type that was loaded last can start a node. Returns
+ * EXIT_BAD_INPUT for a program that never gives a first answer, after printing
+ * its error on stderr. */
+enum exit_code node_check_start(const struct sim_node_type *type);
+
 /* How long a run may take by the wall clock until its process counts as hung.
  * Programs take far longer than libraries, and are not waited for without end.
  */

@@ -1,3 +1,5 @@
+#define _POSIX_C_SOURCE 200809L
+
 #include "tools/load/program.h"
 
 #include <stdio.h>
@@ -6,6 +8,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
+#include "tools/cli/terminal.h"
 #include "tools/load/program_internal.h"
 
 /* Java starts in a second, on a machine that does nothing else. */
@@ -272,20 +275,27 @@ static void name_it(struct program *program)
     free(name.bytes);
 }
 
+static struct sim_node_options usual_options(uint32_t id, uint32_t n_nodes)
+{
+    return (struct sim_node_options){.id = id,
+                                     .n_nodes = n_nodes,
+                                     .election_timeout_min_us = 150000,
+                                     .election_timeout_max_us = 300000,
+                                     .heartbeat_interval_us = 50000,
+                                     .max_entries_per_message = 64};
+}
+
 /* The question is a "start" that any program can answer. One that fails here
- * declares nothing, and its first run shows what is wrong with it. */
+ * declares nothing, and program_check_start() says what is wrong with it. */
 static bool ask_declaration(struct program *program)
 {
-    struct program_node node = {
-        .program = program,
-        .options = {.id = 1,
-                    .n_nodes = 3,
-                    .election_timeout_min_us = 150000,
-                    .election_timeout_max_us = 300000,
-                    .heartbeat_interval_us = 50000,
-                    .max_entries_per_message = 64},
-        .speed = PROGRAM_SPEED,
-        .child = {.patience_s = PATIENCE_S, .quiet = true, .hints = true}};
+    struct program_node node = {.program = program,
+                                .options = usual_options(1, 3),
+                                .speed = PROGRAM_SPEED,
+                                .child = {.patience_s = PATIENCE_S,
+                                          .quiet = true,
+                                          .kept = &program->errors,
+                                          .hints = true}};
     char *answer;
     program__put_start(&node, NULL);
     bool answers =
@@ -315,7 +325,11 @@ const struct sim_node_type *program_type(const char *word,
     program->type.program = &program->traits;
     name_it(program);
     program_child_end_resting();
-    return ask_declaration(program) ? &program->type : NULL;
+    bool good = ask_declaration(program);
+    if (!program->is_silent) {
+        program->errors.size = 0;
+    }
+    return good ? &program->type : NULL;
 }
 
 void program_forget(void)
@@ -324,6 +338,88 @@ void program_forget(void)
     latest = program->before;
     arguments_free(&program->words);
     arguments_free(&program->substituted);
+    free(program->errors.bytes);
     free(program->word);
     free(program);
+}
+
+/* --- whether it starts ---------------------------------------------------- */
+
+/* Holds the word of a program that has started. Workers inherit it. */
+#define HAS_STARTED "RAFTSIM_HAS_STARTED"
+
+static struct sim_entry *read_no_log(const struct sim_logs *logs,
+                                     struct sim_position last)
+{
+    (void)logs;
+    (void)last;
+    return NULL;
+}
+
+/* Returns the size nearest to `n_nodes` that the program supports. */
+static uint32_t supported_size(const struct program *program, uint32_t n_nodes)
+{
+    const struct program_limits *limits = &program->limits;
+    if (limits->max_nodes > 0 && limits->max_nodes < n_nodes) {
+        return (uint32_t)limits->max_nodes;
+    }
+    return limits->min_nodes > n_nodes ? (uint32_t)limits->min_nodes : n_nodes;
+}
+
+/* Starts a node with an empty disk, and ends it. Returns whether it gave a
+ * valid answer. If not, `problem` has the reason. What it prints is added to
+ * `errors`, unless that is NULL. */
+static bool try_start(uint32_t id, uint32_t n_nodes, struct sim_text *errors,
+                      char problem[PROGRAM_PROBLEM_SIZE])
+{
+    n_nodes = supported_size(latest, n_nodes);
+    const struct sim_node_options options =
+        usual_options(id < n_nodes ? id : n_nodes, n_nodes);
+    const struct sim_configuration members = sim_configuration_of(n_nodes);
+    const struct sim_image empty = {.first_index = 1};
+    const struct sim_program_start start = {.life = 1,
+                                            .first_members = &members,
+                                            .usual = &options,
+                                            .image = &empty,
+                                            .logs = {.read = read_no_log}};
+    struct sim_node *base = create(&options, &empty);
+    struct program_node *node = (struct program_node *)base;
+    struct sim_image found;
+    node->child.kept = errors;
+    begin(base, &start, &found);
+    if (!node->has_started) {
+        take_input(node, &(struct sim_input){.kind = SIM_INPUT_START});
+    }
+    bool answers = !node->has_failed;
+    memcpy(problem, node->child.problem, PROGRAM_PROBLEM_SIZE);
+    latest->is_silent = node->child.end.is_silent;
+    program_child_end(&node->child); /* so that no run depends on this life */
+    destroy(base);
+    return answers;
+}
+
+bool program_check_start(void)
+{
+    struct program *program = latest;
+    const char *started = getenv(HAS_STARTED);
+    if (started != NULL && strcmp(started, program->word) == 0) {
+        return true;
+    }
+    char problem[PROGRAM_PROBLEM_SIZE];
+    char other[PROGRAM_PROBLEM_SIZE];
+    /* A program that fails only as one node, or at one size, has a defect that
+     * a run has to report. */
+    bool starts = try_start(1, 3, &program->errors, problem) ||
+                  try_start(2, 5, NULL, other);
+    if (starts) {
+        setenv(HAS_STARTED, program->word, 1);
+    } else {
+        terminal_make_plain(problem, TERMINAL_ONE_LINE);
+        program__tell(program, problem);
+        fputs("It gave no valid answer to its first input, so nothing was "
+              "tested. See 'raftsim help protocol'.\n",
+              stderr);
+    }
+    program->errors.size = 0;
+    return starts;
 }

@@ -16,6 +16,10 @@
 const struct sim_node_type *program_type(const char *word,
                                          struct arguments argv);
 
+/* Starts a node of the last type once. Returns false if the program never gives
+ * a valid first answer, after printing its own error on stderr. */
+bool program_check_start(void);
+
 /* Frees the last type, of which no node is left. */
 void program_forget(void);
 

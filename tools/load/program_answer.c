@@ -47,6 +47,9 @@ const struct help_line program_answer_keys[] = {
                     "deadline, which stays until another answer replaces it."},
     {"crashed", "Alone: the Raft has crashed. Its words before the first colon "
                 "or value tell crashes apart, with the last FILE:LINE in it."},
+    {"invalid", "Alone: the Raft has reached a state that no answer can show, "
+                "such as a commit index of -1. The text says which. This is a "
+                "finding."},
     {"error", "Alone: it cannot be run, and the Raft is not at fault. raftsim "
               "prints the text and ends with exit code 2."},
     {"declare", "What the program has and needs. It counts only in the answer "
@@ -438,6 +441,16 @@ static const char *text_of(const struct sim_json *json, const char *name)
     return value != NULL ? sim_json_string(value) : NULL;
 }
 
+void program__tell(const struct program *program, const char *problem)
+{
+    const struct sim_text *errors = &program->errors;
+    if (errors->size > 0) {
+        fprintf(stderr, "%s%s", errors->bytes,
+                errors->bytes[errors->size - 1] == '\n' ? "" : "\n");
+    }
+    fprintf(stderr, "raftsim: --node '%s': %s\n", program->word, problem);
+}
+
 bool program__tell_error(const struct program *program,
                          const struct sim_json *json)
 {
@@ -446,7 +459,7 @@ bool program__tell_error(const struct program *program,
     if (error == NULL || sim_json_top(json)->n_values > 1) {
         return false;
     }
-    fprintf(stderr, "raftsim: --node '%s': %s\n", program->word, error);
+    program__tell(program, error);
     return true;
 }
 
@@ -493,11 +506,15 @@ bool program__take_answer(struct program_node *node,
     struct sim_json json;
     bool is_json = sim_json_open_foreign(&json, line, strlen(line));
     const char *crash = is_json ? text_of(&json, "crashed") : NULL;
+    const char *invalid = is_json ? text_of(&json, "invalid") : NULL;
     if (is_json && program__tell_error(node->program, &json)) {
         program_child_abandon(&node->child);
     }
     if (crash != NULL) {
         program_child_crashed(&node->child, crash);
+    } else if (invalid != NULL && sim_json_top(&json)->n_values == 1) {
+        program_child_fail(&node->child, "reached an invalid state: %s",
+                           invalid);
     } else if (is_json && sim_json_top(&json)->kind == SIM_JSON_OBJECT) {
         take_object(
             &(struct program_answer){node, input, &json, sim_json_top(&json)});

@@ -13,6 +13,7 @@
 #include "tools/cli/command.h"
 #include "tools/cli/terminal.h"
 #include "tools/cli/wall_clock.h"
+#include "tools/load/error_line.h"
 
 #define CHUNK_SIZE ((size_t)65536)
 
@@ -70,21 +71,11 @@ bool program_child_start(struct program_child *child, char *const *argv)
 
 /* --- reading -------------------------------------------------------------- */
 
-/* In Python an error is the last line; elsewhere, the calls that led there or a
- * version follow. */
-static bool tells_error(const char *line)
-{
-    static const char *const signs[] = {"rror", "xception", "panic", "ssert"};
-    bool tells = false;
-    for (size_t i = 0; i < sizeof signs / sizeof *signs; i++) {
-        tells = tells || strstr(line, signs[i]) != NULL;
-    }
-    return tells;
-}
-
+/* Keeps the last line that states an error, or else the last line. In Python
+ * these are the same; elsewhere, a stack or a version follows the error. */
 static void end_line(struct program_child *child)
 {
-    bool tells = tells_error(child->line);
+    bool tells = error_line_matches(child->line);
     char function[64];
     if (sscanf(child->line, " File \"%*[^\"]\", line %*u, in %63s", function) ==
         1) {
@@ -119,6 +110,8 @@ static void pass_on_errors(struct program_child *child)
         keep_words(child, bytes, got);
         if (!child->quiet) {
             fwrite(bytes, 1, got, stderr);
+        } else if (child->kept != NULL && child->kept->size < CHUNK_SIZE) {
+            sim_text_add(child->kept, "%.*s", (int)got, bytes);
         }
     }
 }
@@ -336,7 +329,8 @@ void program_child_end(struct program_child *child)
     }
     free(child->text);
     *child = (struct program_child){.patience_s = child->patience_s,
-                                    .quiet = child->quiet};
+                                    .quiet = child->quiet,
+                                    .kept = child->kept};
 }
 
 /* --- between two lives ---------------------------------------------------- */

@@ -5,16 +5,18 @@
 #include <stdbool.h>
 #include <stddef.h>
 
+#include "sim/base/text.h"
 #include "sim/node/program.h"
 #include "tools/process/child.h"
 
 #define PROGRAM_PROBLEM_SIZE 224u
 
-/* All zero but for its first three members: not started. */
+/* All zero but for its first four members: not started. */
 struct program_child {
     unsigned patience_s; /* by the wall clock, for an answer; the first includes
                             the program's start */
-    bool quiet;          /* its standard error goes nowhere */
+    bool quiet;          /* its standard error is not passed on, */
+    struct sim_text *kept; /* but its beginning is added to this, unless NULL */
     bool hints; /* on stderr, if it seems to wait without having answered */
     bool started;
     struct child process;

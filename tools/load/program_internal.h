@@ -35,6 +35,7 @@ struct program {
     bool declares; /* if not, it gets the inputs of the first protocol only */
     bool stays_alive;
     bool is_silent; /* it did not answer when it was asked what it declares */
+    struct sim_text errors; /* what it printed while it was loaded */
     struct program_limits limits;
     struct arguments substituted;
     struct program *before;
@@ -208,6 +209,10 @@ void program__put_input(struct program_node *node,
  * `node->child.problem`. */
 bool program__take_answer(struct program_node *node,
                           const struct sim_input *input, const char *line);
+
+/* Prints on stderr what the program printed while it was loaded, and then why
+ * it cannot be run. */
+void program__tell(const struct program *program, const char *problem);
 
 /* Says on stderr what the answer has as its "error"; false if it has none. */
 bool program__tell_error(const struct program *program,

@@ -350,9 +350,12 @@ void report_print(const struct report *report, FILE *out)
     if (description != NULL) {
         terminal_wrap(out, description, 2, terminal_width(out));
     }
-    fputc('\n', out);
-    report_print_figures(report, out);
-    print_properties(out, report);
+    /* Figures of a run that its node broke off would only hide the error. */
+    if (!runner_is_ended_by_node(result)) {
+        fputc('\n', out);
+        report_print_figures(report, out);
+        print_properties(out, report);
+    }
     if (report->options->situations && report->options->simulation.checks) {
         report_print_situations(result, out);
     }

@@ -214,14 +214,18 @@ enum exit_code run_request_load(struct run_request *request, const char *saved,
                                 const struct command_line *line,
                                 const struct sim_node_type **type)
 {
+    enum exit_code code;
     if (request->node == NULL && saved != NULL) {
         request->node = saved;
-        return node_load_saved(saved, path, line->program, line->command, type);
+        code = node_load_saved(saved, path, line->program, line->command, type);
+    } else {
+        request->node = run_request_node(request);
+        code = node_load(request->node, type);
+        request->type = code == EXIT_AS_EXPECTED ? *type : NULL;
     }
-    request->node = run_request_node(request);
-    enum exit_code code = node_load(request->node, type);
-    request->type = code == EXIT_AS_EXPECTED ? *type : NULL;
-    return code;
+    return code != EXIT_AS_EXPECTED || request->may_not_start
+               ? code
+               : node_check_start(*type);
 }
 
 bool run_request_is_twice(const struct run_request *request, uint64_t seed)

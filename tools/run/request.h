@@ -20,7 +20,8 @@ struct run_request {
     struct option_number seed; /* not given: the scenario's own */
     const char *node;          /* NULL: builtin, or that of a saved failure */
     const struct sim_node_type *type; /* of that node; see run_request_load() */
-    struct arguments set;             /* see settings.h */
+    bool may_not_start;   /* that is the saved failure, so it is not refused */
+    struct arguments set; /* see settings.h */
     bool rules;
     bool portable;                /* see adapt.h */
     uint64_t election_timeout_us; /* to scale times to; 0: they stay */

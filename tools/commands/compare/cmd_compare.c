@@ -114,6 +114,9 @@ static enum exit_code find_nodes(struct compare_options *compare)
     for (uint32_t i = 0; i < compare->n_nodes; i++) {
         enum exit_code code =
             node_load(compare->nodes[i].word, &compare->nodes[i].type);
+        if (code == EXIT_AS_EXPECTED) {
+            code = node_check_start(compare->nodes[i].type);
+        }
         if (code != EXIT_AS_EXPECTED) {
             return code;
         }

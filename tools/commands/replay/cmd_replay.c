@@ -13,7 +13,6 @@
 #include "tools/cli/scenario_files.h"
 #include "tools/failure/died.h"
 #include "tools/failure/replay.h"
-#include "tools/load/program.h"
 #include "tools/report/report.h"
 #include "tools/run/request.h"
 
@@ -65,16 +64,6 @@ static void tell(const struct replaying *replaying,
     }
 }
 
-/* A program that does not answer its first input says nothing about the
- * failure: most likely one of its files is missing. */
-static bool has_not_started(const struct replaying *replaying,
-                            const struct runner_outcome *outcome)
-{
-    return program_is_type(replaying->runner.simulation.node_type) &&
-           runner_is_ended_by_node(&outcome->result) &&
-           outcome->result.steps <= 1;
-}
-
 /* A file that is good. */
 static enum exit_code replay_artifact(struct replaying *replaying,
                                       struct artifact *artifact,
@@ -93,12 +82,6 @@ static enum exit_code replay_artifact(struct replaying *replaying,
     if (outcome.trace_error != 0) {
         fprintf(stderr, "raftsim: cannot write %s: %s\n",
                 replaying->request.trace, strerror(outcome.trace_error));
-        replay_clear(&replay);
-        return EXIT_BAD_INPUT;
-    }
-    if (replay.end == REPLAY_OTHER && has_not_started(replaying, &outcome)) {
-        fprintf(stderr, "raftsim: %s: cannot replay it: %s\n", input_name(path),
-                outcome.result.contract);
         replay_clear(&replay);
         return EXIT_BAD_INPUT;
     }
@@ -195,6 +178,7 @@ static enum exit_code replay_file(const struct command_line *line,
     struct artifact artifact;
     enum exit_code code = EXIT_BAD_INPUT;
     if (artifact_read(path, &artifact)) {
+        request.may_not_start = artifact_fails_at_start(&artifact);
         code = run_request_load(&request, artifact.node, path, line,
                                 &replaying->runner.simulation.node_type);
         replaying->runner.node = request.node;

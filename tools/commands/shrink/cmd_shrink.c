@@ -191,6 +191,7 @@ static enum exit_code take_artifact(struct shrinking *shrinking,
     }
     shrinking->seed = artifact->seed;
     shrinking->file = artifact->file;
+    shrinking->request.may_not_start = artifact_fails_at_start(artifact);
     enum exit_code code = choose_node(shrinking, artifact->node, path);
     if (code != EXIT_AS_EXPECTED) {
         return code;
