@@ -120,6 +120,21 @@ One place is one cause, whatever the state in its text. That of an assertion is 
   $ pick -o '"check":"[^"]*"' <out | sort -u | sed 's/:[0-9]\+/:N/'
   "check":"contract.program_crashed: panic in main.go:N"
 
+## What is wrong from the start is refused, and what goes wrong later is a finding
+
+  $ build $rafts/odd -o odd
+  $ for deed in never-starts no-state no-entry second-fails loses-state last-falls vote-falls; do
+  >     run idle.json --node "./odd $deed" >out
+  >     echo "$deed $? $(unwrap <out | pick -o 'the program [a-z ]*:|State failed' | sed -n 1p)"
+  > done
+  never-starts 2 the program crashed:
+  no-state 2 State failed
+  no-entry 2 State failed
+  second-fails 3 the program crashed:
+  loses-state 3 the program reached an invalid state:
+  last-falls 3 the program reached an invalid state:
+  vote-falls 3 the program gave an invalid answer:
+
 ## What cannot be simulated is refused by name, and is no finding
 
   $ build $rafts/odd -o odd

@@ -300,6 +300,66 @@ Its text does not tell causes apart.
   $ glue 's/entry\[0\], entry\[1\]/entry[0], entry[1][::-1]/' | sed 's/for \[.*)\./.../'
   the log grows, but entry() returns no command: ... Its second value must contain the text that propose() was given; decode it if need be.
 
+## A value that was right at first and goes wrong later is a finding
+
+`later` makes a follower do something when a request arrives and a condition holds.
+
+  $ later() {
+  >   changed "s/^    def on_append.*/&\n        if $1: $2; return False/"
+  >   node=./mine.py run short.json "${@:3}" | unwrap |
+  >     pick -o '(invalid state|^raftsim).*' | sed -n '1s/ The last steps.*//; 1s/ from [0-9][0-9]* / from N /; 1p'
+  > }
+  $ later 'not self.log' 'self.commit = -1' --failures kept
+  invalid state: its commit index went from N to -1
+  [3]
+  $ raftsim replay kept/*.json --node ./mine.py | pick STILL
+  STILL FAILING in the same way
+  [3]
+  $ later 'self.commit > 2' 'self.term = None'
+  invalid state: its term went from N to None
+  [3]
+  $ later 'self.vote' 'self.vote = 7'
+  invalid state: the vote in state() is 7, which names no node
+  [3]
+  $ later 'self.vote' 'self.role = "zombie"'
+  invalid state: the role in state() is 'zombie'
+  [3]
+  $ later 'self.commit > 2' 'self.log = None'
+  invalid state: the log in state() is None
+  [3]
+  $ later 'self.commit > 2' 'self.log = self.log + [[0, None]]'
+  invalid state: the log in state() has an entry of term 0: [0, None]
+  [3]
+  $ later 'self.commit > 2' 'self.log = self.log + [None]' | cut -d: -f1,2
+  invalid state: entry(None) raised TypeError in mine.py
+  [3]
+  $ sed 's/raft.log/raft.log[0:]/' $threaded >slices.py
+  $ threaded=slices.py later 'self.commit > 2' 'self.log = None' | cut -d: -f1,2
+  invalid state: state() raised TypeError in mine.py
+  [3]
+
+A restart reads the term as a text.
+
+  $ scenario '"workload": {"clients": 0}, "faults": [{"at": "700ms", "crash": 3, "for": "1ms"}]' >crash.json
+  $ changed 's/^    def serve.*/&\n        self.term = self.term and str(self.term)/'
+  $ node=./mine.py run crash.json | pick 'invalid state' | uniq
+  node 3: the program reached an invalid state: it restarted with the term '1'
+  [3]
+
+The name of the leader's role has never worked, although it shows only after an election.
+
+  $ changed ''; glue 's/raft.role/raft.role.replace("leader", "primary")/' | cut -d. -f1
+  the role in state() is 'primary'
+
+## A Raft that fails to start only as node 2 has a defect
+
+  $ changed 's/^    def serve.*/&\n        assert self.me != 2/'
+  $ node=./mine.py run short.json | pick -o 'node 2: the program crashed: [A-Za-z]*' | uniq
+  node 2: the program crashed: AssertionError
+  [3]
+  $ changed 's/^    def serve.*/&\n        [0, 1, 2][self.me]/'; glue '' | cut -d' ' -f1-3
+  start() raised IndexError
+
 ## Wrong addresses and lost commands are mistakes, and not stalls
 
   $ glue 's/self.address(node)/("localhost", 7000 + node)/' | sed 's/[0-9]\+/N/g'

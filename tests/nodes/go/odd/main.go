@@ -23,6 +23,7 @@ import (
 var (
 	mutex sync.Mutex
 	never bool
+	state = func() raftsim.State { return raftsim.State{} }
 )
 
 func must(err error) {
@@ -90,9 +91,23 @@ func gobs(*raftsim.Node) {
 	}
 }
 
+// shows makes State call f after a while.
+func shows(f func() raftsim.State) func(*raftsim.Node) {
+	return func(*raftsim.Node) { time.AfterFunc(time.Second/10, func() { state = f }) }
+}
+
+func noEntry(uint64) raftsim.Entry { panic("no entry") }
+
 var deeds = map[string]func(n *raftsim.Node){
-	"files":  files,
-	"panics": func(*raftsim.Node) { time.AfterFunc(time.Second/10, func() { _ = os.Args[7] }) },
+	"files":        files,
+	"never-starts": func(*raftsim.Node) { panic("no start") },
+	"second-fails": func(n *raftsim.Node) { assert(n.ID != 2, "node 2") },
+	"no-state":     func(*raftsim.Node) { state = nil },
+	"no-entry":     shows(func() raftsim.State { return raftsim.State{Last: 1, Entry: noEntry} }),
+	"loses-state":  shows(nil),
+	"last-falls":   shows(func() raftsim.State { return raftsim.State{Last: ^uint64(0), Entry: noEntry} }),
+	"vote-falls":   shows(func() raftsim.State { return raftsim.State{Vote: -1} }),
+	"panics":       func(*raftsim.Node) { time.AfterFunc(time.Second/10, func() { _ = os.Args[7] }) },
 	"asserts": func(n *raftsim.Node) {
 		time.AfterFunc(time.Second/10, func() { assert(false, []string{"leader", "follower"}[n.Seed%2]) })
 	},
@@ -154,7 +169,7 @@ func main() {
 			State: func() raftsim.State {
 				mutex.Lock()
 				defer mutex.Unlock()
-				return raftsim.State{}
+				return state()
 			},
 			Propose: func(command string) bool { fmt.Println("digits", len(command)); return false },
 		}

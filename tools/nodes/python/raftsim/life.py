@@ -79,11 +79,18 @@ class Life:
                 loop.run_forever()
         except BaseException as error:
             if not isinstance(error, SystemExit) or error.code:
-                if disk.starting and self.node.first_start:
+                if disk.starting and self.is_started_wrongly(error):
                     problems.raised("start()", error, problems.advice_for(error))
                 problems.crashed(error)
         while True:
             scheduler.block((), None)
+
+    def is_started_wrongly(self, error: BaseException) -> bool:
+        """Tells whether start() is to blame. Another node than 1 fails where node 1 has
+        started. That is the Raft's fault, unless it counts its nodes from 0."""
+        node = self.node
+        return node.first_start and (
+            node.me == 1 or node.me == node.nodes[-1] and isinstance(error, LookupError))
 
     def idle(self) -> None:
         """No thread can run. Does one thing that may let some."""
@@ -174,9 +181,12 @@ class Life:
         try:
             state = self.node.state()
         except Exception as error:
-            problems.raised("state()", error)
+            # A wrong name shows when the file first reads a candidate or a leader.
+            self.observer.refuse_error(
+                isinstance(error, (AttributeError, LookupError))
+                and self.observer.may_be_in_first_election(), "state()", error)
         if state is None:
-            problems.mistake("state() returned None after it had returned a state.")
+            problems.invalid("state() returned None after it had returned a state")
         return state
 
     def state_at_start(self) -> Any:
@@ -197,9 +207,10 @@ class Life:
         advice = ("It is called as soon as start() blocks. If a constructor never "
                   "returns, get its object with self.find('ClassName').")
         if error is not None:
-            problems.raised("state()", error, advice)
+            self.observer.refuse_error(self.node.first_start, "state()", error, advice)
         if state is None:
-            problems.mistake(f"state() never returned anything but None. {advice}")
+            self.observer.refuse(self.node.first_start,
+                                 "state() never returned anything but None", advice)
         disk.starting = False
         return state
 

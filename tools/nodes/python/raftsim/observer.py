@@ -3,7 +3,7 @@
 import enum
 import operator
 import re
-from typing import Any
+from typing import Any, NoReturn
 
 from . import problems
 from .addresses import addresses
@@ -21,28 +21,6 @@ STATE = "return role, term, vote, log, number_of_committed_entries"
 
 def word_of(command: str) -> str:
     return f"cmd{command}x"
-
-
-def whole_number(value: Any, what: str, advice: str) -> int:
-    if type(value) is int and value >= 0:
-        return value
-    try:
-        number = operator.index(value)
-    except TypeError:
-        problems.mistake(f"{what} is {value!r:.80}, but must be an int.")
-    if number < 0:
-        problems.mistake(f"{what} is {number}. {advice}")
-    return number
-
-
-def elements_of(log: Any) -> list[Any]:
-    try:
-        if not isinstance(log, (dict, str)):
-            return list(log)
-    except Exception:  # such as a class that has an index, but no end
-        pass
-    problems.mistake(f"the log in state() is {log!r:.80}. Return a list of its entries, "
-                     "in order.")
 
 
 def common_length(a: list[Any], b: list[Any]) -> int:
@@ -65,6 +43,8 @@ class Observer:
         self.raw_role, self.raw_vote, self.raw_term = "follower", 0, 0
         self.stale_role = self.stale_vote = False
         self.has_seen_command = self.has_campaigned = False
+        # What the user's file has shown correctly in this life. See is_untried().
+        self.shown: set[str] = set()
 
     def names_of_nodes(self) -> dict[str, int]:
         names = dict.fromkeys(["None", "-1", "0", "", "False", "null"], 0)
@@ -78,6 +58,58 @@ class Observer:
         names.update((str(self.node.node_id(node)), node) for node in self.node.nodes)
         return names
 
+    def is_untried(self, what: str) -> bool:
+        """Tells whether the user's file has yet to show a "state", "vote", "leader",
+        "entry" or "command" correctly. A log proves that an election was read."""
+        return (self.node.first_start and what not in self.shown
+                and not (what in ("vote", "leader") and self.log))
+
+    def may_be_in_first_election(self) -> bool:
+        return self.is_untried("leader") and self.vote in (0, self.node.me)
+
+    def refuse(self, is_mistake: bool, problem: str, advice: str) -> NoReturn:
+        """Ends the run for a value that cannot be read. The first value of its kind is
+        a mistake in the user's file. A later one is the Raft's, and a finding."""
+        if is_mistake:
+            problems.mistake(f"{problem}. {advice}")
+        problems.invalid(problem)
+
+    def refuse_error(self, is_mistake: bool, call: str, error: Exception,
+                     advice: str = "") -> NoReturn:
+        if is_mistake or isinstance(error, NameError) and problems.is_in_glue(error):
+            problems.raised(call, error, advice)
+        problems.show(error)
+        problems.invalid(f"{call} raised {problems.describe(error)}")
+
+    def whole_number(self, value: Any, kind: str, what: str, advice: str,
+                     later: str) -> int:
+        """Returns a number from 0 on. `later` begins the text of a finding."""
+        if type(value) is int and value >= 0:
+            return value
+        try:
+            if operator.index(value) >= 0:
+                return operator.index(value)
+            problem = f"{what} is {value}. {advice}"
+        except TypeError:
+            problem = f"{what} is {value!r:.80}, but must be an int."
+        if self.is_untried(kind):
+            problems.mistake(problem)
+        problems.invalid(f"{later} {value!r:.80}")
+
+    def change_of(self, name: str, before: int) -> str:
+        if "state" not in self.shown:
+            return f"it restarted with the {name}"
+        return f"its {name} went from {before} to"
+
+    def elements_of(self, log: Any) -> list[Any]:
+        try:
+            if not isinstance(log, (dict, str)):
+                return list(log)
+        except Exception:  # such as a class that has an index, but no end
+            pass
+        self.refuse(self.is_untried("state"), f"the log in state() is {log!r:.80}",
+                    "Return a list of its entries, in order.")
+
     def role_of(self, value: Any) -> str:
         """From a text, a member of an Enum, a class, or an object of one."""
         if isinstance(value, enum.Enum):
@@ -89,41 +121,53 @@ class Observer:
         if name not in self.roles:
             found = [ROLES[sign] for sign in ROLES if re.search(sign, name.lower())]
             if not found:
-                problems.mistake(
-                    f"the role in state() is {value!r:.80}. Return 'follower', "
-                    "'candidate' or 'leader', as in "
+                self.refuse(
+                    self.is_untried("state")
+                    or value is not None and self.may_be_in_first_election(),
+                    f"the role in state() is {value!r:.80}",
+                    "Return 'follower', 'candidate' or 'leader', as in "
                     "('follower', 'candidate', 'leader')[raft.role].")
             self.roles[name] = found[0]
+            self.shown.add(found[0])
         return self.roles[name]
 
     def vote_of(self, value: Any) -> int:
         vote = self.votes.get(str(value)) if self.node.shows_vote else 0
         if vote is None:
-            problems.mistake(
-                f"the vote in state() is {value!r:.80}, which names no node. Define "
-                "node_id(self, node) to return what your Raft calls node 1, 2, ...")
+            self.refuse(
+                self.is_untried("vote"),
+                f"the vote in state() is {value!r:.80}, which names no node",
+                "Define node_id(self, node) to return what your Raft calls node 1, 2, "
+                "...")
+        if vote:
+            self.shown.add("vote")
         return vote
 
     def entry_of(self, element: Any) -> Json:
         try:
             pair = self.node.entry(element)
         except Exception as error:
-            problems.raised(f"entry({element!r:.80})", error,
-                            "If that is a placeholder, leave it out in state(): log[1:].")
+            self.refuse_error(
+                self.is_untried("command"), f"entry({element!r:.80})", error,
+                "If that is a placeholder, leave it out in state(): log[1:].")
         if not isinstance(pair, (tuple, list)) or len(pair) != 2:
-            problems.mistake(f"entry() returned {pair!r:.80}. Write: return term, "
-                             "command")
-        term = whole_number(pair[0], "the term from entry()",
-                            "Leave a placeholder out in state(): log[1:].")
+            self.refuse(self.is_untried("command"), f"entry() returned {pair!r:.80}",
+                        "Write: return term, command")
+        term = self.whole_number(pair[0], "entry", "the term from entry()",
+                                 "Leave a placeholder out in state(): log[1:].",
+                                 "its log has an entry of term")
         if term == 0:
-            problems.mistake(
-                f"the log in state() has an entry of term 0: {element!r:.80}. If that "
-                "is a placeholder, leave it out: log[1:]. If your first leader has term "
-                "0, add 1 to the terms in state() and entry().")
+            self.refuse(
+                self.is_untried("entry"),
+                f"the log in state() has an entry of term 0: {element!r:.80}",
+                "If that is a placeholder, leave it out: log[1:]. If your first leader "
+                "has term 0, add 1 to the terms in state() and entry().")
+        self.shown.add("entry")
         found = COMMAND.search(pair[1] if isinstance(pair[1], str) else repr(pair[1]))
         if found is None:
             return {"term": term}
         self.has_seen_command = True
+        self.shown.add("command")
         return {"term": term, "command": found[1]}
 
     def read_log(self, elements: list[Any], may_compact: bool, answer: Json) -> None:
@@ -195,21 +239,25 @@ class Observer:
     def update(self, state: Any, told: set[int], answer: Json) -> None:
         """Takes what state() has returned, and puts changes of the log in the answer."""
         if not isinstance(state, (tuple, list)) or len(state) != 5:
-            problems.mistake(f"state() returned {state!r:.80}. Write: {STATE}")
+            self.refuse(self.is_untried("state"), f"state() returned {state!r:.80}",
+                        f"Write: {STATE}")
         role, vote = self.role_of(state[0]), self.vote_of(state[2])
-        term = whole_number(state[1], "the term in state()",
-                            "Terms begin at 0: add 1, also in entry().")
-        commit = whole_number(state[4], "the last value of state()",
-                              "It is the number of committed entries, and so begins at "
-                              "0. If your indexes begin at 0, add 1.")
+        term = self.whole_number(state[1], "state", "the term in state()",
+                                 "Terms begin at 0: add 1, also in entry().",
+                                 self.change_of("term", self.term))
+        commit = self.whole_number(
+            state[4], "state", "the last value of state()",
+            "It is the number of committed entries, and so begins at 0. If your indexes "
+            "begin at 0, add 1.", self.change_of("commit index", self.commit))
         # A follower that answers, and commits nothing, has no reason for a snapshot.
         may_compact = role == "leader" or commit > self.commit or not told
-        self.read_log(elements_of(state[3]), may_compact, answer)
+        self.read_log(self.elements_of(state[3]), may_compact, answer)
         if self.term <= 1 and self.node.first_start:
             self.check_first(role, term, state[2], vote, commit)
         self.role, vote = self.hide_half_changes(role, term, vote, vote in told)
         self.vote = self.vote_given(self.role, term, vote)
         self.term, self.commit = term, min(commit, len(self.log))
+        self.shown.add("state")
 
     def report(self, answer: Json) -> None:
         answer.update(role=self.role, term=self.term, commit=self.commit)
@@ -221,7 +269,7 @@ class Observer:
     def check_first(self, role: str, term: int, name: Any, vote: int,
                     commit: int) -> None:
         """Mistakes in numbering show before the first election is over."""
-        if term == 0 and commit > 0 and not self.log:
+        if term == 0 and commit > 0 and not self.log and self.is_untried("state"):
             problems.mistake(f"state() says that {commit} entries are committed in an "
                              f"empty log. Subtract {commit} from its last value.")
         if role != "candidate" or term != 1 or self.has_campaigned:

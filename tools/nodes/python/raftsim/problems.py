@@ -19,6 +19,11 @@ def mistake(text: str) -> NoReturn:
     pipe.give_up({"error": text})
 
 
+def invalid(text: str) -> NoReturn:
+    """Reports a state of the Raft that no answer can show, which is a finding."""
+    pipe.give_up({"invalid": text})
+
+
 def culprit(frames: traceback.StackSummary) -> traceback.FrameSummary | None:
     """The innermost frame of the user's, or else of an installed package."""
     own = [f for f in frames if not is_library(f.filename)]

@@ -66,8 +66,11 @@ func (n *Node) send(p *packet) {
 	if p.To == n.ID {
 		n.receive(n.ID, p)
 	} else if p.To < 1 || p.To > n.Nodes {
-		Fail("a message is sent to node %d, but the nodes are 1 to %d", p.To, n.Nodes)
+		// An adapter that counts from 0 names node 0, but maybe not as the first.
+		blame(n.step.hasSent && (p.To != 0 || n.step.hasShownEntry),
+			"a message is sent to node %d, but the nodes are 1 to %d", p.To, n.Nodes)
 	} else {
+		n.step.hasSent = true
 		n.step.answer.send = append(n.step.answer.send, p)
 	}
 }

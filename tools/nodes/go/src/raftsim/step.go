@@ -35,6 +35,10 @@ type step struct {
 	number uint64
 
 	starting, observing bool
+
+	// What the adapter has done correctly in this life: see blame.
+	hasShownState, hasShownEntry, hasSent bool
+	readsEntries                          bool
 }
 
 // This runs before the program's packages are initialized, because they may read
@@ -256,9 +260,11 @@ func (n *Node) observe(isTimer bool) {
 		n.clock.settle()
 		state = n.state()
 	}
-	s.observing = true
+	s.observing, s.readsEntries = true, true
 	s.shown.update(state, n.options.Hides, &s.answer)
-	s.observing = false
+	s.observing, s.readsEntries = false, false
+	s.hasShownState = true
+	s.hasShownEntry = s.hasShownEntry || len(s.shown.log) > 0
 
 	n.kernel.network.flush()
 	a := &s.answer
@@ -281,6 +287,16 @@ func (s *step) end(key, text string) {
 	the.turns.open = false
 	s.pipe.send(map[string]string{key: text})
 	exit(2)
+}
+
+// blame ends the run for something that no answer can show. If the same has
+// worked before, the Raft has gone wrong, which is a finding. Otherwise the adapter
+// is wrong from the start.
+func blame(hasWorked bool, format string, values ...interface{}) {
+	if hasWorked {
+		the.step.end("invalid", fmt.Sprintf(format, values...))
+	}
+	Fail(format, values...)
 }
 
 func panicked(value interface{}) {
@@ -316,8 +332,10 @@ func crash(text string) {
 			break
 		}
 	}
-	if the.step.observing {
-		Fail("State failed: %s", text)
+	if s := &the.step; s.observing {
+		isBelowZero := int64(s.shown.state.Last) < 0
+		hasWorked := s.hasShownState && (s.hasShownEntry || !s.readsEntries || isBelowZero)
+		blame(hasWorked || the.Life > 1, "State failed: %s", text)
 	}
 	the.step.end("crashed", text)
 }
