@@ -56,6 +56,13 @@ struct sim_logs {
     uint32_t node; /* whose own log is searched first */
 };
 
+/* How the entries of a run came to be applied. */
+struct sim_apply_counts {
+    uint64_t listed;   /* entries that a program named one by one */
+    uint64_t inferred; /* commands that raftsim took from a program's log,
+                          because that only said how far to go */
+};
+
 /* What a life begins with, beside the options and the image of create(). */
 struct sim_program_start {
     uint64_t now_us;
@@ -67,6 +74,7 @@ struct sim_program_start {
     const struct sim_data *data; /* its own, by key */
     size_t n_data;
     struct sim_logs logs;
+    struct sim_apply_counts *applies; /* of the run; the node adds to them */
 };
 
 #define SIM_CAUSE_SIZE 48u
@@ -81,6 +89,7 @@ struct sim_program {
     enum sim_storage storage;
     bool hides_vote; /* it is concluded from messages, where they can be read */
     bool hides_log;  /* what it applies stands in for it */
+    bool hides_messages;  /* all of them are SIM_MESSAGE_OTHER */
     bool takes_initial;   /* it can be started from /initial */
     uint64_t timeouts_us; /* its own shortest and longest together; 0: none */
 

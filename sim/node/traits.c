@@ -10,7 +10,8 @@ struct sim_traits sim_traits_of(const struct sim_node_type *type)
     bool batches_events = (type->assumes & SIM_ASSUMES_LATE_MESSAGES) != 0;
     const struct sim_program *program = sim_program_of(type);
     if (program == NULL) {
-        return (struct sim_traits){.batches_events = batches_events};
+        return (struct sim_traits){.batches_events = batches_events,
+                                   .hides_messages = type->classify == NULL};
     }
     return (struct sim_traits){
         .batches_events = batches_events,
@@ -23,6 +24,7 @@ struct sim_traits sim_traits_of(const struct sim_node_type *type)
         .hides_log = program->hides_log,
         .borrows_storage = program->storage == SIM_STORAGE_LENT,
         .has_files = program->storage == SIM_STORAGE_FILES,
+        .hides_messages = program->hides_messages,
         .hides_images = true,
         .refuses_initial_logs = !program->takes_initial,
         .needs_old_logs = true,

@@ -47,6 +47,8 @@ struct sim_traits {
     bool borrows_storage;
     /* Its data is in files, which /disk/loses_unsynced applies to. */
     bool has_files;
+    /* The simulator cannot read any of its messages. */
+    bool hides_messages;
     /* Its snapshots are in a format that the simulator cannot read. */
     bool hides_images;
     /* It cannot be started from the logs of /initial. */

@@ -379,6 +379,7 @@ uint32_t sim_recorder_send(struct sim_recorder *rec, uint32_t node, uint32_t to,
         .message = *message,
     };
     rec->has_opaque_messages |= message->kind == SIM_MESSAGE_OTHER;
+    rec->has_readable_messages |= message->kind != SIM_MESSAGE_OTHER;
     return (uint32_t)rec->n_messages++;
 }
 

@@ -143,6 +143,7 @@ struct sim_recorder {
     struct rec_message *messages;
     size_t n_messages, messages_capacity;
     bool has_opaque_messages;         /* of SIM_MESSAGE_OTHER */
+    bool has_readable_messages;       /* of any other kind */
     struct rec_operation *operations; /* by their numbers */
     size_t n_operations, operations_capacity;
     uint64_t *tags;

@@ -271,12 +271,13 @@ static bool is_at_stake(const struct rule_step *s)
 static const struct sim_rule rules[] = {
     {"commit_never_falls", SIM_SAFETY, REC_OF_COMMIT,
      "A server's commit index increases monotonically (paper, Figure 2).",
-     .fault = "lowers its commit index", .step = commit_falls},
+     .fault = "lowers its commit index", .step = commit_falls,
+     .off_with = SIM_OFF_HIDES_COMMIT},
     {"snapshot_by_term", SIM_SAFETY, REC_OF_COMMIT,
      "A server that receives a snapshot keeps its log only if the log has the "
      "snapshot's last entry, with the same index and term (dissertation, 5.3).",
      .fault = "keeps a log that conflicts with a snapshot",
-     .step = installs_by_index},
+     .step = installs_by_index, .off_with = SIM_OFF_NO_MESSAGE_READ},
     {"begins_with_snapshot", SIM_SAFETY, REC_OF_SNAPSHOT,
      "A server that starts restores the state of its snapshot and applies its "
      "log from there on (dissertation, 5.1).",
@@ -286,28 +287,28 @@ static const struct sim_rule rules[] = {
      "A follower sets its commit index to the leader's, but not beyond the "
      "last entry that the leader's request covers (paper, Figure 2).",
      .fault = "commits more than the leader's request covers",
-     .step = commits_beyond_request, .hidden_by = SIM_ASSUMES_LATE_MESSAGES,
-     .misses_messages = true},
+     .step = commits_beyond_request,
+     .off_with = SIM_OFF_LATE_MESSAGES | SIM_OFF_SOME_MESSAGES_UNREAD},
     {"majority_commits", SIM_SAFETY, REC_OF_COMMIT,
      "A leader commits an entry once it is stored on a majority of the voters "
      "(paper, 5.3), and during joint consensus also on a majority of the old "
      "voters (dissertation, 4.3).",
      .fault = "commits without a majority", .step = commits_by_minority,
-     .hidden_by = SIM_ASSUMES_MEMBERS_AT_COMMIT},
+     .off_with = SIM_OFF_MEMBERS_AT_COMMIT | SIM_OFF_LATE_COMMITS},
     {"own_term_commits", SIM_SAFETY, REC_OF_COMMIT,
      "A leader commits by counting replicas only an entry of its own term; "
      "earlier entries are committed with it (paper, 5.4.2).",
      .fault = "commits an older term's entry by counting replicas",
-     .step = commits_old_term},
+     .step = commits_old_term, .off_with = SIM_OFF_LATE_COMMITS},
     {"applies_committed", SIM_SAFETY, REC_OF_APPLY,
      "A server applies an entry only once it is committed (paper, 5.3).",
      .fault = "applies an entry that is not committed",
-     .step = applies_uncommitted},
+     .step = applies_uncommitted, .off_with = SIM_OFF_HIDES_COMMIT},
     {"snapshot_of_applied", SIM_SAFETY, REC_OF_SNAPSHOT,
      "A server's snapshot covers only entries that it has applied "
      "(dissertation, 5.1).",
      .fault = "puts uncommitted entries in a snapshot",
-     .step = snapshots_uncommitted, .hidden_by = SIM_ASSUMES_LATE_MESSAGES},
+     .step = snapshots_uncommitted, .off_with = SIM_OFF_LATE_MESSAGES},
     {"snapshot_is_replay", SIM_SAFETY, REC_OF_SNAPSHOT,
      "A snapshot is the state, with members and sessions, that results from "
      "the committed log up to its position (dissertation, 5.1).",
@@ -317,7 +318,8 @@ static const struct sim_rule rules[] = {
                 {SIM_CHECK_SNAPSHOT_HAS_DIFFERENT_STATE,
                  ", though that has another state than the log gives"},
                 {SIM_CHECK_RESTORED_DIFFERENT_STATE,
-                 ", though that is another state than the log gives"}}},
+                 ", though that is another state than the log gives"}},
+     .off_with = SIM_OFF_HIDES_IMAGES},
     {"sessions_are_replicated", SIM_SAFETY, REC_OF_APPLY,
      "Each server keeps the sessions and their latest numbers as part of the "
      "replicated state, also as a follower and across snapshots, so all "

@@ -96,9 +96,7 @@ static bool ignores_leader(const struct rule_step *s)
 /* Ticks are not timeouts. */
 static bool restarts_timer(const struct rule_step *s)
 {
-    const struct sim_node_type *type = s->machine->type;
-    return is_asked_for_vote(s) && type != NULL &&
-           (type->assumes & SIM_ASSUMES_TICKS) == 0 &&
+    return is_asked_for_vote(s) && s->machine->type != NULL &&
            s->before->role == SIM_FOLLOWER && s->after->role == SIM_FOLLOWER &&
            rec__get(s->rec, s->r->before)->deadline_us < s->r->deadline_us &&
            !rules__grants(s, SIM_MESSAGE_VOTE_RESPONSE) &&
@@ -183,21 +181,23 @@ static const struct sim_rule rules[] = {
      "across crashes (6.4.1).",
      .fault = "votes although it has just heard a leader",
      .step = ignores_leader, .leases_rely = true,
-     .hidden_by = SIM_ASSUMES_TICKS},
+     .off_with = SIM_OFF_TICKS | SIM_OFF_NO_MESSAGE_READ},
     {"timer_runs_on", SIM_AVAILABILITY, REC_OF_BREACH,
      "A follower's election timeout starts again only when it hears from the "
      "current leader or grants a vote (paper, Figure 2).",
      .fault = "restarts its election timer without a leader",
-     .step = restarts_timer},
+     .step = restarts_timer,
+     .off_with = SIM_OFF_TICKS | SIM_OFF_NO_MESSAGE_READ},
     {"campaigns_when_told", SIM_AVAILABILITY, REC_OF_ROLE,
      "A server that its leader tells to campaign starts an election at once "
      "(dissertation, 3.10).",
-     .fault = "does not campaign when it is told to", .step = ignores_transfer},
+     .fault = "does not campaign when it is told to", .step = ignores_transfer,
+     .off_with = SIM_OFF_NO_MESSAGE_READ},
     {"snapshot_is_installed", SIM_AVAILABILITY, REC_OF_BREACH,
      "A follower stores the snapshot that its leader sends, if that covers "
      "more than it has committed (paper, Figure 13).",
      .fault = "does not install the leader's snapshot",
-     .step = ignores_snapshot},
+     .step = ignores_snapshot, .off_with = SIM_OFF_NO_MESSAGE_READ},
 };
 
 const struct sim_rule_topic rules__followers = {

@@ -247,17 +247,17 @@ static const struct sim_rule rules[] = {
      "campaign as soon as that has the leader's whole log (dissertation, "
      "3.10).",
      .fault = "accepts a transfer, and does nothing", .step = never_transfers,
-     .misses_messages = true},
+     .off_with = SIM_OFF_SOME_MESSAGES_UNREAD},
     {"steps_down_unheard", SIM_AVAILABILITY, REC_OF_BREACH,
      "A leader steps down if an election timeout passes without answers from a "
      "majority (dissertation, 6.2).",
      .fault = "leads on without hearing a majority", .step = leads_unheard,
-     .hidden_by = SIM_ASSUMES_LATE_MESSAGES},
+     .off_with = SIM_OFF_LATE_MESSAGES},
     {"removed_leader_steps_down", SIM_AVAILABILITY, REC_OF_BREACH,
      "A leader that is not among the new voters steps down once that "
      "configuration is committed (dissertation, 4.2.2).",
      .fault = "leads on after its removal", .step = leads_removed,
-     .hidden_by = SIM_ASSUMES_LATE_MESSAGES},
+     .off_with = SIM_OFF_LATE_MESSAGES},
 };
 
 const struct sim_rule_topic rules__leaders = {

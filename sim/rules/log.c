@@ -394,20 +394,22 @@ static const struct sim_rule rules[] = {
      "A follower rejects new entries if its log has no entry at the preceding "
      "index with the term that the leader names (paper, 5.3).",
      .fault = "accepts a request that does not fit its log",
-     .step = skips_consistency_check},
+     .step = skips_consistency_check, .off_with = SIM_OFF_NO_MESSAGE_READ},
     {"conflict_is_deleted", SIM_SAFETY, REC_OF_LOG,
      "A follower deletes an entry that conflicts with a new one, and all that "
      "follow it, and appends the entries that it lacks (paper, Figure 2).",
      .fault = "does not take over the leader's entries", .step = keeps_conflict,
-     .hidden_by = SIM_ASSUMES_LATE_MESSAGES},
+     .off_with = SIM_OFF_LATE_MESSAGES | SIM_OFF_NO_MESSAGE_READ},
     {"appends_what_is_sent", SIM_SAFETY, REC_OF_LOG,
      "A follower appends the entries of a request that its log does not have, "
      "each at its own index (paper, Figure 2).",
-     .fault = "appends more than it was sent", .step = appends_more},
+     .fault = "appends more than it was sent", .step = appends_more,
+     .off_with = SIM_OFF_NO_MESSAGE_READ},
     {"no_match_is_deleted", SIM_SAFETY, REC_OF_LOG,
      "A follower deletes entries only if one of them conflicts with a new one "
      "(paper, Figure 2).",
-     .fault = "deletes entries that do not conflict", .step = deletes_match},
+     .fault = "deletes entries that do not conflict", .step = deletes_match,
+     .off_with = SIM_OFF_NO_MESSAGE_READ},
     {"committed_stays", SIM_SAFETY, REC_OF_LOG,
      "A committed entry stays in the log, or in a snapshot that replaces it "
      "(paper, 5.4; dissertation, 5.1).",
@@ -426,13 +428,13 @@ static const struct sim_rule rules[] = {
      "A leader begins a membership change only when an entry of its own term "
      "is committed (the correction of 2015 to the dissertation, 4.1).",
      .fault = "changes members before a commit in its term",
-     .step = changes_before_own_entry,
-     .hidden_by = SIM_ASSUMES_MEMBERS_AT_COMMIT},
+     .step = changes_before_own_entry, .off_with = SIM_OFF_MEMBERS_AT_COMMIT},
     {"latest_members", SIM_SAFETY, REC_OF_LOG,
      "A server uses the latest configuration in its log, committed or not "
      "(dissertation, 4.1).",
      .fault = "does not use its latest configuration",
-     .step = uses_other_members, .hidden_by = SIM_ASSUMES_MEMBERS_AT_COMMIT},
+     .step = uses_other_members,
+     .off_with = SIM_OFF_MEMBERS_AT_COMMIT | SIM_OFF_HIDES_MEMBERS},
     {"logs_what_is_asked", SIM_SAFETY, REC_OF_LOG,
      "A leader appends a client's command as it was sent, with its session and "
      "number, and appends none that it rejects (dissertation, 6.3).",

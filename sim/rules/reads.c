@@ -463,7 +463,7 @@ static const struct sim_rule rules[] = {
      "A follower answers a read only after it has asked the leader how far it "
      "has to apply the log for that (dissertation, 6.4).",
      .fault = "answers a read without asking the leader", .read = reads_alone,
-     .misses_messages = true},
+     .off_with = SIM_OFF_SOME_MESSAGES_UNREAD},
     {"read_after_own_entry", SIM_SAFETY, REC_OF_ANSWER,
      "A leader serves reads only once an entry of its own term is committed "
      "(dissertation, 6.4).",
@@ -483,7 +483,7 @@ static const struct sim_rule rules[] = {
      "A leader answers a read only after a majority has answered a message "
      "that it sent after the read arrived (dissertation, 6.4).",
      .fault = "answers a read that no majority confirmed",
-     .read = reads_unconfirmed, .misses_messages = true},
+     .read = reads_unconfirmed, .off_with = SIM_OFF_SOME_MESSAGES_UNREAD},
 };
 
 const struct sim_rule_topic rules__reads = {

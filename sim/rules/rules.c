@@ -73,6 +73,13 @@ static bool is_broken(const struct sim_rule *rule, const struct rule_step *s)
     return false;
 }
 
+static bool is_on(const struct sim_rule *rule, const struct sim_recorder *rec,
+                  uint32_t node)
+{
+    return sim_off_why(rule, sim_off_in_run(rec, rec->machines[node].type)) ==
+           NULL;
+}
+
 /* What only seems to be a breach ends the topic as well. */
 static const struct sim_rule *check_topic(const struct sim_rule_topic *topic,
                                           const struct rule_step *s)
@@ -82,8 +89,7 @@ static const struct sim_rule *check_topic(const struct sim_rule_topic *topic,
         if (!is_broken(rule, s)) {
             continue;
         }
-        if (!rec__assumes(s->rec, s->r->node, rule->hidden_by) &&
-            !(rule->misses_messages && s->rec->has_opaque_messages)) {
+        if (is_on(rule, s->rec, s->r->node)) {
             return rule;
         }
         *s->how = sim_text_in(s->how->bytes, HOW_SIZE);
@@ -204,7 +210,8 @@ static const struct sim_rule *check_message(const struct rule_message *m)
         const struct sim_rule *end = topics[t]->rules + topics[t]->count;
         for (const struct sim_rule *rule = topics[t]->rules; rule < end;
              rule++) {
-            if (rule->message != NULL && rule->message(m)) {
+            if (rule->message != NULL && is_on(rule, m->rec, m->sent->from) &&
+                rule->message(m)) {
                 return rule;
             }
         }

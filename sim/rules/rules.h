@@ -14,6 +14,7 @@
 
 #include "sim/base/text.h"
 #include "sim/record/queries.h"
+#include "sim/rules/off.h"
 
 /* What is at risk if a rule is broken. */
 enum sim_rule_kind {
@@ -51,10 +52,7 @@ struct sim_rule {
     /* Adds the exhibits of such a step, where the check has none; or NULL. */
     void (*show)(const struct rule_step *);
 
-    uint32_t hidden_by; /* SIM_ASSUMES_...: the steps of such a type do not tell
-                           whether it keeps the rule */
-    bool misses_messages; /* its breach is that a message did not come, or was
- not sent, which any that cannot be read may have been */
+    uint32_t off_with; /* a sum of SIM_OFF_...: each of these turns it off */
     bool leases_rely; /* after its breach, a stale lease is not the fault of the
                          leader that holds it */
 };

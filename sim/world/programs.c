@@ -57,7 +57,8 @@ bool cluster__begin_program(struct sim_cluster *cluster, uint32_t node,
         .snapshot_every = cluster->scenario->snapshots.every,
         .snapshot_keep = cluster->scenario->snapshots.keep,
         .image = image,
-        .logs = {read_log, cluster, node}};
+        .logs = {read_log, cluster, node},
+        .applies = &cluster->applies};
     struct sim_image found;
     if (machine->store != NULL) {
         start.data = sim_store_read(machine->store, &start.n_data);

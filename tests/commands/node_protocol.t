@@ -288,7 +288,7 @@ They are 1 to 2 s, and a leader is elected as soon as for any other node.
 
   $ echo '{"description": "x", "nodes": 1, "duration": "500ms",
   > "workload": {"rate": "max", "value_bytes": "1MB", "sessions": false}}' >x.json
-  $ run '' --portable | pick 'cluster|clients'
+  $ run '' --portable | pick '^cluster|^clients'
   cluster 2 nodes, pre-vote on, check-quorum on
   clients 48 commands, 48 answered, 10 reads, 0 sessions
 

@@ -60,7 +60,7 @@ The lines of causes, without the numbers that depend on the swarms.
   $ check --node $tick --runs 30 | pick '^(disks|pre-vote|joint|swarms|PASSED)'
   disks passed 3 runs
   pre-vote not tested the node does not declare pre_vote
-  joint-consensus not tested the node does not declare members, joint_consensus
+  joint-consensus not tested the node does not declare members, joint
   swarms passed 9 runs
   PASSED: 30 runs
 

@@ -83,6 +83,7 @@ static bool begin(struct sim_node *base, const struct sim_program_start *start,
     bool is_lent = node->program->traits.storage == SIM_STORAGE_LENT;
     node->first_members = *start->first_members;
     node->logs = start->logs;
+    node->applies = start->applies;
     node->speed = speed_of(node->program, start->usual);
     node->hard_state = start->image->hard_state;
     sim_answers_init(&node->answers,

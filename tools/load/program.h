@@ -43,6 +43,10 @@ struct program_limits program_limits(const struct sim_node_type *type);
  * The list is empty for a type that is not a program. */
 const struct arguments *program_substituted(const struct sim_node_type *type);
 
+/* Returns the features that a program of this kind can have: those of the
+ * protocol, or fewer if its kit says so. */
+uint32_t program_declarable(const struct sim_node_type *type);
+
 /* Whether what nodes print on their standard error goes to this process's: not
  * if a run is only made again, to learn more of it. False at first. */
 void program_show_errors(bool shows);

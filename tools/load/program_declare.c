@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "sim/base/problems.h"
+#include "sim/faults/asks.h"
 #include "sim/node/node_type.h"
 #include "sim/scenario/scenario.h"
 #include "tools/load/program_internal.h"
@@ -17,6 +18,9 @@ const struct help_line program_declaration_keys[] = {
      "joint, "
      "transfer, reads, leases. It gets only the inputs of these, and 'raftsim "
      "test' runs only their topics."},
+    {"offers",
+     "For a kit: a list of the features that its users can declare. Reports "
+     "then do not suggest the others."},
     {"assumes",
      "A list of what it takes for granted. fifo: messages keep their order and "
      "never come twice. ticks: a deadline need not be an election timeout. "
@@ -32,6 +36,9 @@ const struct help_line program_declaration_keys[] = {
     {"shows", "A list of what its answers show: role, vote, log, commit. The "
               "default is the first three. A property that needs more is not "
               "evaluated."},
+    {"opaque_messages",
+     "true: all its messages are of the kind other. 'raftsim test' then names "
+     "the rules that this turns off."},
     {"storage",
      "raftsim (default): raftsim stores what it shows. Otherwise it stores "
      "data "
@@ -120,6 +127,15 @@ static uint32_t read_flags(struct sim_json *json,
         sum |= flags[program__word(json, item, words, n)].bit;
     }
     return sum;
+}
+
+uint32_t program_declarable(const struct sim_node_type *type)
+{
+    uint32_t sum = SIM_FEATURE_FILES | SIM_FEATURE_INITIAL_LOGS;
+    for (const struct flag *flag = features; flag->word != NULL; flag++) {
+        sum |= flag->bit;
+    }
+    return sum & ~((const struct program *)type)->out_of_reach;
 }
 
 static bool is_true(struct sim_json *json, const struct sim_json_value *object,
@@ -262,6 +278,10 @@ static void take_object(struct program *program, struct sim_json *json,
                         "it is below \"min_nodes\"");
     }
     type->features = read_flags(json, object, "features", features);
+    if (program__member(json, object, "offers") != NULL) {
+        program->out_of_reach = ~read_flags(json, object, "offers", features);
+    }
+    program->traits.hides_messages = is_true(json, object, "opaque_messages");
     type->assumes = read_flags(json, object, "assumes", assumptions);
     type->promises = read_flags(json, object, "promises", promises);
     if ((type->features & SIM_FEATURE_MEMBERS) != 0 ||

@@ -34,6 +34,7 @@ struct program {
     struct arguments words;
     bool declares; /* if not, it gets the inputs of the first protocol only */
     bool stays_alive;
+    uint32_t out_of_reach; /* the features that its kit does not offer */
     bool is_silent; /* it did not answer when it was asked what it declares */
     struct sim_text errors; /* what it printed while it was loaded */
     struct program_limits limits;
@@ -89,6 +90,7 @@ struct program_node {
     struct sim_node_options options;
     struct sim_configuration first_members;
     struct sim_logs logs;
+    struct sim_apply_counts *applies; /* of the run */
     uint64_t speed;
     struct sim_answers answers;
     struct program_child child;

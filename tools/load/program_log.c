@@ -358,6 +358,7 @@ static void take_entry(const struct program_answer *answer,
             : program__number_or(json, item, "term",
                                  is_logged ? log->entries[index - 1].term
                                            : node->hard_state.term);
+    node->applies->listed++;
     apply(node, &entry);
 }
 
@@ -375,7 +376,9 @@ static void take_counter(const struct program_answer *answer)
     }
     while (log->applied < index && log->applied < log->n_entries &&
            !log->is_disordered) {
-        apply(node, &log->entries[log->applied]);
+        const struct sim_entry *entry = &log->entries[log->applied];
+        node->applies->inferred += entry->kind == SIM_ENTRY_COMMAND;
+        apply(node, entry);
     }
 }
 

@@ -12,6 +12,10 @@ void features_put(struct sim_json_writer *json, const char *key,
                   uint32_t features);
 uint32_t features_read(const cJSON *list);
 
+/* Returns the word by which a node declares one feature, or NULL if there is no
+ * such feature. It is the name in JSON, except for "joint". */
+const char *features_word(uint32_t feature);
+
 /* Appends "members, transfer". */
 void features_add(struct sim_text *text, uint32_t features);
 

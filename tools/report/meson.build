@@ -15,4 +15,5 @@ command_sources += files(
   'report_waits.c',
   'result_json.c',
   'samples_json.c',
+  'scope.c',
 )

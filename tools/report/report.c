@@ -1,15 +1,16 @@
 #include "tools/report/report.h"
-#include "sim/node/traits.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/text.h"
+#include "sim/node/traits.h"
 #include "tools/cli/input.h"
 #include "tools/cli/terminal.h"
 #include "tools/failure/failure.h"
 #include "tools/report/remark_counts.h"
+#include "tools/report/scope.h"
 
 /* What came of the run itself. */
 static enum exit_code code_of_run(const struct report *report)
@@ -60,6 +61,8 @@ static void print_property(FILE *out, const struct report *report,
     const struct sim_result *result = &report->outcome->result;
     const char *hidden =
         sim_property_hidden(property, report->options->simulation.node_type);
+    const char *limit =
+        scope_limit(property, report->options->simulation.node_type, result);
     bool violated = result->violated && result->violation.property == property;
     uint64_t evaluated = sim_result_evaluated(result, property);
     char text[REPORT_NUMBER_SIZE];
@@ -68,6 +71,8 @@ static void print_property(FILE *out, const struct report *report,
         terminal_print(out, TERMINAL_BAD, "violated");
     } else if (evaluated == 0) {
         terminal_print(out, TERMINAL_CAUTION, "?       ");
+    } else if (limit != NULL) {
+        terminal_print(out, TERMINAL_CAUTION, "partly  ");
     } else {
         terminal_print(out, TERMINAL_GOOD, "holds   ");
     }
@@ -79,6 +84,9 @@ static void print_property(FILE *out, const struct report *report,
         terminal_print(out, TERMINAL_CAUTION, " never evaluated");
     } else {
         fprintf(out, "%16s", report_grouped(text, evaluated));
+        if (limit != NULL && !violated) {
+            fprintf(out, "\n%16s%s", "", limit);
+        }
     }
     fputc('\n', out);
 }
@@ -88,6 +96,33 @@ bool report_has_property(const struct report *report,
 {
     return !sim_property_is_promise(property) ||
            report->scenario->expect.keeps_promises;
+}
+
+/* Prints the text under the table of properties, and frees it. */
+static void print_paragraph(FILE *out, struct sim_text *text)
+{
+    if (text->bytes != NULL) {
+        fputc('\n', out);
+        terminal_wrap(out, text->bytes, 2, terminal_width(out));
+    }
+    free(text->bytes);
+}
+
+static void print_scope(FILE *out, const struct report *report)
+{
+    const struct sim_node_type *type = report->options->simulation.node_type;
+    struct scope scope = scope_of_run(type, &report->outcome->result);
+    struct sim_text untested = {0};
+    struct sim_text rules = {0};
+    /* If only reads were not made, the line "clients" has said so. */
+    if (scope.untested != SCOPE_READS) {
+        scope_add_untested(&untested, &scope);
+    }
+    if (report->scenario->expect.keeps_rules) {
+        scope_add_rules_off(&rules, &scope);
+    }
+    print_paragraph(out, &untested);
+    print_paragraph(out, &rules);
 }
 
 static void print_properties(FILE *out, const struct report *report)
@@ -105,6 +140,7 @@ static void print_properties(FILE *out, const struct report *report)
             print_property(out, report, (enum sim_property)i);
         }
     }
+    print_scope(out, report);
 }
 
 void report_print_obstacle(const struct runner_outcome *outcome,

@@ -5,7 +5,9 @@
 #include "sim/base/text.h"
 #include "sim/faults/asks.h"
 #include "tools/failure/failure.h"
+#include "tools/report/features.h"
 #include "tools/report/report.h"
+#include "tools/report/scope.h"
 
 /* The width of the left column. */
 #define LABEL_WIDTH 15
@@ -182,7 +184,7 @@ static const char *print_features(FILE *out, const char *before,
                                   uint32_t features, const char *need)
 {
     for (uint32_t i = 0; i < 32; i++) {
-        const char *name = sim_feature_name(features & UINT32_C(1) << i);
+        const char *name = features_word(features & UINT32_C(1) << i);
         if (name != NULL) {
             fprintf(out, "%s%s (%s)", before, name, need);
             before = ", ";
@@ -203,8 +205,17 @@ static void print_lacks(FILE *out, const struct report *report)
         return;
     }
     print_label(out, "lacks");
-    const char *before = print_features(out, "", required, "required");
-    print_features(out, before, optional, "optional");
+    uint32_t declarable =
+        scope_of(report->options->simulation.node_type).declarable;
+    const char *before =
+        print_features(out, "", required & declarable, "required");
+    before = print_features(out, before, optional & declarable, "optional");
+    if (((required | optional) & ~declarable) != 0) {
+        before = print_features(out, *before != '\0' ? "; " : "",
+                                required & ~declarable, "required");
+        print_features(out, before, optional & ~declarable, "optional");
+        fputs(", which a node of this kind cannot declare", out);
+    }
     fputc('\n', out);
 }
 

@@ -14,6 +14,7 @@
 #include "tools/report/report.h"
 #include "tools/report/result_json.h"
 #include "tools/report/samples_json.h"
+#include "tools/report/scope.h"
 
 static void put_reads(struct sim_json_writer *json,
                       const struct sim_read_counts *reads)
@@ -162,9 +163,24 @@ static void put_properties(struct sim_json_writer *json,
                           sim_property_name((enum sim_property)i));
         sim_json_put_number(json, "evaluated",
                             sim_result_evaluated(result, (enum sim_property)i));
+        if (scope_limit((enum sim_property)i,
+                        report->options->simulation.node_type,
+                        result) != NULL) {
+            sim_json_put_bool(json, "partly", true);
+        }
         sim_json_close_object(json);
     }
     sim_json_close_list(json);
+}
+
+static void put_scope(struct sim_json_writer *json, const struct report *report)
+{
+    struct scope scope = scope_of_run(report->options->simulation.node_type,
+                                      &report->outcome->result);
+    scope_put_untested(json, &scope);
+    if (report->scenario->expect.keeps_rules) {
+        scope_put_rules_off(json, &scope);
+    }
 }
 
 static void put_situations(struct sim_json_writer *json,
@@ -335,6 +351,7 @@ void report_print_json(const struct report *report, FILE *out)
     sim_json_put_bool(json, "checks", report->options->simulation.checks);
     put_properties(json, report, result);
     if (!report->options->is_brief) {
+        put_scope(json, report);
         put_situations(json, result);
         report_put_drawn(json, report->scenario);
     }

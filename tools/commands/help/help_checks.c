@@ -58,6 +58,11 @@ static const struct help_line about_rules[] = {
            "the name of the first rule about safety that a node breaks, even "
            "if no property is violated. 'raftsim explain' also points out "
            "breaches of the rules about availability."},
+    {NULL, "A rule is off for a node if raftsim cannot see whether the node "
+           "keeps it. The properties are still checked. Each rule below names "
+           "the reasons that turn it off, and 'raftsim run --rules' names the "
+           "rules that are off for your node. The kits for Python and Go have "
+           "late_messages and ticks, and with sockets also opaque_messages."},
     {NULL, NULL},
 };
 
@@ -75,6 +80,15 @@ static void print_rule(const struct sim_rule *rule,
                      sim_check_name(rule->checks[i].check));
     }
     sim_text_put(&text, rule->checks[0].how != NULL ? "." : "");
+    const char *before = " Off with ";
+    const struct sim_off_reason *reason;
+    for (size_t i = 0; (reason = sim_off_reason(i)) != NULL; i++) {
+        if ((rule->off_with & reason->bit) != 0) {
+            sim_text_add(&text, "%s%s", before, reason->name);
+            before = " or ";
+        }
+    }
+    sim_text_put(&text, rule->off_with != 0 ? "." : "");
     format->item(rule->name, text.bytes, out);
     free(text.bytes);
 }
@@ -87,6 +101,17 @@ static void print_rules(const struct help_format *format, FILE *out)
         for (size_t i = 0; i < topic->count; i++) {
             print_rule(&topic->rules[i], format, out);
         }
+    }
+    format->heading("Why a rule is off", out);
+    const struct sim_off_reason *reason;
+    for (size_t i = 0; (reason = sim_off_reason(i)) != NULL; i++) {
+        struct sim_text text = {0};
+        sim_text_add(&text, "%s, because %s.",
+                     reason->bit == SIM_OFF_HIDES_LOG ? "Every rule is off"
+                                                      : "Off",
+                     reason->text);
+        format->item(reason->name, text.bytes, out);
+        free(text.bytes);
     }
 }
 

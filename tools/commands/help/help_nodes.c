@@ -81,7 +81,7 @@ static const struct help_line declares[] = {
      "What the library can do beyond elections and replication. The summary "
      "lists a missing feature under 'lacks'. It is 'required' if the scenario "
      "cannot do without it: snapshots, members, witnesses, transfer, reads, "
-     "leases, priorities, joint_consensus, back_pressure. It is 'optional' if "
+     "leases, priorities, joint, back_pressure. It is 'optional' if "
      "the scenario would only use it: pre_vote, check_quorum, and whatever "
      "nemeses do. For the others (sessions, disk_errors, applies_durable, "
      "checks_changes), see sim/node.h."},

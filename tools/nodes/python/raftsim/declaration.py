@@ -43,6 +43,7 @@ def declare(kind: Any) -> Json:
     stem = kind.name or os.path.basename(problems.GLUE).removesuffix(".py")
     return {"name": re.sub("[^A-Za-z0-9.]", "-", stem).strip("-")[:32] or "python",
             "assumes": ["ticks", "late_messages"],
+            "offers": [], "opaque_messages": True,
             "shows": ["role", "log", "commit"] + ["vote"] * kind.shows_vote,
             "storage": "files", "election_timeout_us": timeouts_us(kind),
             "min_nodes": kind.min_nodes, "stays_alive": True,

@@ -41,6 +41,7 @@ func (l *layout) options() raftsim.Options {
 	// The lab never asks for a cluster of one, in which no reply starts anything.
 	// Its servers restart within one process, so files are at most logs.
 	o := raftsim.Options{Name: "lab", ElectionTimeout: l.Timeout, Storage: "immediate", MinNodes: 3, ScratchFiles: true}
+	o.More = map[string]interface{}{"offers": []string{"snapshots"}}
 	if l.Snapshot != nil {
 		o.Features = []string{"snapshots"}
 	}
@@ -55,7 +56,7 @@ func (l *layout) options() raftsim.Options {
 		o.Hides = append(o.Hides, "vote")
 	}
 	if l.Log == nil {
-		o.More = map[string]interface{}{"shows": []string{"role"}}
+		o.More["shows"] = []string{"role"}
 	}
 	return o
 }

@@ -1,0 +1,85 @@
+#include "sim/rules/off.h"
+
+#include "sim/node/traits.h"
+#include "sim/rules/rules.h"
+
+static const struct sim_off_reason rows[] = {
+    {SIM_OFF_HIDES_LOG, "hides_log", "the node does not show its log"},
+    {SIM_OFF_LATE_MESSAGES, "late_messages",
+     "one step of the node may hold several events"},
+    {SIM_OFF_TICKS, "ticks",
+     "a deadline of the node need not be an election timeout"},
+    {SIM_OFF_MEMBERS_AT_COMMIT, "members_at_commit",
+     "the node changes its members only when their entry is committed"},
+    {SIM_OFF_HIDES_COMMIT, "hides_commit",
+     "the node does not show its commit index"},
+    {SIM_OFF_LATE_COMMITS, "late_commits",
+     "the node shows its commits only by what it applies, and late"},
+    {SIM_OFF_HIDES_MEMBERS, "hides_members",
+     "the node does not show which members it uses"},
+    {SIM_OFF_HIDES_IMAGES, "hides_snapshots",
+     "raftsim cannot see into the node's snapshots"},
+    {SIM_OFF_NO_MESSAGE_READ, "opaque_messages",
+     "raftsim cannot read the node's messages"},
+    {SIM_OFF_SOME_MESSAGES_UNREAD, "some_opaque_messages",
+     "raftsim cannot read some of the node's messages"},
+};
+
+const struct sim_off_reason *sim_off_reason(size_t number)
+{
+    return number < sizeof rows / sizeof *rows ? &rows[number] : NULL;
+}
+
+static uint32_t when(bool condition, uint32_t reasons)
+{
+    return condition ? reasons : 0u;
+}
+
+uint32_t sim_off_for_type(const struct sim_node_type *type)
+{
+    struct sim_traits traits = sim_traits_of(type);
+    bool hides_commit = (type->shows & SIM_SHOWS_COMMIT_INDEX) == 0;
+    bool hides_members = (type->shows & SIM_SHOWS_CONFIGURATION) == 0;
+    return when(traits.hides_log, SIM_OFF_HIDES_LOG) |
+           when(traits.batches_events, SIM_OFF_LATE_MESSAGES) |
+           when((type->assumes & SIM_ASSUMES_TICKS) != 0, SIM_OFF_TICKS) |
+           when((type->assumes & SIM_ASSUMES_MEMBERS_AT_COMMIT) != 0,
+                SIM_OFF_MEMBERS_AT_COMMIT) |
+           when(hides_commit, SIM_OFF_HIDES_COMMIT) |
+           when(hides_commit && traits.batches_events, SIM_OFF_LATE_COMMITS) |
+           when(hides_members && (type->features & SIM_FEATURE_MEMBERS) != 0,
+                SIM_OFF_HIDES_MEMBERS) |
+           when(traits.hides_images &&
+                    (type->features & SIM_FEATURE_SNAPSHOTS) != 0,
+                SIM_OFF_HIDES_IMAGES) |
+           when(traits.hides_messages, SIM_OFF_NO_MESSAGE_READ);
+}
+
+uint32_t sim_off_in_run(const struct sim_recorder *rec,
+                        const struct sim_node_type *type)
+{
+    uint32_t reasons = type != NULL ? sim_off_for_type(type) : 0u;
+    if (rec->has_readable_messages) {
+        /* What was seen counts for more than what was declared. */
+        reasons &= ~(uint32_t)SIM_OFF_NO_MESSAGE_READ;
+    }
+    return reasons |
+           when(rec->has_opaque_messages, rec->has_readable_messages
+                                              ? SIM_OFF_SOME_MESSAGES_UNREAD
+                                              : SIM_OFF_NO_MESSAGE_READ);
+}
+
+const struct sim_off_reason *sim_off_why(const struct sim_rule *rule,
+                                         uint32_t reasons)
+{
+    uint32_t fatal = rule->off_with | SIM_OFF_HIDES_LOG |
+                     when((rule->off_with & SIM_OFF_SOME_MESSAGES_UNREAD) != 0,
+                          SIM_OFF_NO_MESSAGE_READ);
+    const struct sim_off_reason *reason;
+    for (size_t i = 0; (reason = sim_off_reason(i)) != NULL; i++) {
+        if ((reason->bit & fatal & reasons) != 0) {
+            break;
+        }
+    }
+    return reason;
+}

@@ -1,0 +1,46 @@
+/* When a rule is off: what raftsim sees of a node does not tell whether it
+ * keeps the rule. The row of each rule names the reasons that turn it off. */
+#ifndef SIM_RULES_OFF_H
+#define SIM_RULES_OFF_H
+
+#include "sim/record/queries.h"
+
+enum {
+    SIM_OFF_HIDES_LOG = 1, /* turns every rule off */
+    SIM_OFF_LATE_MESSAGES = 2,
+    SIM_OFF_TICKS = 4,
+    SIM_OFF_MEMBERS_AT_COMMIT = 8,
+    SIM_OFF_HIDES_COMMIT = 16,
+    SIM_OFF_LATE_COMMITS = 32,
+    SIM_OFF_HIDES_MEMBERS = 64,
+    SIM_OFF_HIDES_IMAGES = 128,
+    SIM_OFF_NO_MESSAGE_READ = 256,
+    SIM_OFF_SOME_MESSAGES_UNREAD = 512,
+};
+
+struct sim_off_reason {
+    uint32_t bit;     /* one SIM_OFF_... */
+    const char *name; /* reports hold it: it never changes */
+    const char *text; /* continues "because" */
+};
+
+struct sim_rule;
+
+/* Returns the reasons from 0 on, and NULL after the last. */
+const struct sim_off_reason *sim_off_reason(size_t number);
+
+/* Returns the reasons that hold in every run of a type, as a sum of
+ * SIM_OFF_... */
+uint32_t sim_off_for_type(const struct sim_node_type *type);
+
+/* Returns those that hold in a recorded run, whose messages may add to those of
+ * the type. NULL stands for a type of which nothing is known. */
+uint32_t sim_off_in_run(const struct sim_recorder *rec,
+                        const struct sim_node_type *type);
+
+/* Returns the first of `reasons` that turns the rule off, or NULL if it is on.
+ */
+const struct sim_off_reason *sim_off_why(const struct sim_rule *rule,
+                                         uint32_t reasons);
+
+#endif

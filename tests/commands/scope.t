@@ -1,0 +1,108 @@
+What a pass covers: the parts of a node that raftsim stands in for, the rules
+that are off, and the features that the node lacks.
+
+  $ python=../tests/python/threaded.py
+  $ template=../tools/nodes/template.py
+  $ complete=../tests/nodes/complete.py
+  $ echo '{"description": "For a test.", "nodes": 3, "duration": "1s", "workload": {"clients": 2}}' >reads.json
+  $ echo '{"description": "For a test.", "nodes": 3, "duration": "1s", "workload": {"clients": 2, "operations": {"set": 1}}}' >writes.json
+  $ service() { pick -A 1 'State Machine S|Exactly Once|Linearizability' | grep -E 'State M|Exactly|Linear|for its' | sed 's/ (.*//'; }
+  $ paragraph() { sed -n "/$1/,/^\$/p" | xargs -d '\n' | tr -s ' ' | sed 's/^ //; s/ $//'; }
+  $ declaring() {
+  >   sed "s|^for line in sys.stdin.*|&\n    if '\"start\"' in line and '\"life\"' not in line: print('{\"declare\": {$1}}', flush=True); continue|" $template >mine.py
+  > }
+
+## The library in raft/ decides everything itself
+
+  $ raftsim run reads.json --rules >out; service <out
+  holds State Machine Safety
+  holds Exactly Once
+  holds Linearizability
+  $ grep -c 'Not tested\|are off' out
+  0
+  [1]
+  $ raftsim run reads.json --rules --json | pick -o '"not_tested":[^]]*],"rules_off":[^]]*]'
+  "not_tested":[],"rules_off":[]
+  $ raftsim run writes.json --json | pick -o '"not_tested":[^]]*]'
+  "not_tested":["reads"]
+
+## The Python kit applies, reads and answers for its Raft
+
+  $ raftsim run reads.json --node $python >out; service <out
+  partly State Machine Safety
+  for its log; raftsim applies the entries
+  partly Exactly Once
+  for its log; raftsim drops repeated commands
+  partly Linearizability
+  for its log; raftsim reads and answers
+  $ paragraph 'Not tested' <out
+  Not tested: its reads, its answers to clients, its state machine and the order in which it applies entries. raftsim puts the entries into a state machine of its own, and answers the clients from that.
+  $ grep -c 'are off' out
+  0
+  [1]
+  $ raftsim run reads.json --node $python --json | pick -o '"not_tested":[^]]*]|"partly":true'
+  "partly":true
+  "partly":true
+  "partly":true
+  "not_tested":["reads","answers","state_machine","apply_order"]
+
+## A program that lists what it applies decides the order
+
+  $ raftsim run reads.json --node $template >out; service <out
+  holds State Machine Safety
+  partly Exactly Once
+  for its log; raftsim drops repeated commands
+  partly Linearizability
+  for its log; raftsim reads and answers
+  $ paragraph 'Not tested' <out
+  Not tested: its reads, its answers to clients and its state machine. raftsim puts the entries into a state machine of its own, and answers the clients from that.
+
+## Declared reads count only if they were called
+
+  $ raftsim run reads.json --node $complete >out; service <out
+  holds State Machine Safety
+  partly Exactly Once
+  for its log; raftsim drops repeated commands
+  holds Linearizability
+  $ paragraph 'Not tested' <out
+  Not tested: its answers to clients and its state machine. raftsim puts the entries into a state machine of its own, and answers the clients from that.
+  $ raftsim run writes.json --node $complete >out; service <out
+  holds State Machine Safety
+  partly Exactly Once
+  for its log; raftsim drops repeated commands
+  partly Linearizability
+  for its log; raftsim reads and answers
+  $ paragraph 'Not tested' <out
+  Not tested: its reads, its answers to clients and its state machine. raftsim puts the entries into a state machine of its own, and answers the clients from that.
+
+## With --rules, those that are off are named
+
+  $ raftsim run writes.json --rules --node $python | paragraph 'are off'
+  29 of 56 rules are off for this node, 18 of them about safety (*). Because one step of the node may hold several events: higher_term_wins*, no_vote_in_new_term*, told_by_leader*, majority_elects*, voters_lead, conflict_is_deleted*, commit_within_request*, snapshot_of_applied*, steps_down_unheard, removed_leader_steps_down, acknowledges_match*. Because a deadline of the node need not be an election timeout: heeds_leader*, timer_runs_on. Because raftsim cannot read the node's messages: vote_for_newer_log*, pre_votes_suffice, consistency_check*, appends_what_is_sent*, no_match_is_deleted*, snapshot_by_term*, follower_asks*, read_confirmed*, campaigns_when_told, snapshot_is_installed, transfer_is_carried_out, names_previous*, witness_follows, transfer_to_complete_log, durable_first*, sends_what_is_missing.
+  $ raftsim run writes.json --rules --node $template --json | pick -o '"rules_off":[^]]*]'
+  "rules_off":[{"name":"commit_never_falls","kind":"safety","reason":"hides_commit"},{"name":"applies_committed","kind":"safety","reason":"hides_commit"}]
+  $ raftsim help rules --table | pick 'no_vote_in_new_term|^. .late_messages'
+  | `no_vote_in_new_term` | Safety. A server that adopts a new term has not voted in it yet (paper, 5.2). Off with late_messages. |
+  | `late_messages` | Off, because one step of the node may hold several events. |
+
+## The messages of the run count for more than the declaration
+
+  $ declaring '"opaque_messages": true'
+  $ raftsim run writes.json --rules --node mine.py | paragraph 'are off'
+  2 of 56 rules are off for this node, 2 of them about safety (*). Because the node does not show its commit index: commit_never_falls*, applies_committed*.
+
+## Missing features have the protocol's words
+
+  $ raftsim run joint-needs-both --node $template --max-steps 10 | pick '^lacks'
+  lacks members (required), joint (required), pre_vote (optional), check_quorum (optional)
+  [1]
+  $ raftsim run witness-replacement --node $template --max-steps 10 | pick '^lacks'
+  lacks members (required), joint (required), pre_vote (optional), check_quorum (optional); witnesses (required), which a node of this kind cannot declare
+  [1]
+  $ raftsim run witness-replacement --node $template --max-steps 10 --json | pick -o '"lacks":[^]]*]'
+  "lacks":["members","witnesses","joint_consensus"]
+  [1]
+  $ declaring '"offers": ["members"]'
+  $ raftsim run joint-needs-both --node mine.py --max-steps 10 | pick '^lacks'
+  lacks members (required); joint (required), pre_vote (optional), check_quorum (optional), which a node of this kind cannot declare
+  [1]

@@ -1,0 +1,72 @@
+/* What a pass does not cover with a node: the parts of its service that raftsim
+ * stands in for, the rules that are off, and the features that it lacks.
+ *
+ * A scope is plain data. All words are made from it alone, so a report that was
+ * read back from JSON can be printed without loading the node. */
+#ifndef TOOLS_SCOPE_H
+#define TOOLS_SCOPE_H
+
+#include <cjson/cJSON.h>
+
+#include "sim/base/json_write.h"
+#include "sim/base/text.h"
+#include "sim/simulation.h"
+
+/* The parts of a service, with their names in JSON. */
+enum {
+    SCOPE_READS = 1,         /* "reads" */
+    SCOPE_ANSWERS = 2,       /* "answers": to clients */
+    SCOPE_STATE_MACHINE = 4, /* "state_machine" */
+    SCOPE_APPLY_ORDER = 8,   /* "apply_order": only a run can tell this */
+};
+
+struct scope {
+    uint32_t untested;   /* a sum of SCOPE_... */
+    uint32_t rules_off;  /* the reasons: a sum of SIM_OFF_... */
+    uint32_t declarable; /* the features that such a node can have */
+};
+
+/* Returns what holds for every run of the type. */
+struct scope scope_of(const struct sim_node_type *type);
+
+/* Returns the same with what one run adds, such as reads that no client made.
+ */
+struct scope scope_of_run(const struct sim_node_type *type,
+                          const struct sim_result *result);
+
+/* Returns the share of a property that the node's own code decided in the run,
+ * such as "for its log; raftsim drops repeated commands"; NULL if it decided
+ * all of it. */
+const char *scope_limit(enum sim_property property,
+                        const struct sim_node_type *type,
+                        const struct sim_result *result);
+
+/* Counts the rules that are off, or those of them that are about safety. */
+uint32_t scope_count_rules_off(const struct scope *scope, bool safety_only);
+
+/* Each of these appends whole sentences, or nothing if there is nothing to say.
+ *
+ *   Not tested: its reads, its answers to clients and its state machine. ...
+ *   13 of 56 rules are off for this node, 9 of them about safety (*). Because
+ *   ...: higher_term_wins*, voters_lead, ...
+ *   The node does not declare snapshots, joint. It cannot declare sessions. */
+void scope_add_untested(struct sim_text *text, const struct scope *scope);
+void scope_add_rules_off(struct sim_text *text, const struct scope *scope);
+void scope_add_missing(struct sim_text *text, const struct scope *scope,
+                       uint32_t lacks);
+
+/* Write one member each of the open object: "not_tested", a list of names;
+ * and "rules_off", a list of {"name", "kind", "reason"}. */
+void scope_put_untested(struct sim_json_writer *json,
+                        const struct scope *scope);
+void scope_put_rules_off(struct sim_json_writer *json,
+                         const struct scope *scope);
+
+/* Writes both, and "declarable", a list of features. */
+void scope_put(struct sim_json_writer *json, const struct scope *scope);
+
+/* Reads them back from that object. Unknown names are left out. Without these
+ * members, as in an earlier release's report, nothing is said to be missing. */
+struct scope scope_read(const cJSON *object);
+
+#endif
