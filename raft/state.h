@@ -87,7 +87,8 @@ struct raft__peer {
 
     /* RAFT_SNAPSHOT. */
     struct raft__blob *sending; /* else NULL */
-    bool was_behind;            /* it needed one, and has not caught up since */
+    uint64_t needed_snapshot;   /* the index of the last one; 0 once it has
+                                   caught up with entries after that */
     uint64_t offset;            /* what has arrived, as far as is known */
     uint64_t chunk_us;          /* when the chunk at `offset` was sent, */
     uint64_t chunk_sequence;    /* and by which step */

@@ -336,6 +336,40 @@ Test(raft_install_leader, the_leader_compacts_while_it_sends)
         }
 }
 
+/* Server 2 stores one more entry, and the leader compacts all of its log. */
+static void compact_one_more(struct harness *h, const char *image, size_t size)
+{
+    harness_propose(h, 0, "x");
+    harness_written(h);
+    uint64_t last = harness_view(h).last.index;
+    struct raft_message m = harness_append_success(2, last);
+    harness_receive(h, 2, &m);
+    harness_snapshot(h, image, size, last + 1);
+    harness_written(h);
+}
+
+/* After a short absence, the answer to the snapshot comes soon. The follower is
+ * then silent while it loads it, and needs the log until it has caught up. */
+Test(raft_install_leader, the_log_is_kept_while_it_loads_the_snapshot)
+{
+    static const char image[1000];
+    struct harness h;
+    start(&h, 2000);
+    harness_snapshot(&h, image, sizeof image, 14);
+    harness_written(&h);
+    refuse(&h);
+    say_installed(&h, 13);
+    say_installed(&h, 13);
+    compact_one_more(&h, image, sizeof image);
+    cr_assert_eq(harness_view(&h).first_index, 14);
+
+    struct raft_message m = harness_append_success(2, 14);
+    harness_receive(&h, 3, &m);
+    compact_one_more(&h, image, sizeof image);
+    cr_assert_eq(harness_view(&h).first_index, 16);
+    harness_free(&h);
+}
+
 /* To one that restarts while a newer one exists, the one begun is sent. */
 Test(raft_install_leader, what_was_begun_is_begun_again)
 {
