@@ -36,9 +36,16 @@ def check_all(texts, *options):
     return [json.loads(line) for line in out.splitlines()]
 
 
+def as_seen(operation):
+    """The operation without a result that its client never got."""
+    result = "value" if operation["kind"] == "read" else "succeeded"
+    return {name: value for name, value in operation.items()
+            if name != result or "end" in operation}
+
+
 def lines(operations):
     """The operations in JSON Lines."""
-    return "".join(json.dumps(each) + "\n" for each in operations)
+    return "".join(json.dumps(as_seen(each)) + "\n" for each in operations)
 
 
 # --- all orders ---------------------------------------------------------------

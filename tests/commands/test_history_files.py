@@ -14,7 +14,7 @@ import unittest
 
 sys.dont_write_bytecode = True
 from history_harness import (  # noqa: E402
-    OWN, check, check_all, is_linearizable, lines, random_history)
+    as_seen, OWN, check, check_all, is_linearizable, lines, random_history)
 
 # Values that all differ, each with the ways to write it in EDN and in JSON.
 VALUES = {
@@ -57,7 +57,7 @@ def in_lines(operations, chance):
     for each in operations:
         yield Line(as_map(True, **{
             name: spell(value) if name in ("value", "expected") else json.dumps(value)
-            for name, value in each.items()}))
+            for name, value in as_seen(each).items()}))
 
 
 def in_trace(operations, chance):
@@ -382,6 +382,12 @@ class Files(unittest.TestCase):
                 (span + span.replace("1", "3"), 2, "ends before it starts"),
                 (span + read.replace("value", "result"), 2,
                  'needs "value"; unknown here: "result"'),
+                (span + read.replace("end", "stop"), 2,
+                 'a read with a value needs "end"; unknown here: "stop"'),
+                (span + '{"kind": "read", "value": 4, "start": 2, "end": null}', 2,
+                 'needs a time as "end"'),
+                (span + '{"kind": "cas", "value": 4, "expected": 7, "succeeded": true, '
+                 '"start": 2}', 2, 'that succeeded needs "end"'),
                 (span.replace("}", ', "succeeded": false}'), 1, '"succeeded": false'),
                 (span.replace("write", "cas"), 1, 'needs "expected"'),
                 (span.replace("}", ', "value": 6}'), 1, "given twice"),

@@ -136,6 +136,26 @@ static bool check_plain(struct operations *operations,
                DATA_SHOWN(fields->of[FIELD_SUCCEEDED]));
 }
 
+/* An operation without an end is not checked, so its result would be lost. */
+static bool check_unended(struct operations *operations,
+                          const struct fields *fields,
+                          enum sim_history_kind kind)
+{
+    const char *what = NULL;
+    if (kind == SIM_HISTORY_READ && has(fields, FIELD_VALUE)) {
+        what = "a read with a value";
+    } else if (kind == SIM_HISTORY_COMPARE_AND_SET &&
+               data_is(&fields->of[FIELD_SUCCEEDED], "true")) {
+        what = "a compare_and_set that succeeded";
+    }
+    return what == NULL ||
+           (fields_need(operations, fields, FIELD_END, what) &&
+            operations_refuse(operations, fields->of[FIELD_END].begin,
+                              "%s needs a time as \"end\"; leave out its "
+                              "result if that is not known",
+                              what));
+}
+
 static bool read_result(struct operations *operations,
                         const struct fields *fields,
                         struct operation *operation)
@@ -143,6 +163,9 @@ static bool read_result(struct operations *operations,
     struct sim_history_request *request = &operation->request;
     bool has_ended = operation->outcome == SIM_HISTORY_RETURNED;
     bool reads = request->kind == SIM_HISTORY_READ;
+    if (!has_ended && !check_unended(operations, fields, request->kind)) {
+        return false;
+    }
     if ((has_ended || !reads) &&
         !fields_need(operations, fields, FIELD_VALUE,
                      reads ? "a read that ended" : "this operation")) {
