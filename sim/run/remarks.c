@@ -115,7 +115,7 @@ void sim_simulation_remark(struct sim_simulation *simulation,
 {
     remark_text(simulation->scenario, remarks);
     sim_faults_remark(simulation->faults, simulation->ended, remarks);
-    sim_expect_remark(simulation->expect, remarks);
+    sim_expect_remark(simulation->expect, simulation->scenario, remarks);
     if (simulation->ended) {
         remark_clients(simulation, remarks);
         remark_script(simulation, remarks);

@@ -28,7 +28,6 @@ static const struct sim_key exception_keys[] = {
     {NULL, NULL, AT(host), .with = settings, .changes = true},
     {"nodes", &scenario__places, AT(nodes), .required = true,
      .text = "The nodes with such a host."},
-    {.with = scenario__comment},
     {0},
 };
 

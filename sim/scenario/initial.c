@@ -128,7 +128,6 @@ static const struct sim_key disk_keys[] = {
      .text = "The node that it voted for in this term."},
     {"log", &log_terms, .min = 1,
      .text = "The terms of its entries, which never decrease: `[1, 1, 4]`."},
-    {.with = scenario__comment},
     {0},
 };
 

@@ -103,7 +103,11 @@ void sim_keys_below(const struct sim_key *key, struct sim_keys *keys)
 {
     const struct sim_key_type *type = key->type;
     keys->count = 0;
-    add_type(keys, type->form == SIM_FORM_LIST ? type->item : type);
+    type = type->form == SIM_FORM_LIST ? type->item : type;
+    add_type(keys, type);
+    if (type->form == SIM_FORM_OBJECT) {
+        append(keys, &sim_key_comment);
+    }
 }
 
 void sim_keys_taking(const struct sim_key_type *type, const struct sim_key *key,

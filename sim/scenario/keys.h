@@ -138,6 +138,9 @@ extern const struct sim_key sim_key_top;
 /* What a step and a nemesis include: the actions, as variants. (script.c) */
 extern const struct sim_key sim_key_actions;
 
+/* The key that every object takes, beside those of its table. (values.c) */
+extern const struct sim_key sim_key_comment;
+
 /* The row at a path such as "raft.election_timeout"; "" is the top. A position
  * in a list may be named or left out: "nemeses.3.every", "nemeses.every". NULL
  * if there is no such key. */

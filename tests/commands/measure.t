@@ -158,7 +158,7 @@ The samples of one run with these faults; a time stands for its tenths of a seco
   $ refused measure --vary raft.election_timeout=1s,2 --csv out.csv | pick -o 'with [^ ]*=[^ ]*|did you.*' | unwrap
   with raft.election_timeout=2: did you mean '2s'?
   $ refused measure --vary raft.election_timeout=1s,100ms --vary raft.heartbeat_interval=10ms,200ms
-  raftsim: s.json with raft.heartbeat_interval=200ms: /raft/heartbeat_interval: the heartbeat interval (200000 us) must be shorter than the minimum election timeout (100000 us)
+  raftsim: s.json with raft.heartbeat_interval=200ms: /raft/heartbeat_interval: the heartbeat interval (200ms) must be shorter than the minimum election timeout (100ms)
   $ refused measure --vary nodes=3,,5
   raftsim: --vary 'nodes=3,,5': expected a value
   $ refused measure --vary nodes

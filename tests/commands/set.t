@@ -70,7 +70,7 @@ The part of the scenario that a setting leads to, as a saved failure holds it.
   raftsim: --set 'raft.timeout=1s': raft has no key 'timeout'; did you mean 'raft.election_timeout'?
   raftsim: --set 'faults.link.dealy=1s': faults.link has no key 'dealy'; did you mean 'faults.link.delay'?
   raftsim: --set 'nodes.min=1s': nodes has no key 'min'; set it as a whole
-  raftsim: --set 'host.x=1s': host has no key 'x'; it has timer, written, send, apply, by_node
+  raftsim: --set 'host.x=1s': host has no key 'x'; it has timer, written, send, apply, by_node, comment
   raftsim: --set 'xyzzy=1s': a scenario has no key 'xyzzy'; 'raftsim help scenario' lists the keys
   $ refused raftsim run s.json --set faults.3.at=1s
   raftsim: s.json with faults.3.at=1s: "faults" has 2 items, counted from 0
@@ -96,7 +96,7 @@ The part of the scenario that a setting leads to, as a saved failure holds it.
   with workload.rate=50: did you mean '50/s'
   with disk.unfinished_writes=tron: did you mean "torn"
   $ refused raftsim run s.json --set raft.election_timeout=20ms --set nodes=3
-  raftsim: s.json with raft.election_timeout=20ms: /raft/election_timeout: the heartbeat interval (50000 us) must be shorter than the minimum election timeout (20000 us)
+  raftsim: s.json with raft.election_timeout=20ms: /raft/election_timeout: the heartbeat interval (50ms, the default of raft.heartbeat_interval) must be shorter than the minimum election timeout (20ms)
   $ refused raftsim run s.json --set 'network.delay={uniform:[1ms,2ms}'
   raftsim: --set 'network.delay={uniform:[1ms,2ms}': expected ',' or ']' after '{uniform:[1ms,2ms'
   $ refused raftsim run s.json --set "nodes=$(printf '[%.0s' {1..20})" | pick -o 'expected [a-z ]*'
@@ -179,7 +179,7 @@ The part of the scenario that a setting leads to, as a saved failure holds it.
   $ raftsim replay g/s-{1,2,3}.json --json | members hash | cmp - wanted
   [1]
   $ refused raftsim run s.json --set faults.0.at=0s..1001ms
-  raftsim: s.json with faults.0.at=0s..1001ms: /faults/0/at: this can be after the end of the run; increase "duration"
+  raftsim: s.json with faults.0.at=0s..1001ms: /faults/0/at: this can be after the end of the run (1s); increase "duration"
 
 ## Keys are completed
 

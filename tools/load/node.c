@@ -49,6 +49,56 @@ static bool is_named_as_library(const char *path)
     return size >= 3 && strcmp(path + size - 3, ".so") == 0;
 }
 
+/* The commands that run a file with this ending. */
+static const struct interpreter {
+    const char *ending, *command;
+} interpreters[] = {
+    {".js", "node"}, {".mjs", "node"},  {".cjs", "node"},
+    {".rb", "ruby"}, {".pl", "perl"},   {".php", "php"},
+    {".lua", "lua"}, {".sh", "sh"},     {".jar", "java -jar"},
+    {".java", "java"}, {".exs", "elixir"},
+};
+
+/* Says how to run a file that --node cannot take as it was given. */
+static enum exit_code advise_on_file(const char *word)
+{
+    const char *ending = strrchr(word, '.');
+    const char *interpreter = NULL;
+    for (size_t i = 0; i < sizeof interpreters / sizeof *interpreters; i++) {
+        if (ending != NULL && strcmp(ending, interpreters[i].ending) == 0) {
+            interpreter = interpreters[i].command;
+        }
+    }
+    char *path = sim_format("%s%s", strchr(word, '/') != NULL ? "" : "./", word);
+    struct sim_text command = {0};
+    struct sim_text option = {0};
+    fprintf(stderr, "raftsim: --node %s: ", word);
+    if (is_named_as_library(word) ||
+        (interpreter == NULL && access(word, X_OK) == 0)) {
+        quoting_add(&option, path);
+        fprintf(stderr, "to load a file, give a path with a '/', such as%s\n",
+                option.bytes);
+    } else if (interpreter != NULL) {
+        sim_text_put(&command, interpreter);
+        quoting_add(&command, word[0] == '-' ? path : word);
+        quoting_add(&option, command.bytes);
+        fprintf(stderr, "give a script with its interpreter: --node%s\n",
+                option.bytes);
+    } else if (ending != NULL && strcmp(ending, ".go") == 0) {
+        fputs("for Go, give the folder of the package, such as --node .\n",
+              stderr);
+    } else {
+        fputs("it is not a shared object. If it is a program, make it "
+              "executable and give a path with a '/', or give it with its "
+              "interpreter, as in --node 'ruby my_raft.rb'.\n",
+              stderr);
+    }
+    free(option.bytes);
+    free(command.bytes);
+    free(path);
+    return EXIT_BAD_INPUT;
+}
+
 static enum exit_code load(const char *path, const struct sim_node_type **type)
 {
     char problem[SIM_NODE_TYPE_PROBLEM_SIZE];
@@ -57,12 +107,7 @@ static enum exit_code load(const char *path, const struct sim_node_type **type)
         return run_program(path, LAUNCH_FILE, type);
     }
     if (library == NULL && !is_named_as_library(path)) {
-        fprintf(stderr,
-                "raftsim: --node %s: it is not a shared object. If it is a "
-                "program, make it executable, or give it with its interpreter, "
-                "as in --node 'ruby my_raft.rb'.\n",
-                path);
-        return EXIT_BAD_INPUT;
+        return advise_on_file(path);
     }
     if (library == NULL) {
         /* The linker's words begin with the path, most of the time. */
@@ -113,10 +158,10 @@ static enum exit_code choose(const char *word,
     }
     char *path = adapters_find(word);
     if (path == NULL && access(word, R_OK) == 0) {
-        fprintf(stderr,
-                "raftsim: --node %s: to load a file, give a path with a '/', "
-                "such as ./%s\n",
-                word, word);
+        return advise_on_file(word);
+    }
+    if (path == NULL && strchr(word, '.') != NULL) {
+        fprintf(stderr, "raftsim: --node %s: %s\n", word, strerror(errno));
         return EXIT_BAD_INPUT;
     }
     const char *missing = path == NULL ? why_missing(word) : NULL;

@@ -22,8 +22,7 @@ static const struct help_line description[] = {
            "Below, each key ends with its kind of value and its default, in "
            "brackets. Unknown keys, duplicate keys, wrong types and impossible "
            "values are errors; 'raftsim check FILE' reports all of them. JSON "
-           "has no comments: write \"comment\": \"text\" in a step, a nemesis, "
-           "an expectation, or any object within a list."},
+           "has no comments: write \"comment\": \"text\" in any object."},
     {NULL, NULL},
 };
 

@@ -300,6 +300,8 @@ static cJSON *of_object(cJSON *definitions, const struct sim_key_type *type,
             append(schema, "required", cJSON_CreateString(keys.names[i]));
         }
     }
+    cJSON_AddItemToObject(properties, sim_key_comment.name,
+                          of_key(definitions, &sim_key_comment, type, open));
     sim_keys_changes(type->keys, &keys);
     if (keys.count > 0) {
         append(schema, "allOf", requiring_any(&keys, "anyOf"));

@@ -155,8 +155,7 @@ static bool is_listed(const struct sim_key *key)
 {
     struct sim_keys of_actions;
     sim_keys_below(&sim_key_actions, &of_actions);
-    return key != sim_key_find("faults.comment") &&
-           !sim_keys_hold(&of_actions, key);
+    return key != &sim_key_comment && !sim_keys_hold(&of_actions, key);
 }
 
 /* The keys in the value of `parent`, but for those that `shown` has. */

@@ -25,6 +25,9 @@ static cJSON *parse(const char *json)
 /* --- single values -------------------------------------------------------- */
 
 /* In patterns: no decimals but zeros; at most `n` that are not zeros. */
+#define COMMENT                                                                \
+    "'comment': {'description': 'For readers; raftsim ignores it.',"           \
+    " 'type': 'string'}"
 #define WHOLE "([.]0+)?"
 #define DECIMALS(n) "([.][0-9]{1," #n "}0*)?"
 
@@ -68,7 +71,8 @@ static const char *const forms[SIM_FORM_VARIANTS + 1] = {
         "[0-9]{1,6}" DECIMALS(3) ")/s$'}, {'pattern': '[1-9]'}]}",
     [SIM_FORM_PERCENTILES] =
         "{'type': 'object', 'required': ['0', '100'],"
-        " 'propertyNames': {'pattern': '^" PERCENTILE "$'},"
+        " 'propertyNames': {'pattern': '^(comment|" PERCENTILE ")$'},"
+        " 'properties': {" COMMENT "},"
         " 'additionalProperties': {'$ref': '#/$defs/duration',"
         "  'description': 'The duration at this percentile.'}}",
 };
@@ -80,7 +84,11 @@ cJSON *schema_of_form(enum sim_form form)
     if (form == SIM_FORM_NODE) {
         cJSON_AddNumberToObject(schema, "maximum", SIM_MAX_NODES);
     } else if (form == SIM_FORM_PERCENTILES) {
-        cJSON_AddNumberToObject(schema, "maxProperties", SIM_MAX_PERCENTILES);
+        cJSON *most = cJSON_AddObjectToObject(schema, "else");
+        cJSON_AddNumberToObject(most, "maxProperties", SIM_MAX_PERCENTILES);
+        cJSON_AddItemToObject(schema, "if", parse("{'required': ['comment']}"));
+        cJSON_AddNumberToObject(schema, "maxProperties",
+                                SIM_MAX_PERCENTILES + 1);
     }
     return schema;
 }
@@ -89,7 +97,7 @@ cJSON *schema_of_choice(void)
 {
     return parse(
         "{'type': 'object', 'required': ['one_of'],"
-        " 'additionalProperties': false, 'properties': {"
+        " 'additionalProperties': false, 'properties': {" COMMENT ","
         "  'one_of': {'description': 'Each seed draws one of these values.',"
         "   'type': 'array', 'minItems': 1},"
         "  'drawn': {'type': ['integer', 'array'], 'minimum': 0, 'minItems': 1,"
@@ -128,7 +136,7 @@ static const struct across {
      " 'then': {'properties': {'delay': false, 'again': false}},"
      " 'else': {'anyOf': [{'required': ['delay']}, {'required': ['again']}]}}"},
     {"workload.operations", false,
-     "{'not': {'additionalProperties':"
+     "{'not': {'properties': {'comment': true}, 'additionalProperties':"
      " {'not': " ALWAYS("{'type': 'integer', 'minimum': 1}") "}}}"},
     {"faults", true,
      "{'oneOf': [{'required': ['at']},"

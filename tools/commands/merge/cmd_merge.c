@@ -2,6 +2,7 @@
 #include <stdlib.h>
 
 #include "tools/cli/help.h"
+#include "tools/cli/input.h"
 #include "tools/commands/sweep/files.h"
 #include "tools/commands/test/verdict.h"
 #include "tools/failure/alike.h"
@@ -63,7 +64,25 @@ struct reports {
     const char *path;
     char *text; /* NULL: it could not be read, which was said */
     size_t size;
+    bool is_test; /* the first one is a report of 'raftsim test' */
 };
+
+/* Refuses the report that was read, if it is of the other kind than the first.
+ */
+static void check_kind(struct reports *reports)
+{
+    enum file_kind kind = file_kind_of(reports->text, reports->size);
+    if (reports->next == 1) {
+        reports->is_test = kind == FILE_VERDICT;
+    } else if (kind == (reports->is_test ? FILE_REPORT : FILE_VERDICT)) {
+        fprintf(stderr,
+                "raftsim: %s: reports of tests and of sweeps cannot be joined; "
+                "merge each kind separately\n",
+                input_name(reports->path));
+        free(reports->text);
+        reports->text = NULL;
+    }
+}
 
 static bool read_next(struct reports *reports)
 {
@@ -74,6 +93,9 @@ static bool read_next(struct reports *reports)
     }
     reports->path = reports->line->operands[reports->next++];
     reports->text = sweep_report_input(reports->path, &reports->size);
+    if (reports->text != NULL) {
+        check_kind(reports);
+    }
     return true;
 }
 
@@ -134,8 +156,7 @@ static enum exit_code cmd_merge(const struct command_line *line)
     command->files.strict = command->request.strict;
     command->files.merged = true;
     read_next(&reports);
-    bool is_test = reports.text != NULL &&
-                   file_kind_of(reports.text, reports.size) == FILE_VERDICT;
+    bool is_test = reports.is_test;
     if (sweep_files_check(&command->files,
                           is_test ? FILE_VERDICT : FILE_REPORT)) {
         code = is_test ? merge_tests(command, &reports)
