@@ -74,6 +74,7 @@ struct sim_key {
     uint64_t usual_high;   /* of a range or a uniform distribution, its end */
     const char *otherwise; /* in words, if it is not a value; "": none */
     bool required;
+    bool is_upper_bound; /* an expectation that a run which does less meets */
     bool changes; /* its object needs at least one key that is so marked */
     bool drawn;   /* "one_of" may stand here and below, */
     bool fixed;   /* or neither here nor below; otherwise as above */

@@ -61,8 +61,7 @@ void alike_print_hint(const struct alike *alike, const char *path,
     for (size_t i = 0; i < alike->count && runs > 1; i++) {
         const struct alike_kind *one = &alike->kinds[i];
         if (one->count == runs && strcmp(one->path, path) == 0 &&
-            one->failure.type == FAILURE_EXPECTATION &&
-            one->failure.kind[0] != '\0' && one->failure.rule[0] == '\0') {
+            one->failure.n_unmet > 0 && one->failure.rule[0] == '\0') {
             fprintf(out,
                     "%s: none of %" PRIu64 " seeds met %s; the expectation "
                     "itself may be wrong\n",

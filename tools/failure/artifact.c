@@ -144,6 +144,7 @@ static void read_failure(struct sim_json *json, struct artifact *artifact)
     if (what != NULL && kind != NULL && text != NULL && check != NULL &&
         rule != NULL) {
         failure_read(&artifact->failure, what, check, kind, rule);
+        failure_read_words(&artifact->failure, text);
         terminal_make_plain(artifact->failure.what, TERMINAL_ONE_LINE);
         artifact->text = plain_copy(text, TERMINAL_LINES);
     }

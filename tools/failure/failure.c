@@ -1,58 +1,9 @@
 #include "tools/failure/failure.h"
 
-#include <stdio.h>
 #include <string.h>
 
-#include "sim/base/text.h"
-#include "sim/check/checks.h"
-#include "tools/cli/terminal.h"
+#include "tools/failure/failure_text.h"
 #include "tools/load/program.h"
-
-/* Saved failures and reports hold the texts of these two tables: never change
- * them. */
-static const char *const whats[FAILURE_VIOLATION] = {
-    [FAILURE_NONE] = "",
-    [FAILURE_EXPECTATION] = "expectation",
-    [FAILURE_CONTRACT] = "contract",
-    [FAILURE_STEP_LIMIT] = "step_limit",
-    [FAILURE_TIME_LIMIT] = "time_limit",
-    [FAILURE_NOT_REPEATABLE] = "not_repeatable",
-    [FAILURE_DIED] = "died",
-};
-
-/* How the kind of each begins. */
-static const char *const deaths[] = {
-    [DEATH_NONE] = "",
-    [DEATH_SIGNAL] = "killed by ",
-    [DEATH_EXIT] = "ended with exit code ",
-    [DEATH_SILENCE] = "no sign of life",
-    [DEATH_CPU_LIMIT] = "out of processor time",
-    [DEATH_LONG_LINE] = "printed a line without end",
-    [DEATH_GARBAGE] = "printed what is no report of a run",
-};
-
-static const char rules_place[] = "/expect/keeps_rules";
-
-static const char crashed[] = PROGRAM_CRASHED;
-
-static void set(struct failure *failure, enum failure_type type,
-                const char *what, const char *check, const char *kind)
-{
-    *failure = (struct failure){.type = type};
-    snprintf(failure->what, sizeof failure->what, "%s", what);
-    snprintf(failure->check, sizeof failure->check, "%s", check);
-    snprintf(failure->kind, sizeof failure->kind, "%s", kind);
-}
-
-static void put_places(char *kind, const struct sim_result *result)
-{
-    size_t size = 0;
-    for (uint32_t i = 0; i < result->n_unmet && size < FAILURE_KIND_SIZE; i++) {
-        int more = snprintf(kind + size, FAILURE_KIND_SIZE - size, "%s%s",
-                            i > 0 ? ", " : "", result->unmet[i].pointer);
-        size += more > 0 ? (size_t)more : 0;
-    }
-}
 
 static enum failure_type type_of(const struct sim_result *result)
 {
@@ -75,24 +26,8 @@ static enum failure_type type_of(const struct sim_result *result)
 void failure_of(struct failure *failure, const struct sim_result *result,
                 bool differs)
 {
-    enum failure_type type = differs ? FAILURE_NOT_REPEATABLE : type_of(result);
-    if (type == FAILURE_VIOLATION) {
-        set(failure, type, sim_property_name(result->violation.property),
-            result->check, result->violation.kind);
-    } else if (type == FAILURE_CONTRACT) {
-        set(failure, type, whats[type], result->check, result->contract_kind);
-    } else {
-        set(failure, type, whats[type], "", "");
-    }
-    if (type == FAILURE_CONTRACT && result->crash[0] != '\0') {
-        snprintf(failure->check, sizeof failure->check, "%s: %s", crashed,
-                 result->crash);
-    }
-    if (type == FAILURE_EXPECTATION) {
-        put_places(failure->kind, result);
-        snprintf(failure->rule, sizeof failure->rule, "%s",
-                 result->rule != NULL ? result->rule : "");
-    }
+    failure__name(failure, differs ? FAILURE_NOT_REPEATABLE : type_of(result),
+                  result);
 }
 
 const struct sim_unmet *failure_unmet(const struct sim_result *result)
@@ -118,43 +53,13 @@ bool failure_is_hang(const struct failure *failure)
 
 void failure_of_death(struct failure *failure, const struct child_end *end)
 {
-    set(failure, FAILURE_DIED, whats[FAILURE_DIED], "", "");
-    failure->death = end == NULL                    ? DEATH_GARBAGE
-                     : end->kind == CHILD_KILLED    ? DEATH_SIGNAL
-                     : end->kind == CHILD_SILENT    ? DEATH_SILENCE
-                     : end->kind == CHILD_CPU_LIMIT ? DEATH_CPU_LIMIT
-                     : end->kind == CHILD_LONG_LINE ? DEATH_LONG_LINE
-                                                    : DEATH_EXIT;
-    int code = end == NULL ? 0 : end->code;
-    struct sim_text kind = sim_text_in(failure->kind, sizeof failure->kind);
-    sim_text_put(&kind, deaths[failure->death]);
-    if (failure->death == DEATH_EXIT) {
-        sim_text_add(&kind, "%d before its report", code);
-    } else if (failure->death == DEATH_SIGNAL) {
-        child_add_signal(&kind, code);
-    }
-}
-
-static enum failure_type type_named(const char *what)
-{
-    int type = FAILURE_NONE;
-    while (type < FAILURE_VIOLATION && strcmp(what, whats[type]) != 0) {
-        type++;
-    }
-    return (enum failure_type)type;
-}
-
-void failure_read(struct failure *failure, const char *what, const char *check,
-                  const char *kind, const char *rule)
-{
-    set(failure, type_named(what), what, check, kind);
-    snprintf(failure->rule, sizeof failure->rule, "%s", rule);
-    for (size_t i = 0; i < sizeof deaths / sizeof *deaths; i++) {
-        if (failure->type == FAILURE_DIED &&
-            strncmp(kind, deaths[i], strlen(deaths[i])) == 0) {
-            failure->death = (enum failure_death)i;
-        }
-    }
+    enum failure_death death = end == NULL                    ? DEATH_GARBAGE
+                               : end->kind == CHILD_KILLED    ? DEATH_SIGNAL
+                               : end->kind == CHILD_SILENT    ? DEATH_SILENCE
+                               : end->kind == CHILD_CPU_LIMIT ? DEATH_CPU_LIMIT
+                               : end->kind == CHILD_LONG_LINE ? DEATH_LONG_LINE
+                                                              : DEATH_EXIT;
+    failure__name_death(failure, death, end == NULL ? 0 : end->code);
 }
 
 enum exit_code failure_exit_code(enum failure_type type)
@@ -174,12 +79,12 @@ static bool both_known(const char *a, const char *b)
 
 bool failure_is_crash(const struct failure *failure)
 {
-    return strncmp(failure->check, crashed, sizeof crashed - 1) == 0;
+    return failure->is_crash;
 }
 
-static bool may_be_crash(const struct failure *failure)
+static bool may_be_same_crash(const struct failure *a, const struct failure *b)
 {
-    return sim_check_named(failure->check) == SIM_CHECK_STEP_REFUSED_INPUT;
+    return a->may_be_any_crash && (b->is_crash || b->may_be_any_crash);
 }
 
 bool failure_equal(const struct failure *a, const struct failure *b)
@@ -189,9 +94,8 @@ bool failure_equal(const struct failure *a, const struct failure *b)
         return false;
     }
     if (both_known(a->check, b->check)) {
-        return strcmp(a->check, b->check) == 0 ||
-               (may_be_crash(a) && failure_is_crash(b)) ||
-               (may_be_crash(b) && failure_is_crash(a));
+        return strcmp(a->check, b->check) == 0 || may_be_same_crash(a, b) ||
+               may_be_same_crash(b, a);
     }
     return !both_known(a->kind, b->kind) || strcmp(a->kind, b->kind) == 0;
 }
@@ -216,10 +120,11 @@ bool failure_is_allowed(const struct failure *failure,
 {
     if (failure->type == FAILURE_EXPECTATION) {
         return arguments_have(names, failure->rule) &&
-               strcmp(failure->kind, rules_place) == 0;
+               failure->n_unmet == 1 &&
+               failure->unmet[0].demand == DEMAND_RULES;
     }
     return arguments_have(names, failure->check) ||
-           (failure_is_crash(failure) && arguments_have(names, crashed)) ||
+           (failure->is_crash && arguments_have(names, PROGRAM_CRASHED)) ||
            arguments_have(names, failure->what);
 }
 
@@ -230,39 +135,14 @@ void failure_remark_allowed(const struct failure *failure,
                     "failed, and is waived by --allow");
 }
 
-void failure_from(struct failure *failure, const char *what,
-                  const char *exactly, const char *rule)
+static bool misses(const struct failure *failure, enum failure_demand demand)
 {
-    size_t size = strlen(what);
-    bool is_check = strncmp(exactly, what, size) == 0 && exactly[size] == '.';
-    failure_read(failure, what, is_check ? exactly : "",
-                 is_check ? "" : exactly, rule);
-}
-
-/* Whether a run that does less meets the expectation at this place as well. */
-static bool is_bound(const char *place, size_t size)
-{
-    static const char end[] = "_at_most";
-    size_t length = sizeof end - 1;
-    return (size == sizeof rules_place - 1 &&
-            strncmp(place, rules_place, size) == 0) ||
-           (size >= length && strncmp(place + size - length, end, length) == 0);
-}
-
-/* Each place is an upper bound; or, if not `upper`, in /expect at least. */
-static bool are_bounds(const char *places, bool upper)
-{
-    static const char begin[] = "/expect/";
-    for (const char *at = places; *at != '\0';) {
-        size_t size = strcspn(at, ",");
-        if (upper ? !is_bound(at, size)
-                  : strncmp(at, begin, sizeof begin - 1) != 0) {
-            return false;
+    for (uint32_t i = 0; i < failure->n_unmet; i++) {
+        if (failure->unmet[i].demand == demand) {
+            return true;
         }
-        at += size;
-        at += strspn(at, ", ");
     }
-    return true;
+    return false;
 }
 
 const char *failure_unshrinkable(const struct failure *failure, bool controlled)
@@ -283,27 +163,14 @@ const char *failure_unshrinkable(const struct failure *failure, bool controlled)
         return "cannot shrink this failure, because the node ended its process "
                "without a signal";
     }
-    if (type == FAILURE_EXPECTATION && !are_bounds(failure->kind, false)) {
+    if (misses(failure, DEMAND_STEP)) {
         return "cannot shrink this failure, because a step of the scenario "
                "that never happened cannot be told from one that was left out";
     }
-    if (type == FAILURE_EXPECTATION && !controlled &&
-        !are_bounds(failure->kind, true)) {
+    if (!controlled && misses(failure, DEMAND_OTHER)) {
         return "cannot shrink this failure, because any run that does less "
                "also misses the expectation; name an implementation that "
                "meets it with --control";
     }
     return NULL;
-}
-
-const char *failure_print(const struct failure *failure, char *text)
-{
-    if (failure->check[0] != '\0') {
-        snprintf(text, FAILURE_TEXT_SIZE, "%s", failure->check);
-    } else {
-        snprintf(text, FAILURE_TEXT_SIZE, "%s%s%s", failure_name(failure),
-                 failure->kind[0] != '\0' ? ": " : "", failure->kind);
-    }
-    terminal_make_plain(text, TERMINAL_ONE_LINE); /* it may be from a file */
-    return text;
 }

@@ -29,6 +29,7 @@
 
 #include <stdbool.h>
 
+#include "sim/base/text.h"
 #include "sim/simulation.h"
 #include "tools/cli/arguments.h"
 #include "tools/cli/command.h"
@@ -61,8 +62,26 @@ enum failure_death {
     DEATH_GARBAGE,   /* or for a line that is not the report of its run */
 };
 
-/* Code decides by `type` and `death`. The texts are what files and
- * reports hold: they identify a failure, and are only compared as a whole. */
+/* What the scenario demanded, and did not get. */
+enum failure_demand {
+    DEMAND_STEP,        /* a step of the script happens */
+    DEMAND_RULES,       /* no rule is broken */
+    DEMAND_UPPER_BOUND, /* a run that does less meets it as well */
+    DEMAND_OTHER,       /* any other expectation */
+};
+
+#define FAILURE_WHOLE_RUN UINT32_MAX
+
+struct failure_expectation {
+    enum failure_demand demand;
+    uint32_t window; /* its position in /expect/during, or FAILURE_WHOLE_RUN */
+    char key[32];    /* there: "commits_at_least", "log"; "" for a step */
+    char within[32]; /* the key's value, "/0"; or the scenario, "/faults/2" */
+};
+
+/* Code decides by the enums, the flags and `unmet`. The texts are what files
+ * and reports hold. They are only compared or printed as a whole, and only
+ * failure_text.c makes them or takes them apart. */
 struct failure {
     enum failure_type type;
     enum failure_death death;
@@ -71,6 +90,10 @@ struct failure {
                                        there is none, or it is not known */
     char kind[FAILURE_KIND_SIZE];
     char rule[FAILURE_WHAT_SIZE]; /* "one_vote"; empty as `check` is */
+    bool is_crash;                /* of a program */
+    bool may_be_any_crash; /* a program ended the run, for no known error */
+    struct failure_expectation unmet[SIM_MAX_UNMET];
+    uint32_t n_unmet; /* 0: it is no FAILURE_EXPECTATION, or they are unknown */
 };
 
 /* Of a run that ended, or was interrupted, which is no failure. */
@@ -127,6 +150,16 @@ void failure_read(struct failure *failure, const char *what, const char *check,
  * and kind, what failure_exactly() says. */
 void failure_from(struct failure *failure, const char *what,
                   const char *exactly, const char *rule);
+
+/* Takes in the words that were saved with a failure. Releases named a crash
+ * after any line with "rror" in it; such a failure matches every crash. */
+void failure_read_words(struct failure *failure, const char *words);
+
+/* Returns the place of an expectation: "/expect/during/1/leader". */
+struct sim_words failure_pointer(const struct failure_expectation *expectation);
+
+/* Notes that the window at `from` in /expect/during is now at `to`. */
+void failure_move_window(struct failure *failure, uint32_t from, uint32_t to);
 
 /* How bad it is, as `raftsim run` would say. */
 enum exit_code failure_exit_code(enum failure_type type);

@@ -5,6 +5,7 @@ command_sources += files(
   'decided.c',
   'died.c',
   'failure.c',
+  'failure_text.c',
   'replay.c',
   'subject.c',
 )

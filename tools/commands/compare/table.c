@@ -83,8 +83,8 @@ static void add_worst(struct sim_text *text, const struct compare_cell *cell)
         if (id->rule[0] != '\0') {
             sim_text_add(text, "breaks %s", id->rule);
         } else {
-            sim_text_add(text, "misses %.*s", (int)strcspn(id->kind, ","),
-                         id->kind);
+            sim_text_add(text, "misses %s",
+                         failure_pointer(&id->unmet[0]).text);
         }
         if (cell->first.is_without != 0) {
             sim_text_put(text, " (lacks ");

@@ -1,75 +1,56 @@
 /* What a shrunk scenario still expects. */
 #include <cjson/cJSON.h>
-#include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
-#include "sim/base/memory.h"
 #include "tools/commands/shrink/shrink.h"
 #include "tools/commands/shrink/tree.h"
 
-#define DURING "/expect/during/"
-
-/* Whether one of the places, as tools/failure/failure.h lists them, is `place`
- * or within it. */
-static bool is_named(const char *places, const char *place)
+/* Returns whether the failure misses `key` in this window, or, for NULL,
+ * anything in it. The key "during" stands for all windows. */
+static bool is_missed(const struct failure *failure, uint32_t window,
+                      const char *key)
 {
-    size_t length = strlen(place);
-    for (const char *at = places; *at != '\0'; at += strspn(at, ", ")) {
-        size_t size = strcspn(at, ",");
-        if (strncmp(at, place, length) == 0 &&
-            (size == length || (size > length && at[length] == '/'))) {
+    bool is_any_window = key != NULL && strcmp(key, "during") == 0;
+    for (uint32_t i = 0; i < failure->n_unmet; i++) {
+        const struct failure_expectation *unmet = &failure->unmet[i];
+        if (is_any_window ? unmet->window != FAILURE_WHOLE_RUN
+                          : unmet->window == window &&
+                                (key == NULL || strcmp(unmet->key, key) == 0)) {
             return true;
         }
-        at += size;
     }
     return false;
 }
 
-/* Leaves the members that are named, and `always` and `also`. */
-static void keep_named(cJSON *window, const char *pointer, const char *places,
-                       const char *always, const char *also)
+/* Leaves the members that are missed, and `always` and `also`. */
+static void keep_missed(cJSON *object, uint32_t window,
+                        const struct failure *failure, const char *always,
+                        const char *also)
 {
-    for (cJSON *each = window->child; each != NULL;) {
+    for (cJSON *each = object->child; each != NULL;) {
         cJSON *next = each->next;
-        char place[128];
-        snprintf(place, sizeof place, "%s/%s", pointer, each->string);
-        if (!is_named(places, place) && strcmp(each->string, always) != 0 &&
+        if (!is_missed(failure, window, each->string) &&
+            strcmp(each->string, always) != 0 &&
             strcmp(each->string, also) != 0) {
-            cJSON_Delete(cJSON_DetachItemViaPointer(window, each));
+            cJSON_Delete(cJSON_DetachItemViaPointer(object, each));
         }
         each = next;
     }
 }
 
-/* What was /expect/during/`from` is /expect/during/`to` now. */
-static void renumber(char *places, size_t from, size_t to)
-{
-    char old[32];
-    char now[32];
-    int old_size = snprintf(old, sizeof old, DURING "%zu/", from);
-    int now_size = snprintf(now, sizeof now, DURING "%zu/", to);
-    for (char *at = places; (at = strstr(at, old)) != NULL; at += now_size) {
-        memmove(at + now_size, at + old_size, strlen(at + old_size) + 1);
-        memcpy(at, now, (size_t)now_size);
-    }
-}
-
-static void keep_windows(cJSON *expect, char *places)
+static void keep_windows(cJSON *expect, struct failure *failure)
 {
     cJSON *during = get(expect, "during");
-    size_t place = 0;
-    size_t left = 0;
+    uint32_t window = 0;
+    uint32_t left = 0;
     if (!cJSON_IsArray(during)) {
         return;
     }
-    for (cJSON *each = during->child; each != NULL; place++) {
+    for (cJSON *each = during->child; each != NULL; window++) {
         cJSON *next = each->next;
-        char pointer[32];
-        snprintf(pointer, sizeof pointer, DURING "%zu", place);
-        if (is_named(places, pointer)) {
-            keep_named(each, pointer, places, "from", "until");
-            renumber(places, place, left++);
+        if (is_missed(failure, window, NULL)) {
+            keep_missed(each, window, failure, "from", "until");
+            failure_move_window(failure, window, left++);
         } else {
             cJSON_Delete(cJSON_DetachItemViaPointer(during, each));
         }
@@ -80,13 +61,12 @@ static void keep_windows(cJSON *expect, char *places)
 void shrink_expectations(struct cJSON *scenario, struct failure *failure)
 {
     cJSON *expect = get(scenario, "expect");
-    char none[] = "";
-    char *places = failure->type == FAILURE_EXPECTATION ? failure->kind : none;
     if (expect == NULL) {
         return;
     }
-    keep_named(expect, "/expect", places, "progress_within", "keeps_promises");
-    keep_windows(expect, places);
+    keep_missed(expect, FAILURE_WHOLE_RUN, failure, "progress_within",
+                "keeps_promises");
+    keep_windows(expect, failure);
     if (expect->child == NULL) {
         drop(scenario, "expect");
     }

@@ -1,0 +1,70 @@
+/* A failure as data, and the texts by which files name it. */
+#include <criterion/criterion.h>
+#include <string.h>
+
+#include "sim/scenario/keys.h"
+#include "tools/failure/failure.h"
+
+static struct failure missing(const char *places)
+{
+    struct failure failure;
+    failure_read(&failure, "expectation", "", places, "");
+    return failure;
+}
+
+Test(failure, places_are_read_into_a_list_and_written_back)
+{
+    struct failure failure =
+        missing("/faults/2, /expect/during/10/log/1, /expect/during/1/leader, "
+                "/expect/keeps_rules");
+    cr_assert_eq(failure.n_unmet, 4);
+    cr_expect_eq(failure.unmet[0].demand, DEMAND_STEP);
+    cr_expect_eq(failure.unmet[1].window, 10);
+    cr_expect_str_eq(failure.unmet[1].key, "log");
+    cr_expect_eq(failure.unmet[3].demand, DEMAND_RULES);
+    failure_move_window(&failure, 1, 0);
+    failure_move_window(&failure, 10, 1);
+    struct failure moved =
+        missing("/faults/2, /expect/during/1/log/1, /expect/during/0/leader, "
+                "/expect/keeps_rules");
+    cr_expect(failure_equal(&failure, &moved));
+}
+
+Test(failure, only_upper_bounds_are_shrunk_without_a_control)
+{
+    struct sim_keys keys;
+    sim_keys_below(sim_key_find("expect.during"), &keys);
+    for (size_t i = 0; i < keys.count; i++) {
+        struct failure failure =
+            missing(sim_words("/expect/during/0/%s", keys.names[i]).text);
+        cr_expect_eq(failure_unshrinkable(&failure, false) == NULL,
+                     strstr(keys.names[i], "_at_most") != NULL, "%s",
+                     keys.names[i]);
+        cr_expect_null(failure_unshrinkable(&failure, true));
+    }
+    struct failure step = missing("/expect/terms_at_most, /faults/0");
+    cr_expect_not_null(failure_unshrinkable(&step, true));
+}
+
+static struct failure crash(const char *name, const char *how)
+{
+    struct failure failure;
+    failure_read(&failure, "contract",
+                 sim_words("contract.program_crashed: %s", name).text, "", "");
+    failure_read_words(&failure, sim_words("node 1: the program %s", how).text);
+    return failure;
+}
+
+Test(failure, a_crash_that_was_named_after_a_log_line_matches_the_real_one)
+{
+    struct failure mirror =
+        crash("using the mirror", "ended with exit code 1: using the mirror");
+    struct failure key = crash("KeyError", "ended with exit code 1: KeyError");
+    struct failure bad = crash("bad index", "crashed: bad index 7");
+    struct failure unnamed;
+    failure_read(&unnamed, "contract", "contract.step_refused_input", "", "");
+    cr_expect(failure_equal(&mirror, &key));
+    cr_expect(failure_equal(&unnamed, &mirror));
+    cr_expect(failure_equal(&key, &unnamed));
+    cr_expect_not(failure_equal(&key, &bad));
+}
