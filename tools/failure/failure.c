@@ -119,8 +119,7 @@ bool failure_is_allowed(const struct failure *failure,
                         const struct arguments *names)
 {
     if (failure->type == FAILURE_EXPECTATION) {
-        return arguments_have(names, failure->rule) &&
-               failure->n_unmet == 1 &&
+        return arguments_have(names, failure->rule) && failure->n_unmet == 1 &&
                failure->unmet[0].demand == DEMAND_RULES;
     }
     return arguments_have(names, failure->check) ||

@@ -53,9 +53,9 @@ static bool is_named_as_library(const char *path)
 static const struct interpreter {
     const char *ending, *command;
 } interpreters[] = {
-    {".js", "node"}, {".mjs", "node"},  {".cjs", "node"},
-    {".rb", "ruby"}, {".pl", "perl"},   {".php", "php"},
-    {".lua", "lua"}, {".sh", "sh"},     {".jar", "java -jar"},
+    {".js", "node"},   {".mjs", "node"},   {".cjs", "node"},
+    {".rb", "ruby"},   {".pl", "perl"},    {".php", "php"},
+    {".lua", "lua"},   {".sh", "sh"},      {".jar", "java -jar"},
     {".java", "java"}, {".exs", "elixir"},
 };
 
@@ -69,7 +69,8 @@ static enum exit_code advise_on_file(const char *word)
             interpreter = interpreters[i].command;
         }
     }
-    char *path = sim_format("%s%s", strchr(word, '/') != NULL ? "" : "./", word);
+    char *path =
+        sim_format("%s%s", strchr(word, '/') != NULL ? "" : "./", word);
     struct sim_text command = {0};
     struct sim_text option = {0};
     fprintf(stderr, "raftsim: --node %s: ", word);
