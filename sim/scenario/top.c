@@ -18,6 +18,20 @@ static void read_description(struct scenario_reader *reader,
     *(char **)out = scenario__copy(reader, text);
 }
 
+static void read_shrunk_with(struct scenario_reader *reader,
+                             const struct sim_json_value *value,
+                             const struct sim_key *key, void *out)
+{
+    const char *text = sim_json_string(value);
+    (void)key;
+    if (text == NULL || *text == '\0') {
+        sim_json_unfit(&reader->json, value, "an implementation",
+                       "write the value of --node as a string");
+        return;
+    }
+    *(char **)out = scenario__copy(reader, text);
+}
+
 static bool parse_seed(struct scenario_reader *reader,
                        const struct sim_json_value *value,
                        const struct sim_key *key, uint64_t *number)
@@ -111,6 +125,8 @@ static void settle(struct scenario_reader *reader,
 
 static const struct sim_key_type description = {SIM_FORM_TEXT,
                                                 .read = read_description};
+static const struct sim_key_type shrunk_with = {SIM_FORM_TEXT,
+                                                .read = read_shrunk_with};
 static const struct sim_key_type seed = {SIM_FORM_SEED, .parse = parse_seed};
 static const struct sim_key_type nodes = {
     SIM_FORM_COUNT, .parse = scenario__parse_count, .check = check_nodes};
@@ -126,6 +142,11 @@ static const struct sim_key top_keys[] = {
              "URL. raftsim ignores it."},
     {"description", &description, AT(description), .min = 1, .required = true,
      .text = "What the scenario claims, in a sentence."},
+    {"shrunk_with", &shrunk_with, AT(shrunk_with), .min = 1,
+     .text = "The `--node` that `raftsim shrink` made this file with. It is "
+             "never run, and does not change the run. If the built-in library "
+             "runs the file, raftsim says so and prints the command with that "
+             "`--node`."},
     {"seed", &seed, AT(seed), AT(has_seed), .usual = 1,
      .text = "The seed of everything random in the run: a number up to 2^53 - "
              "1, or a string with up to 64 bits, such as "

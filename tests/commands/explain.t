@@ -7,8 +7,8 @@
 ## It tells the way to a violation
 
   $ lease >out
-  $ pick ', seed 1$|^time, s|^To see' <out
-  ../scenarios/lease-beyond-drift.json, seed 1
+  $ pick ', seed 1 |^time, s|^To see' <out
+  ../scenarios/lease-beyond-drift.json, seed 1 (raftsim's built-in library)
   time, s step node
   To see the whole run: raftsim run ../scenarios/lease-beyond-drift.json --seed 1 --trace -
   $ unwrap <out | pick -o -e '1 becomes leader of term 1 with an empty log, elected' \
@@ -29,8 +29,8 @@
   0
   $ lease --all | pick -o 'becomes leader of term 2|left out'
   becomes leader of term 2
-  $ lease --seed 2 | pick ', seed 2$'
-  ../scenarios/lease-beyond-drift.json, seed 2
+  $ lease --seed 2 | pick ', seed 2 '
+  ../scenarios/lease-beyond-drift.json, seed 2 (raftsim's built-in library)
 
 ## It prints JSON
 
@@ -95,11 +95,11 @@ What would end a statement, or begin markup, is written as a number.
 ## It says so where there is nothing to explain
 
   $ explain '' | pick Nothing
-  Nothing to explain: the run is as expected.
+  Nothing to explain: the run is as expected. (raftsim's built-in library)
   [1]
   $ explain '"nemeses": [{"every": "9s", "for": "1s", "crash": "a node"}]' --without /nemeses/0 |
   > pick Nothing
-  Nothing to explain: the run is as expected.
+  Nothing to explain: the run is as expected. (raftsim's built-in library)
   [1]
   $ explain "$unmet" |
   > pick -o '^What was expected|^/expect.* saw |^In the way: leaders were asked for |^To see the whole run: '
@@ -155,8 +155,8 @@ What would end a statement, or begin markup, is written as a number.
   0 A violation or a broken contract was explained, or the last steps
   $ raftsim help | pick '^explain '
   explain show the few steps that led to a failure
-  $ lease --see 1 --all | pick ', seed 1$'
-  ../scenarios/lease-beyond-drift.json, seed 1
+  $ lease --see 1 --all | pick ', seed 1 '
+  ../scenarios/lease-beyond-drift.json, seed 1 (raftsim's built-in library)
   $ lease --al | grep -c 'left out'
   0
   [1]

@@ -10,22 +10,22 @@ Files as people save them, and what is not written over.
   $ printf "$mark8%s\n" "$text" | run | grep -c ' Größe'
   1
   $ printf '%s\r' "$text" | run | pick 'AS EXPECTED'
-  AS EXPECTED
+  AS EXPECTED (raftsim's built-in library)
   $ printf '%s\r\n' "$text" | run | pick 'AS EXPECTED'
-  AS EXPECTED
+  AS EXPECTED (raftsim's built-in library)
 
 UTF-16, with the lower byte first and the other way round, with a mark and without.
 
   $ little() { printf "$1"; printf '{"description": "x"}' | sed 's/./&\x00/g'; }
   $ big() { printf "$1"; printf '{"description": "x"}' | sed 's/./\x00&/g'; }
   $ little '\377\376' | run | pick 'AS EXPECTED'
-  AS EXPECTED
+  AS EXPECTED (raftsim's built-in library)
   $ big '\376\377' | run | pick 'AS EXPECTED'
-  AS EXPECTED
+  AS EXPECTED (raftsim's built-in library)
   $ little '' | run | pick 'AS EXPECTED'
-  AS EXPECTED
+  AS EXPECTED (raftsim's built-in library)
   $ big '' | run | pick 'AS EXPECTED'
-  AS EXPECTED
+  AS EXPECTED (raftsim's built-in library)
 
 A character of two pairs, U+1F600; and half of it.
 
@@ -40,11 +40,11 @@ So are reports and saved failures.
   [1]
   $ { printf '\377\376'; sed 's/./&\x00/g;s/$/\n\x00/' r.json | head -c -1; } >s.json
   $ raftsim merge s.json | pick 'runs as expected'
-  37 of 40 runs as expected
+  37 of 40 runs as expected (raftsim's built-in library)
   [1]
   $ { printf "$mark8"; cat raftsim-failures/some-14.json; } >x.json
   $ raftsim replay x.json | pick STILL
-  STILL FAILING in the same way
+  STILL FAILING in the same way (raftsim's built-in library)
   [1]
 
 ## An error says what to write instead
@@ -73,7 +73,7 @@ So are reports and saved failures.
 
   $ sweep some.json --seeds 1..99 --json r.json | head -c 0 || true
   $ raftsim merge r.json | pick 'runs as expected'
-  91 of 99 runs as expected
+  91 of 99 runs as expected (raftsim's built-in library)
   [1]
   $ raftsim compare --node builtin good.json --seeds 1..3 -o t 2>/dev/null | head -c 0; head -n 1 t
   # Comparison

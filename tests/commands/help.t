@@ -116,13 +116,13 @@ A trace for etcd's specification holds one run; JSON Lines hold many.
 ## Options stand anywhere, and may be shortened
 
   $ scenario | raftsim run - --seed 7 | pick 'seed 7'
-  standard input, seed 7
+  standard input, seed 7 (raftsim's built-in library)
   $ scenario | raftsim run - -s7 | pick 'seed 7'
-  standard input, seed 7
+  standard input, seed 7 (raftsim's built-in library)
   $ scenario | raftsim run --seed=7 -- - | pick 'seed 7'
-  standard input, seed 7
+  standard input, seed 7 (raftsim's built-in library)
   $ scenario | raftsim run - --max-s=10 | pick UNDECIDED
-  UNDECIDED: stopped by --max-steps
+  UNDECIDED: stopped by --max-steps (raftsim's built-in library)
   [1]
   $ refused raftsim run - --see=7
   raftsim: option '--see' is ambiguous: --seed --seeds

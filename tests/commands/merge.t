@@ -37,7 +37,7 @@ In another order, in two steps, twice, and with the whole.
   Missing: shard 3 of 4
   [1]
   $ report a good.json --seeds 1..60; raftsim merge a | pick 'Missing|runs as'
-  60 of 60 runs as expected
+  60 of 60 runs as expected (raftsim's built-in library)
   $ report a good.json --seeds 1..60 --shard 1/2; raftsim merge a | pick Missing
   Missing: shard 2 of 2
   [1]
@@ -54,7 +54,7 @@ In another order, in two steps, twice, and with the whole.
 A shard without seeds is not missed.
 
   $ report a good.json --seeds 1..20 --shard 1/4; raftsim merge a | pick 'Missing|runs as'
-  20 of 20 runs as expected
+  20 of 20 runs as expected (raftsim's built-in library)
 
 A sweep by time is whole when each shard is there.
 
@@ -63,7 +63,7 @@ A sweep by time is whole when each shard is there.
   Missing: shards 1, 3 of 3
   [1]
   $ joined m 1 2 3; grep -o '"shards":.*"complete":[a-z]*' m
-  "shards":{"of":1,"present":[1]},"limits":{},"complete":true
+  "shards":{"of":1,"present":[1]},"limits":{},"node":"builtin","complete":true
 
 ## It counts once what overlaps
 

@@ -17,16 +17,16 @@ its process in the way that $STRANGE names.
 ## It finds an adapter
 
   $ run good.json --node builtin | pick 'AS EXPECTED'
-  AS EXPECTED
+  AS EXPECTED (raftsim's built-in library)
   $ run good.json --node $dies | pick 'AS EXPECTED'
-  AS EXPECTED
+  AS EXPECTED (--node ../build/tests/dies.so)
   $ RAFTSIM_NODES=/nowhere:$nodes run good.json --node dies | pick 'AS EXPECTED'
-  AS EXPECTED
+  AS EXPECTED (--node dies)
   $ RAFTSIM_NODES=/nowhere:$nodes raftsim help --complete -- run --node di | tr '\t' ' '
   dies Raft implementation
   <file>
   $ cp $dies mine.so; run good.json --node ./mine.so | pick 'AS EXPECTED'
-  AS EXPECTED
+  AS EXPECTED (--node ./mine.so)
   $ refused run good.json --node mine.so
   raftsim: --node mine.so: to load a file, give a path with a '/', such as ./mine.so
   $ refused run good.json --node ./none.so
@@ -125,10 +125,10 @@ libraft knows no time below a millisecond.
   [3]
   $ raftsim replay f/crash-1.json 2>&1 | pick 'STILL FAILING|process again'
   The node ended its process again: killed by SIGKILL
-  STILL FAILING in the same way
+  STILL FAILING in the same way (--node ../build/tests/dies.so)
   [3]
   $ (unset STRANGE; raftsim replay f/crash-1.json 2>&1) | pick 'NOT FAILING'
-  NOT FAILING any more
+  NOT FAILING any more (--node ../build/tests/dies.so)
   $ raftsim replay --json f/crash-1.json 2>&1 | pick -o '"replay":[^}]*\}'
   "replay":{"end":"same"}
   [3]
@@ -159,7 +159,7 @@ It is replayed with this node, or with another one.
   $ raftsim replay f/crash-1.json &>/dev/null
   [3]
   $ raftsim replay f/crash-1.json --node builtin | pick 'NOT FAILING'
-  NOT FAILING any more
+  NOT FAILING any more (raftsim's built-in library)
   $ raftsim replay f/crash-1.json --node $nodes/abi.so 2>&1 | pick -o 'interface 2'
   interface 2
   [3]
@@ -179,7 +179,7 @@ An exit without a signal is saved, but not shrunk.
 
   $ export STRANGE=exit
   $ refused raftsim shrink crash.json --node $dies
-  raftsim: crash.json: cannot shrink this failure, because the node ended its process without a signal
+  raftsim: crash.json: cannot shrink this failure, because the node ended its process without a signal (--node ../build/tests/dies.so)
   $ raftsim sweep crash.json --seeds 1..2 --node $dies --failures g 2>/dev/null | pick 'are saved'
   Failures are saved in g.
   [3]

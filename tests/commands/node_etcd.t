@@ -49,7 +49,7 @@ See scenarios/etcd/README.md.
 
   $ needs_etcd
   $ raftsim run ../scenarios/etcd/*.json --node etcd 2>&1 | tail -n 1
-  12 of 12 scenarios as expected
+  12 of 12 scenarios as expected (--node etcd)
   $ run etcd/snapshot-ignored | unwrap | pick -o '2 answers, but its log ends .{1,150} up to entry [0-9]+' | uniq
   2 answers, but its log ends with entry 61 of term 2, and has not changed since 0.496687 s; leader 1 began to send node 2 a snapshot up to entry 118
   $ run etcd/dies/snapshot-unfinished | pick -o '^panic: unexpected error getting unapplied entries' | uniq
@@ -71,4 +71,4 @@ and in workers.
   $ run add-server --seeds 3..4 --json | members hash | tail -n 1 | cmp - alone
   $ raftsim sweep ../scenarios/transfer.json --node etcd --seeds 1..2 -j 2 --double-check 1 2>/dev/null |
   > pick 'runs as expected'
-  2 of 2 runs as expected
+  2 of 2 runs as expected (--node etcd)

@@ -15,9 +15,9 @@ Another Raft, the toy of tests/nodes, behind an adapter.
   > done | uniq
   5
   $ run swarm --seeds 1..150 | tail -n 1
-  150 of 150 runs as expected
+  150 of 150 runs as expected (--node ../build/tests/tick.so)
   $ run swarm-leases --seeds 1..50 | tail -n 1
-  50 of 50 runs as expected
+  50 of 50 runs as expected (--node ../build/tests/tick.so)
   $ run leader-crash --double-check 1 | pick twice
   double check run twice, identical in every step
 
@@ -42,14 +42,14 @@ Another Raft, the toy of tests/nodes, behind an adapter.
 ## What a node does not show is not held against it by the rules
 
   $ run swarm --seeds 1..20 --rules | tail -n 1
-  20 of 20 runs as expected
+  20 of 20 runs as expected (--node ../build/tests/tick.so)
 
 ## Neither is it against libraft
 
   $ [ -z "$(left_out libraft)" ] || exit 80
   $ raftsim run --rules --node libraft ../scenarios/{first-election,one-way-link,snapshot-install}.json |
   > tail -n 1
-  3 of 3 scenarios as expected
+  3 of 3 scenarios as expected (--node libraft)
 
 ## It is asked again when the leader has changed
 
@@ -61,7 +61,7 @@ others. The next one has nothing of its own term to commit.
   >  "faults": [{"at": "1s", "isolate": "a follower", "for": "2s"}]}
   > END
   $ raftsim run x.json --seeds 1..20 --node ../build/tests/tick-without-no-op.so | tail -n 1
-  20 of 20 runs as expected
+  20 of 20 runs as expected (--node ../build/tests/tick-without-no-op.so)
 
 ## It campaigns when its timeout expires
 
@@ -74,11 +74,11 @@ A timer that only counts is made to run out by many ticks at once.
   > END
   > }
   $ expire_at 10000; tick x.json | pick 'AS EXPECTED'
-  AS EXPECTED
+  AS EXPECTED (--node ../build/tests/tick.so)
 
 Also if a tick is due at that very moment.
 
   $ expire_at 90000
   $ due=$(tick x.json --trace - | sed -n 's/^\[ *0\.0*\([0-9]*\)\] 2  timer$/\1/p' | sed -n 2p); [ $due -gt 12000 ] && [ $due -lt 26000 ]
   $ expire_at $due; tick x.json | pick 'AS EXPECTED'
-  AS EXPECTED
+  AS EXPECTED (--node ../build/tests/tick.so)

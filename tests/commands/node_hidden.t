@@ -9,7 +9,7 @@ cannot be read. Both are the template with a few lines changed.
 ## The timeout of a node that only looks at the time can expire
 
   $ raftsim run ../scenarios/figure-[78].json --node 'python3 polls.py' --seeds 1..2 2>&1 | tail -n 1
-  4 of 4 runs as expected
+  4 of 4 runs as expected (--node 'python3 polls.py')
 
 ## A candidate's look at the time is no campaign
 

@@ -59,7 +59,7 @@ Inputs and answers take turns there.
   no leader
   [1]
   $ cp ../build/tests/tick.so 'a b'; run x.json --node './a b/tick.so' | pick 'AS EXPECTED'
-  AS EXPECTED
+  AS EXPECTED (--node './a b/tick.so')
   $ refused run x.json --node 'no-such-program x'
   raftsim: --node 'no-such-program x': there is no program no-such-program
   $ refused run x.json --node 'sh x | tee y'
@@ -149,7 +149,7 @@ Releases saved such failures.
   [3]
   $ export DOES='exit 7'
   $ raftsim replay f/x-1.json | pick STILL
-  STILL FAILING in the same way
+  STILL FAILING in the same way (--node 'sh ../tests/nodes/follower.sh')
   [3]
   $ raftsim explain f/x-1.json | unwrap | pick -o 'ended with exit code 7' | uniq
   ended with exit code 7
@@ -158,7 +158,7 @@ Releases saved such failures.
 
   $ DOES='[ $n -lt 2 ] || { echo "KeyError: 3" >&2; exit 1; }' run x.json --node "sh $follower" | sed '/The last steps/,/^FAILED/d; /^To /d'
   KeyError: 3
-  x.json, seed 1
+  x.json, seed 1 (--node 'sh ../tests/nodes/follower.sh')
     x
   
     A node crashed:
@@ -203,7 +203,7 @@ Ctrl-C and timeout(1) reach all processes of a group.
   node 1: the program ended with exit code 7: late
   [3]
   $ raftsim replay f/x-1.json 2>&1 | pick STILL
-  STILL FAILING in the same way
+  STILL FAILING in the same way (--node 'sh ../tests/nodes/follower.sh')
   [3]
   $ raftsim explain f/x-1.json 2>&1 | ended
   node 1: the program ended with exit code 7: late
@@ -309,10 +309,10 @@ If it ends at some time of its own, that is what is wrong with it.
   $ run x.json --node "sh $follower" --failures f | pick 'crashed'
   A node crashed:
   node 1: the program crashed: Bad in f
-  FAILED: the program crashed
+  FAILED: the program crashed (--node 'sh ../tests/nodes/follower.sh')
   [3]
   $ raftsim replay f/x-1.json 2>&1 | pick STILL
-  STILL FAILING in the same way
+  STILL FAILING in the same way (--node 'sh ../tests/nodes/follower.sh')
   [3]
   $ run x.json --node "sh $follower" --allow 'contract.program_crashed: Bad in f' >out
   $ run x.json --node "sh $follower" --allow 'contract.program_crashed: Other' >out
@@ -337,12 +337,12 @@ Earlier revisions saved every crash under one name.
 
   $ sed -i 's/contract.program_crashed: Bad in f/contract.step_refused_input/' f/x-1.json
   $ raftsim replay f/x-1.json 2>&1 | pick STILL
-  STILL FAILING in the same way
+  STILL FAILING in the same way (--node 'sh ../tests/nodes/follower.sh')
   [3]
 
 Another node stays in the command that repeats the run.
 
-  $ raftsim replay f/x-1.json --node "sh ./$follower" 2>&1 | pick -o 'raftsim replay.*'
+  $ raftsim replay f/x-1.json --node "sh ./$follower" 2>&1 | pick -o 'raftsim replay.*--node.*'
   raftsim replay f/x-1.json --node 'sh ./../tests/nodes/follower.sh'
   [3]
 
@@ -376,7 +376,7 @@ Another node stays in the command that repeats the run.
 
   $ mkdir bin; ln -s "$(interpreter)" bin/python3; PATH=$PWD/bin:$PATH
   $ cp $template mine.py; chmod -x mine.py; run x.json --node mine.py | pick 'AS EXP'
-  AS EXPECTED
+  AS EXPECTED (--node mine.py)
   $ run x.json --node "DOES='echo \$PYTHONHASHSEED \$PYTHONUNBUFFERED; read -r x' sh $follower" |
   > unwrap | pick -o 'no answer: [^;]*' | uniq
   no answer: 0 1
@@ -387,7 +387,7 @@ Another node stays in the command that repeats the run.
   $ cp mine.py nodes/python/found.py; printf '#!/bin/sh\nprintf "%%s\\n" python3 -m found\n' >nodes/mine.kit
   $ printf '#!/bin/sh\necho "no Go in $1" >&2; exit 1\n' >nodes/go.kit; chmod +x nodes/*.kit
   $ run x.json --node mine | pick 'AS EXP'
-  AS EXPECTED
+  AS EXPECTED (--node mine)
   $ refused run x.json --node 'my raft'
   no Go in my raft
 
@@ -459,5 +459,5 @@ This leader sends 3,000 for each, over a slow link.
   > END
   $ echo '{"description": "x", "duration": "200ms", "nodes": 2, "network": {"delay": "1s"},
   >     "workload": {"clients": 16, "rate": "100/s"}, "expect": {"progress_within": "never"}}' >eager.json
-  $ run eager.json --node "$(interpreter) eager.py" | tail -n 1
+  $ run eager.json --node "$(interpreter) eager.py" | tail -n 1 | unnamed
   AS EXPECTED

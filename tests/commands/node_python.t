@@ -33,14 +33,14 @@ The distribution's Python starts several times as fast as one behind a script of
   >   echo kept >real
   >   RAFTSIM_PRINTS=1 node="$1 ../tests/python/standard_library.py files ${*:2}" \
   >     run bad.json --double-check 1 | pick -o '[a-z_]* holds$|^AS EXP.*|^FAILED.*|Error.*' |
-  >     awk '!seen[$0]++' | unwrap
+  >     unnamed | awk '!seen[$0]++' | unwrap
   > }
   $ all='machine clocks busy_loops chance threads tcp udp addresses http asyncio'
 
 ## The standard library works, repeats, and leaves real files alone
 
   $ checks python3 $all
-  files holds machine holds clocks holds busy_loops holds chance holds threads holds tcp holds udp holds addresses holds http holds asyncio holds recovery holds AS EXPECTED
+  files holds machine holds clocks holds busy_loops holds chance holds threads holds tcp holds udp holds addresses holds http holds asyncio holds recovery holds AS EXPECTED (--node 'python3 ../tests/python/standard_library.py files machine clocks busy_loops chance threads tcp udp addresses http asyncio')
   $ cat real; ls
   kept
   bad.json
@@ -69,41 +69,41 @@ The distribution's Python starts several times as fast as one behind a script of
 ## A correct Raft survives crashes and the loss of what it has not synced
 
   $ run test/figure-8 --portable --rules | tail -n 1
-  AS EXPECTED
+  AS EXPECTED (--node ../tests/python/threaded.py)
   $ run test/crashes --portable --rules | tail -n 1
-  AS EXPECTED
+  AS EXPECTED (--node ../tests/python/threaded.py)
   $ run test/unsynced --portable --rules | tail -n 1
-  AS EXPECTED
+  AS EXPECTED (--node ../tests/python/threaded.py)
 
 ## Planted defects are found
 
   $ finds() { DEFECT=$1 run "test/$2" --portable "${@:3}" | pick '^FAILED'; }
   $ finds figure_8 figure-8
-  FAILED: leader_completeness was violated
+  FAILED: leader_completeness was violated (--node ../tests/python/threaded.py)
   [1]
   $ finds no_fsync unsynced
-  FAILED: durable_before_acknowledged was violated
+  FAILED: durable_before_acknowledged was violated (--node ../tests/python/threaded.py)
   [1]
   $ finds forgotten_vote crashes
-  FAILED: durable_before_acknowledged was violated
+  FAILED: durable_before_acknowledged was violated (--node ../tests/python/threaded.py)
   [1]
   $ finds even_majority elections --seed 2
-  FAILED: election_safety was violated
+  FAILED: election_safety was violated (--node ../tests/python/threaded.py)
   [1]
 
   $ finds race partitions
-  FAILED: log_matching was violated
+  FAILED: log_matching was violated (--node ../tests/python/threaded.py)
   [1]
 
 ## What was found in PySyncObj
 
   $ python_with pysyncobj >/dev/null || exit 80
   $ node=pysyncobj run pysyncobj/term-forgotten | tail -n 1
-  AS EXPECTED: durable_before_acknowledged was violated
+  AS EXPECTED: durable_before_acknowledged was violated (--node pysyncobj)
   $ node=pysyncobj run pysyncobj/commit-goes-back | tail -n 1
-  AS EXPECTED: monotonic_commit was violated
+  AS EXPECTED: monotonic_commit was violated (--node pysyncobj)
   $ node=pysyncobj run pysyncobj/search-starts-again | tail -n 1
-  AS EXPECTED: progress was violated
+  AS EXPECTED: progress was violated (--node pysyncobj)
   $ node=pysyncobj run pysyncobj/old-term-counted | unwrap | pick -o 'breaks the rule [a-z_]*' | uniq
   breaks the rule own_term_commits
   [1]
@@ -153,7 +153,7 @@ An answer takes 0.4 s by the Raft's clock. The network is faster after the durat
   >   "expect": {"progress_within": "2s"}' >slow.json
   $ node=./mine.py run slow.json | pick '^availability|AS EXPECTED|FAILED'
   availability 1.000000 s without a leader
-  AS EXPECTED
+  AS EXPECTED (--node ./mine.py)
 
 ## The repetitions of clients do not bury a slow leader
 
@@ -165,7 +165,7 @@ It takes one command at a time, and the others wait in a queue.
   >   s/^    def submit.*/    def submit(self, command, one=futures.ThreadPoolExecutor(1)):\
   >         one.submit(time.sleep, 1.5).result()/'
   $ node=./mine.py run busy.json | pick '^backlog|AS EXPECTED|FAILED'
-  AS EXPECTED
+  AS EXPECTED (--node ./mine.py)
 
 It logs them at once, and commits one at a time.
 
@@ -174,7 +174,7 @@ It logs them at once, and commits one at a time.
   >   $a\    def creep(self):\
   >         while not time.sleep(1.5): self.commit = min(self.commit + 1, len(self.log))'
   $ node=./mine.py run busy.json | pick '^backlog|AS EXPECTED|FAILED'
-  AS EXPECTED
+  AS EXPECTED (--node ./mine.py)
 
 ## One worker makes all runs, and imports libraries once
 
@@ -186,7 +186,7 @@ It logs them at once, and commits one at a time.
   $ scenario '"workload": {"clients": 0}' >idle.json
   $ cp idle.json too.json
   $ raftsim sweep idle.json too.json --seeds 1..2 --node 'sh counted' -j 1 -q | tail -n 1
-  4 of 4 runs as expected
+  4 of 4 runs as expected (--node 'sh counted')
   $ wc -l <starts
   6
 
@@ -196,10 +196,10 @@ It logs them at once, and commits one at a time.
   $ scenario '"workload": {"clients": 0}, "faults": [{"at": "0s", "expire_timer": 1},
   >   {"at": "20ms", "crash": 3}, {"at": "50ms", "crash": [1, 2], "for": "1ms"}]' >vote.json
   $ run vote.json --failures kept | pick '^FAILED'
-  FAILED: durable_before_acknowledged was violated
+  FAILED: durable_before_acknowledged was violated (--node ../tests/python/threaded.py)
   [1]
   $ raftsim replay kept/*.json --node $threaded 2>&1 | tail -n 2
-  STILL FAILING in the same way
+  STILL FAILING in the same way (--node ../tests/python/threaded.py)
     The run is identical to the recorded one, byte for byte.
   [1]
   $ raftsim explain kept/*.json --node $threaded | unwrap | pick -o 'node . restarted with[^.]*'
@@ -229,7 +229,7 @@ It logs them at once, and commits one at a time.
   the program crashed: KeyError in threaded_raft.py
   [3]
   $ raises ConnectionError | tail -n 1
-  AS EXPECTED
+  AS EXPECTED (--node ./mine.py)
 
 It is also named if the Raft catches it and ends its process.
 
@@ -313,7 +313,7 @@ Its text does not tell causes apart.
   invalid state: its commit index went from N to -1
   [3]
   $ raftsim replay kept/*.json --node ./mine.py | pick STILL
-  STILL FAILING in the same way
+  STILL FAILING in the same way (--node ./mine.py)
   [3]
   $ later 'self.commit > 2' 'self.term = None'
   invalid state: its term went from N to None

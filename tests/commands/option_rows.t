@@ -9,7 +9,7 @@ What follows from the rows of options: their values, and where they are passed o
   To reproduce it: raftsim run good.json --seed 1 --max-virtual-time 1500us
   [1]
   $ raftsim sweep good.json --seeds 1..2 --time 0.5m --max-wall-time 90.5s --max-memory 2GB -q
-  2 of 2 runs as expected
+  2 of 2 runs as expected (raftsim's built-in library)
   $ raftsim shrink unmet.json --time 0.5m -o small.json 2>/dev/null
   $ raftsim run good.json --max-virtual-time 1.5us
   raftsim: --max-virtual-time '1.5us': expected a duration such as 500ms, 1.5s, 5m or 1h, above 0
@@ -41,10 +41,10 @@ What follows from the rows of options: their values, and where they are passed o
 
   $ printf '#!/bin/sh\necho "$*" >>log; exec raftsim "$@"\n' >worker; chmod +x worker
   $ raftsim sweep good.json --seeds 1..2 --command ./worker -q --strict --max-alike 10 --node builtin
-  2 of 2 runs as expected
+  2 of 2 runs as expected (raftsim's built-in library)
   $ raftsim sweep good.json --seeds 1..2 --command ./worker -q --rules --guided -m 0x10000 \
   >   --max-virtual-time 1.5m --double-check 2 --max-alike 3 -f kept
-  2 of 2 runs as expected
+  2 of 2 runs as expected (raftsim's built-in library)
   1 of them run twice and compared step by step
   $ cat log
   run --json --seeds=1..2 --failures raftsim-failures -- good.json
@@ -62,7 +62,7 @@ The followers of this Raft commit one entry too early, which does no harm withou
   $ raftsim run good.json --node "$node" --rules --failures f --json | verdict
   "verdict":"unexpected"
   [1]
-  $ raftsim replay f/good-1.json | pick FAILING
+  $ raftsim replay f/good-1.json | pick FAILING | unnamed
   STILL FAILING in the same way
   [1]
   $ raftsim explain good.json --node "$node" --json | verdict
@@ -82,7 +82,7 @@ The followers of this Raft commit one entry too early, which does no harm withou
 A control that refuses its work ends `shrink` as soon as it has a failure to work on.
 
   $ printf '#!/bin/sh\ncat >asked; exit 2\n' >control; chmod +x control
-  $ raftsim shrink good.json --node "$node" --control ./control --time 10m
+  $ raftsim shrink good.json --node "$node" --control ./control --time 10m 2>&1 | unnamed
   raftsim: good.json: there is nothing to shrink, because the run ended as expected
   [2]
   $ raftsim shrink good.json --node "$node" --control ./control --time 10m --rules

@@ -8,15 +8,15 @@ What `run` and `sweep` do for a Raft of another make: --allow, --portable,
 ## --allow waives a failure of a run, and says so
 
   $ raftsim run s.json --node $twice --allow exactly_once --failures f | tail -n 1
-  ALLOWED: exactly_once.logged_without_request is waived by --allow
+  ALLOWED: exactly_once.logged_without_request is waived by --allow (--node ../build/tests/variants/logged-twice.so)
   $ raftsim run s.json --node $twice --allow exactly_once --json | members verdict exit_code
   "verdict":"allowed"
   "exit_code":0
   $ raftsim run s.json --node $twice --allow exactly_once --seeds 1..12 -q
   s.json: waived by --allow: exactly_once.logged_without_request, in 12 runs, first with seed 1
-  12 of 12 runs as expected
+  12 of 12 runs as expected (--node ../build/tests/variants/logged-twice.so)
   $ raftsim run s.json --node $twice --allow progress | pick ^FAILED
-  FAILED: exactly_once was violated
+  FAILED: exactly_once was violated (--node ../build/tests/variants/logged-twice.so)
   [1]
   $ ls
   s.json
@@ -32,7 +32,7 @@ What `run` and `sweep` do for a Raft of another make: --allow, --portable,
   s.json: 30 of 30 seeds as expected (1 to 30)
       not tested, because the node lacks them: pre_vote, check_quorum
   s.json: waived by --allow: exactly_once.logged_without_request, in 30 runs, first with seed 1
-  30 of 30 runs as expected
+  30 of 30 runs as expected (--node ../build/tests/variants/logged-twice.so)
   $ raftsim merge r.json | pick waived
   s.json: waived by --allow: exactly_once.logged_without_request, in 30 runs, first with seed 1
 
@@ -41,44 +41,44 @@ What `run` and `sweep` do for a Raft of another make: --allow, --portable,
   $ sed 's/"violation": "linearizability"/"commits_at_least": 0/; s/"set": [0-9]*/"set": 0/' \
   >   ../scenarios/lease-beyond-drift.json >rule.json
   $ raftsim run rule.json --rules | pick ^FAILED
-  FAILED: the rule lease_excludes_leaders was broken
+  FAILED: the rule lease_excludes_leaders was broken (raftsim's built-in library)
   [1]
   $ raftsim run rule.json --rules --allow lease_excludes_leaders | tail -n 1
-  ALLOWED: lease_excludes_leaders is waived by --allow
+  ALLOWED: lease_excludes_leaders is waived by --allow (raftsim's built-in library)
   $ sed -i 's/"commits_at_least": 0/"commits_at_least": 100000/' rule.json
   $ raftsim run rule.json --rules --allow lease_excludes_leaders | pick ^FAILED
-  FAILED: the rule lease_excludes_leaders was broken
+  FAILED: the rule lease_excludes_leaders was broken (raftsim's built-in library)
   [1]
 
 ## --allow waives a death
 
   $ export STRANGE=abort
   $ raftsim run leader-crash --node ../build/tests/dies.so --allow died | tail -n 1
-  ALLOWED: died is waived by --allow
+  ALLOWED: died is waived by --allow (--node ../build/tests/dies.so)
   $ raftsim sweep leader-crash --node ../build/tests/dies.so --allow died --seeds 1..2 -q | pick -o 'waived.*|^2 of.*'
   waived by --allow: died, in 2 runs, first with seed 1
-  2 of 2 runs as expected
+  2 of 2 runs as expected (--node ../build/tests/dies.so)
 
 ## --portable drops counts and deadlines, and lets steps be left out
 
   $ raftsim run add-server --node $tick | pick ^FAILED
-  FAILED: an expectation was not met
+  FAILED: an expectation was not met (--node ../build/tests/tick.so)
   [1]
   $ raftsim explain add-server --node $tick | pick 'node lacks'
   The node lacks what the scenario requires: members.
   [1]
   $ raftsim run add-server --node $tick --portable | tail -n 1
-  AS EXPECTED
+  AS EXPECTED (--node ../build/tests/tick.so)
 
 ## --election-timeout scales every time, defaults and rates included
 
-  $ figures() { raftsim run "$@" | pick -o '^virtual time [0-9]+|^commits [0-9]|^leaders.*|^AS EX.*' | xargs; }
+  $ figures() { raftsim run "$@" | pick -o '^virtual time [0-9]+|^commits [0-9]|^leaders.*|^AS EXPECTED' | xargs; }
   $ figures leader-crash
   virtual time 5 leaders 2 elected, highest term 2 commits 4 AS EXPECTED
   $ figures leader-crash --election-timeout 15s
   virtual time 504 leaders 2 elected, highest term 2 commits 5 AS EXPECTED
   $ raftsim sweep - --election-timeout 1500ms --max-virtual-time 20s --seeds 1..1 -q <s.json
-  1 of 1 run as expected
+  1 of 1 run as expected (raftsim's built-in library)
   $ refused raftsim run s.json --election-timeout 2h
   raftsim: --election-timeout '2h': expected a duration from 1ms to 1h, such as 1.5s
 
@@ -115,10 +115,10 @@ What `run` and `sweep` do for a Raft of another make: --allow, --portable,
 ## A node that hides its commits is not accused of what it committed as leader
 
   $ raftsim run nodes-1 --rules --node ../build/tests/variants/role-not-shown.so -q
-  1 of 1 scenario as expected
+  1 of 1 scenario as expected (--node ../build/tests/variants/role-not-shown.so)
 
 ## A node without witnesses and priorities has plain voters
 
   $ scenario '"members": [1, {"node": 2, "as": "witness"}, {"node": 3, "priority": 1}]' >m.json
   $ raftsim run m.json --node ../build/tests/variants/configuration-begins-a-term.so -q
-  1 of 1 scenario as expected
+  1 of 1 scenario as expected (--node ../build/tests/variants/configuration-begins-a-term.so)

@@ -13,12 +13,12 @@ is broken first.
 ## The summary and JSON name the rule
 
   $ raftsim run s.json --node 'python3 forgets.py' | pick 'EXPECTED|FAILED'
-  AS EXPECTED
+  AS EXPECTED (--node 'python3 forgets.py')
   $ raftsim run s.json --node 'python3 sound.py' --rules | pick 'EXPECTED|FAILED'
-  AS EXPECTED
+  AS EXPECTED (--node 'python3 sound.py')
   $ raftsim run s.json --node 'python3 forgets.py' --rules | pick -o 'breaks the rule \w+|FAILED.*'
   breaks the rule one_vote
-  FAILED: the rule one_vote was broken
+  FAILED: the rule one_vote was broken (--node 'python3 forgets.py')
   [1]
   $ raftsim run s.json --node 'python3 waits.py' --rules --json | pick -o '"failure":[^}]*}'
   "failure":{"what":"expectation","kind":"/expect/keeps_rules","rule":"majority_elects"}
@@ -89,14 +89,14 @@ Without its fault the scenario is smaller, but breaks the other rule.
 
   $ scenario '"workload": {"clients": 0}, "faults": [{"at": "0s", "expire_timer": 1}]' >two.json
   $ raftsim run s.json --node 'python3 both.py' --rules | pick FAILED
-  FAILED: the rule one_vote was broken
+  FAILED: the rule one_vote was broken (--node 'python3 both.py')
   [1]
   $ raftsim run two.json --node 'python3 both.py' --rules | pick FAILED
-  FAILED: the rule majority_elects was broken
+  FAILED: the rule majority_elects was broken (--node 'python3 both.py')
   [1]
   $ raftsim shrink two.json --node 'python3 both.py' --rules -o small.json --time 1m >/dev/null 2>&1
   $ raftsim run small.json --node 'python3 both.py' --rules | pick FAILED
-  FAILED: the rule majority_elects was broken
+  FAILED: the rule majority_elects was broken (--node 'python3 both.py')
   [1]
 
 ## The help lists rules and properties

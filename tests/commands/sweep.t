@@ -64,15 +64,15 @@
   $ sweep good.json --seeds 1..60
   good.json: 60 of 60 seeds as expected (1 to 60)
       clean: 95% sure that fewer than 3 in 60 seeds fail
-  60 of 60 runs as expected
+  60 of 60 runs as expected (raftsim's built-in library)
   $ sweep good.json --seeds 7..7
   good.json: 1 of 1 seeds as expected (7)
-  1 of 1 run as expected
+  1 of 1 run as expected (raftsim's built-in library)
   $ sweep good.json some.json --seeds 1..100 | tee out | sed '/, seed /d'
   good.json: 100 of 100 seeds as expected (1 to 100)
       clean: 95% sure that fewer than 3 in 100 seeds fail
   some.json: 92 of 100 seeds as expected (1 to 100)
-  192 of 200 runs as expected
+  192 of 200 runs as expected (raftsim's built-in library)
   To reproduce the first failure: raftsim run some.json --seed 14
   Failures are saved in raftsim-failures.
   To explain the first failure: raftsim explain raftsim-failures/some-14.json
@@ -87,7 +87,7 @@
 The command that repeats the first failure does so.
 
   $ $(sed -n 's/^To reproduce.*: //p' out) | pick FAILED
-  FAILED: an expectation was not met
+  FAILED: an expectation was not met (raftsim's built-in library)
   [1]
 
 Only more than was expected is a matter of size.
@@ -113,7 +113,7 @@ The report has all.
   $ unmet() { sweep unmet.json --seeds 1..90 "$@"; }
   $ unmet --json r | tee out | pick -A 2 'more seeds'
   unmet.json: 80 more seeds failed like seed 1; not listed or saved (--max-alike 10)
-  0 of 90 runs as expected
+  0 of 90 runs as expected (raftsim's built-in library)
   unmet.json: none of 90 seeds met /expect/commits_at_least; the expectation itself may be wrong
   [1]
   $ grep -c ', seed ' out; members what <r | wc -l
@@ -162,25 +162,25 @@ Deaths are alike, too.
   unmet.json: 80 more seeds failed like seed 1; not listed (--max-alike 10)
   [1]
   $ sed 's/"kind":"[^"]*",//g' r >old; raftsim merge old | pick -A 1 'runs as expected'
-  0 of 90 runs as expected
+  0 of 90 runs as expected (raftsim's built-in library)
   To reproduce the first failure: raftsim run unmet.json --seed 1
   [1]
 
 ## It takes folders and streams
 
   $ cat good.json | sweep /dev/stdin --seeds 1..2 | pick 'runs as'; ls
-  2 of 2 runs as expected
+  2 of 2 runs as expected (raftsim's built-in library)
   good.json
   some.json
   $ cat some.json | sweep - --seeds 14..14 >out
   [1]
   $ $(sed -n 's/^To reproduce.*: //p' out) | pick FAILED
-  FAILED: an expectation was not met
+  FAILED: an expectation was not met (raftsim's built-in library)
   [1]
   $ mkdir s; cp good.json s/b.json; cp good.json s/a.json; sweep s --seeds 1..2
   s/a.json: 2 of 2 seeds as expected (1 to 2)
   s/b.json: 2 of 2 seeds as expected (1 to 2)
-  4 of 4 runs as expected
+  4 of 4 runs as expected (raftsim's built-in library)
 
 Not everything below /dev is a stream.
 
@@ -191,9 +191,9 @@ Not everything below /dev is a stream.
 ## It can be quiet
 
   $ raftsim sweep good.json --seeds 1..60 --quiet
-  60 of 60 runs as expected
+  60 of 60 runs as expected (raftsim's built-in library)
   $ raftsim sweep some.json good.json --seeds 1..25 -q 2>&1 | pick -A 1 'as expected'
-  48 of 50 runs as expected
+  48 of 50 runs as expected (raftsim's built-in library)
   To reproduce the first failure: raftsim run some.json --seed 14
   [1]
 

@@ -215,8 +215,11 @@ So is one that was not reproducible, and twice.
   "state":"parted"
   "parted_at_step":4
   [1]
-  $ again --junit - | pick -A 5 'name="corpus"' | sed 's/\(fails differently: \).*/\1.../'
+  $ again --junit - | pick -A 8 'name="corpus"' | sed 's/\(fails differently: \).*/\1.../'
   <testsuite name="corpus" tests="3" failures="2" errors="0" skipped="0" time="0">
+  <properties>
+  <property name="implementation" value="raftsim's built-in library"/>
+  </properties>
   <testcase classname="raftsim.corpus" name="some-14.json" time="0">
   <system-out>fixed; it was: expectation: /expect/commits_at_least</system-out>
   </testcase>

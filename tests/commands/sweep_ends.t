@@ -70,7 +70,7 @@ A script that runs it with '&' and is interrupted ends alone.
   $ worker 30 'echo >begun; sleep 0.5; pass'
   $ raftsim sweep good.json --seeds 1..60 --command ./worker >out 2>err &
   $ await test -s begun; interrupt && tail -n 1 out
-  60 of 60 runs as expected
+  60 of 60 runs as expected (raftsim's built-in library)
 
 ## Without a terminal, a short sweep tells only how long it took
 

@@ -53,7 +53,7 @@ The lines of causes, without the numbers that depend on the swarms.
   > done | sort -u
   nodes:3 nodes:4 nodes:5
   $ slow; raftsim run ../scenarios/test --seeds 1..15 --strict -q
-  * runs as expected (glob)
+  * runs as expected (*) (glob)
 
 ## What a node lacks is not tested, and is no failure
 
@@ -106,7 +106,7 @@ This Raft declares transfers, and refuses each.
   $ eval "$(sed -n 's/^ *explain  //p' out)" | pick 'The rule$'
   The rule
   $ raftsim replay raftsim-failures/*.json | pick '^STILL'
-  STILL FAILING in the same way
+  STILL FAILING in the same way (--node ../build/tests/variants/logged-twice.so)
   [1]
 
 ## A Raft stalls, and one defect does not hide another

@@ -97,7 +97,8 @@ class Deaths(Folder):
             with self.subTest(how=how):
                 said = self.raftsim("run", *files, *DIES, code=3, STRANGE=how)
                 self.assertRegex(said, r"s:\n  bad.json.*\n.*\n  dies.json.* ended")
-                self.assertTrue(said.endswith("1 of 3 scenarios as expected\n"), said)
+                self.assertTrue(said.splitlines()[-1].startswith(
+                    "1 of 3 scenarios as expected"), said)
                 lines = self.raftsim("run", *files, *DIES, "--json", code=3, STRANGE=how)
                 self.assertEqual(
                     [json.loads(line)["verdict"] for line in lines.splitlines()],

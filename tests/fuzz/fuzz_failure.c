@@ -28,7 +28,7 @@ static void replay(struct artifact *artifact)
     if (told.follows) {
         told.parting = artifact->recording->parting;
     }
-    replay_print(artifact, &told, stdout);
+    replay_print(artifact, &told, "a node", stdout);
     sim_simulation_free(simulation);
 }
 

@@ -30,6 +30,11 @@ unwrap() {
     echo
 }
 
+# Removes the implementation from the end of a verdict, where it has a path of this machine.
+unnamed() {
+    sed 's/ (--node .*)$//'
+}
+
 # Leaves a case of thousands of runs out of the quick tests under sanitizers.
 slow() {
     [ -z "${WITHOUT_SLOW-}" ] || exit 80

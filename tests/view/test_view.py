@@ -8,6 +8,7 @@ Without Chromium, only the files are tested.
 
 import json
 import os
+import shlex
 import subprocess
 import sys
 import tempfile
@@ -27,6 +28,7 @@ EVIL = "</script><script>document.title = 'taken over'</script><img src=x>"
 # Two of three nodes are down, so nothing is committed.
 SCENARIO = {
     "description": EVIL,
+    "shrunk_with": EVIL,
     "nodes": 3,
     "duration": "1s",
     "faults": [{"at": "10ms", "crash": 1}, {"at": "10ms", "crash": 2}],
@@ -135,6 +137,12 @@ class Pages(unittest.TestCase):
         self.assertIn(EVIL, self.text("#about"))
         self.assertNotEqual(self.page.evaluate("document.title"), "taken over")
         self.assertEqual(self.page.evaluate("document.images.length"), 0)
+
+    def test_it_names_the_implementation_and_the_one_that_failed(self):
+        self.open()
+        self.assertIn("seed 1 (raftsim's built-in library).", self.text("#about"))
+        command = self.text("#note").splitlines()[-1].split(": ", 1)[1]
+        self.assertEqual(shlex.split(command)[1:], ["view", "mine.json", "--node", EVIL])
 
     def test_a_change_of_the_members_says_who_they_are(self):
         path = os.path.join(self.scratch.name, "members.json")

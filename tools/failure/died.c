@@ -126,10 +126,10 @@ const char *died_words(const struct death *death, char words[DIED_WORDS_SIZE])
 }
 
 void died_print(const struct artifact *artifact, const struct failure *failure,
-                FILE *out)
+                const char *implementation, FILE *out)
 {
     terminal_print(out, TERMINAL_TITLE, input_name(artifact->file));
-    fprintf(out, ", seed %" PRIu64 "\n", artifact->seed);
+    fprintf(out, ", seed %" PRIu64 " (%s)\n", artifact->seed, implementation);
     if (artifact->failure.type == FAILURE_DIED &&
         artifact->last_steps[0] != '\0') {
         fprintf(

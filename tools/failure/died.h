@@ -33,8 +33,8 @@ bool died_run(struct died_work *work, enum exit_code *code,
 const char *died_words(const struct death *death, char words[DIED_WORDS_SIZE]);
 
 /* How it ended this time, and the last steps that were saved with the failure.
- */
+ * `implementation` has the words for the one that ran. */
 void died_print(const struct artifact *artifact, const struct failure *failure,
-                FILE *out);
+                const char *implementation, FILE *out);
 
 #endif

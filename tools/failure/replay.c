@@ -123,7 +123,7 @@ static void print_parting(const struct replay *replay, FILE *out)
 }
 
 void replay_print(const struct artifact *artifact, const struct replay *replay,
-                  FILE *out)
+                  const char *implementation, FILE *out)
 {
     char text[FAILURE_TEXT_SIZE];
     fputc('\n', out);
@@ -141,7 +141,7 @@ void replay_print(const struct artifact *artifact, const struct replay *replay,
         terminal_print(out, TERMINAL_CAUTION, "INTERRUPTED");
         break;
     }
-    fputc('\n', out);
+    fprintf(out, " (%s)\n", implementation);
     print_parting(replay, out);
     if (replay->end != REPLAY_SAME) {
         fputs("  The recorded failure was:\n", out);

@@ -43,8 +43,9 @@ const char *replay_word(enum replay_end end);
 /* The end with that word; REPLAY_INTERRUPTED if there is none. */
 enum replay_end replay_end_named(const char *word);
 
-/* What became of it, for people: a few lines. */
+/* What became of it, for people: a few lines. `implementation` has the words
+ * for the one that ran. */
 void replay_print(const struct artifact *artifact, const struct replay *replay,
-                  FILE *out);
+                  const char *implementation, FILE *out);
 
 #endif

@@ -85,8 +85,18 @@ void explain_put_json(struct sim_json_writer *json, const char *name,
                       const struct sim_remarks *remarks,
                       const struct decided *decided, const char *repeat)
 {
-    const struct sim_result *result = &outcome->result;
     sim_json_open_object(json, name);
+    explain_put_members(json, path, outcome, story, remarks, decided, repeat);
+    sim_json_close_object(json);
+}
+
+void explain_put_members(struct sim_json_writer *json, const char *path,
+                         const struct runner_outcome *outcome,
+                         const struct sim_why_story *story,
+                         const struct sim_remarks *remarks,
+                         const struct decided *decided, const char *repeat)
+{
+    const struct sim_result *result = &outcome->result;
     sim_json_put_text(json, "file", path);
     sim_json_put_seed(json, "seed", result->seed);
     sim_json_put_text(json, "verdict", result_json_verdict(result));
@@ -115,5 +125,4 @@ void explain_put_json(struct sim_json_writer *json, const char *name,
         put_decided(json, decided);
     }
     put_text_or_null(json, "repeat", repeat);
-    sim_json_close_object(json);
 }

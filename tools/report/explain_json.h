@@ -16,4 +16,11 @@ void explain_put_json(struct sim_json_writer *json, const char *name,
                       const struct sim_remarks *remarks,
                       const struct decided *decided, const char *repeat);
 
+/* Writes the members of that object into one that is open. */
+void explain_put_members(struct sim_json_writer *json, const char *path,
+                         const struct runner_outcome *outcome,
+                         const struct sim_why_story *story,
+                         const struct sim_remarks *remarks,
+                         const struct decided *decided, const char *repeat);
+
 #endif

@@ -4,6 +4,7 @@ command_sources += files(
   'features.c',
   'implementation.c',
   'junit.c',
+  'origin.c',
   'remark_counts.c',
   'report.c',
   'report_difference.c',

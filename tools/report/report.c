@@ -9,6 +9,7 @@
 #include "tools/cli/input.h"
 #include "tools/cli/terminal.h"
 #include "tools/failure/failure.h"
+#include "tools/report/implementation.h"
 #include "tools/report/remark_counts.h"
 #include "tools/report/scope.h"
 
@@ -313,10 +314,27 @@ bool report_can_be_explained(const struct report *report)
                                 result->verdict == SIM_VERDICT_CONTRACT);
 }
 
+char *report_implementation(const struct runner_options *options)
+{
+    return implementation_words(
+        options->node,
+        implementation_substituted(options->simulation.node_type));
+}
+
+void report_end_verdict(const struct runner_options *options, FILE *out)
+{
+    implementation_end_line(
+        options->node,
+        implementation_substituted(options->simulation.node_type), out);
+}
+
 static void print_verdict(FILE *out, const struct report *report)
 {
     const struct sim_result *result = &report->outcome->result;
     fputc('\n', out);
+    if (report->origin != NULL) {
+        terminal_print(out, TERMINAL_CAUTION, report->origin);
+    }
     if (report->is_allowed) {
         struct failure failure;
         failure_of(&failure, result, report->differs);
@@ -382,7 +400,8 @@ void report_print(const struct report *report, FILE *out)
     const struct sim_result *result = &report->outcome->result;
     const char *description = report->scenario->description;
     terminal_print(out, TERMINAL_TITLE, input_name(report->path));
-    fprintf(out, ", seed %" PRIu64 "\n", result->seed);
+    fprintf(out, ", seed %" PRIu64, result->seed);
+    implementation_end_line(report->options->node, NULL, out);
     if (description != NULL) {
         terminal_wrap(out, description, 2, terminal_width(out));
     }
@@ -398,7 +417,7 @@ void report_print(const struct report *report, FILE *out)
     print_reasons(out, report);
     report_print_remarks(report->remarks, out);
     print_verdict(out, report);
-    fputc('\n', out);
+    report_end_verdict(report->options, out);
     if (report_exit_code(report) != EXIT_AS_EXPECTED) {
         const char *again = report->reads_stream ? " with the same input" : "";
         fprintf(out, "To reproduce it%s: %s\n", again, report->repeat);

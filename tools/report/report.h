@@ -24,6 +24,7 @@ struct report {
     const char *repeat;  /* the command that repeats the run */
     const char *explain; /* the command that explains a violation */
     bool reads_stream;   /* they read a stream, such as standard input */
+    const char *origin;  /* the note of origin.h, or NULL */
     const char *kept;    /* the file that keeps it, or NULL */
     const struct replay *replay; /* of a failure, or NULL */
     const struct sim_remarks
@@ -37,6 +38,17 @@ enum exit_code report_exit_code(const struct report *report);
 
 /* Whether a run that is as expected fails because of its remarks. */
 bool report_is_too_idle(const struct report *report);
+
+/* Returns the words for the implementation that runs (implementation.h), to be
+ * freed. */
+char *report_implementation(const struct runner_options *options);
+
+/* Ends a verdict with these words, as implementation_end_line() does. */
+void report_end_verdict(const struct runner_options *options, FILE *out);
+
+/* Writes the members "node" and "substituted". */
+void report_put_implementation(struct sim_json_writer *json,
+                               const struct runner_options *options);
 
 /* The summary, for people. */
 void report_print(const struct report *report, FILE *out);
@@ -73,6 +85,7 @@ void report_print_json(const struct report *report, FILE *out);
 /* The line of JSON for a run whose node ended its process. */
 struct death_report {
     const char *path; /* of what was run, as typed */
+    const struct runner_options *options;
     uint64_t seed, steps;
     const struct failure *failure;
     const char *last_steps;      /* lines; NULL: not known */

@@ -11,6 +11,7 @@
 #include "tools/failure/failure.h"
 #include "tools/failure/replay.h"
 #include "tools/report/features.h"
+#include "tools/report/implementation.h"
 #include "tools/report/report.h"
 #include "tools/report/result_json.h"
 #include "tools/report/samples_json.h"
@@ -325,6 +326,14 @@ static void print_line(struct sim_json_writer *json, const char *repeat,
     sim_json_writer_clear(json);
 }
 
+void report_put_implementation(struct sim_json_writer *json,
+                               const struct runner_options *options)
+{
+    sim_json_put_text(json, "node", options->node);
+    implementation_put_substituted(
+        json, implementation_substituted(options->simulation.node_type));
+}
+
 void report_print_json(const struct report *report, FILE *out)
 {
     const struct sim_result *result = &report->outcome->result;
@@ -343,6 +352,10 @@ void report_print_json(const struct report *report, FILE *out)
     sim_json_put_number(json, "exit_code", (uint64_t)report_exit_code(report));
     sim_json_put_hash(json, "hash", result->hash);
     sim_json_put_number(json, "nodes", report->scenario->nodes);
+    report_put_implementation(json, report->options);
+    if (report->scenario->shrunk_with != NULL) {
+        sim_json_put_text(json, "shrunk_with", report->scenario->shrunk_with);
+    }
     put_lacks(json, report);
     put_figures(json, report->outcome);
     if (!report->options->is_brief) {
@@ -373,6 +386,7 @@ void report_print_death_json(const struct death_report *report, FILE *out)
                       report->is_allowed ? "allowed" : report->failure->what);
     sim_json_put_text(json, "problem", report->failure->kind);
     sim_json_put_number(json, "steps", report->steps);
+    report_put_implementation(json, report->options);
     put_lines(json, "last_steps",
               report->last_steps != NULL ? report->last_steps : "");
     put_failure(json, report->failure);

@@ -46,9 +46,12 @@ export class Page {
   /** @param {boolean} [isPast] false: its end is not to be given away */
   start(isPast = true) {
     const { scene, diagram, past } = this;
-    const { explanation, description } = this.film;
+    const { explanation, description, implementation, note = "" } = this.film;
     document.title = `${explanation.file}, seed ${explanation.seed}`;
-    get("about").textContent = `${document.title}. ${omissionOf(past.run)}${description}`;
+    const whose = implementation ? ` (${implementation})` : "";
+    get("note").textContent = note.trimEnd();
+    get("note").hidden = note === "";
+    get("about").textContent = `${document.title}${whose}. ${omissionOf(past.run)}${description}`;
     get("about").title = get("about").textContent ?? "";
     get("view").hidden = scene.evidence === undefined || !isPast;
     get("fold").hidden = scene.marks.length === 0;

@@ -142,6 +142,8 @@
  * @typedef {Object} Film
  * @property {string} version
  * @property {string} description
+ * @property {string} [implementation] that ran; the playground has only one
+ * @property {string} [note] on that, in whole lines
  * @property {Explanation} explanation
  * @property {import("view/evidence").Evidence} [evidence] of a run that failed
  * @property {Run} run

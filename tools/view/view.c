@@ -18,6 +18,9 @@
 #include "tools/load/node.h"
 #include "tools/load/program.h"
 #include "tools/report/explain_json.h"
+#include "tools/report/implementation.h"
+#include "tools/report/origin.h"
+#include "tools/report/report.h"
 #include "tools/view/page.h"
 
 /* So many lines of a story are read at a glance, as in 'raftsim explain'. */
@@ -115,6 +118,28 @@ static uint64_t steps_to_decide(const struct runner_options *runner)
                                                          : STEPS_TO_DECIDE / 10;
 }
 
+/* The line of the title is cut off at the edge of the page, so what must be read
+ * in full has a paragraph of its own. */
+static void put_implementation(struct sim_json_writer *json,
+                               const struct subject *subject)
+{
+    const struct runner_options *runner = &subject->runner;
+    struct sim_text note = {0};
+    char *name = implementation_words(runner->node, NULL);
+    char *words = report_implementation(runner);
+    char *origin = origin_of_subject(subject, "view");
+    if (implementation_substituted(runner->simulation.node_type)->count > 0) {
+        sim_text_add(&note, "This is a run of %s.\n", words);
+    }
+    sim_text_put(&note, origin != NULL ? origin : "");
+    sim_json_put_text(json, "implementation", name);
+    sim_json_put_text(json, "note", note.bytes);
+    free(note.bytes);
+    free(origin);
+    free(words);
+    free(name);
+}
+
 /* Runs it, and writes all that the page needs. After a `death`, the run ends
  * one step before that, and is not varied: the node may have died in a
  * variation. */
@@ -140,6 +165,7 @@ static void put_run(struct sim_json_writer *json, struct view *view,
                       subject->scenario->description != NULL
                           ? subject->scenario->description
                           : "");
+    put_implementation(json, subject);
     struct decided decided;
     decided_find(
         subject->scenario, &subject->runner.simulation, &outcome->result,
@@ -168,10 +194,12 @@ static void put_run(struct sim_json_writer *json, struct view *view,
 
 /* --- the whole ------------------------------------------------------------ */
 
-static void tell(const struct camera *camera, const char *path, size_t size)
+static void tell(const struct subject *subject, const struct camera *camera,
+                 const char *path, size_t size)
 {
-    fprintf(stderr, "%s shows the run, in %zu KB; open it in a browser\n", path,
+    fprintf(stderr, "%s shows the run, in %zu KB; open it in a browser", path,
             (size + 1023) / 1024);
+    report_end_verdict(&subject->runner, stderr);
     if (camera->from_us > 0 || camera->to_us < camera->whole_us) {
         fprintf(stderr,
                 "It shows only %s to %s, because a page of all %s "
@@ -180,6 +208,7 @@ static void tell(const struct camera *camera, const char *path, size_t size)
                 sim_seconds_cut(camera->to_us, 3).text,
                 sim_seconds_cut(camera->whole_us, 3).text);
     }
+    origin_print(origin_of_subject(subject, "view"), stderr);
 }
 
 static enum exit_code write_page(struct view *view, const char *path,
@@ -197,7 +226,7 @@ static enum exit_code write_page(struct view *view, const char *path,
     if (!written) {
         return EXIT_BAD_INPUT;
     }
-    tell(&camera, path, size);
+    tell(&view->subject, &camera, path, size);
     return outcome.interrupted ? EXIT_INTERRUPTED : EXIT_AS_EXPECTED;
 }
 

@@ -23,6 +23,7 @@
 static const struct excuse {
     const char *path, *reason;
 } excuses[] = {
+    {"shrunk_with", "It does not change a run."},
     {"seed", "A sweep gives each run its own."},
     {"raft.random_seed", "Without it, the run's seed draws it."},
     {"nodes",

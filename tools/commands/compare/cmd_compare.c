@@ -8,8 +8,10 @@
 #include "tools/cli/atomic_file.h"
 #include "tools/cli/help.h"
 #include "tools/cli/output.h"
+#include "tools/cli/quoting.h"
 #include "tools/cli/scenario_files.h"
 #include "tools/cli/self.h"
+#include "tools/cli/terminal.h"
 #include "tools/commands/compare/compare.h"
 #include "tools/load/node.h"
 #include "tools/process/jobs_option.h"
@@ -150,7 +152,11 @@ static bool write_file(const struct command *command,
                 line, options->seeds.first, options->seeds.last);
         free(line);
         for (uint32_t i = 0; i < options->n_nodes; i++) {
-            fprintf(file, " --node %s", options->nodes[i].word);
+            struct sim_text word = {0};
+            quoting_add(&word, options->nodes[i].word);
+            terminal_make_plain(word.bytes, TERMINAL_ONE_LINE);
+            fprintf(file, " --node%s", word.bytes);
+            free(word.bytes);
         }
         fprintf(file, " FILE...\n\nraftsim %s%s\n\n", RAFTSIM_VERSION,
                 compare->end == DRIVER_INTERRUPTED ? ", interrupted: incomplete"

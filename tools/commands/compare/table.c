@@ -9,6 +9,7 @@
 #include "tools/cli/input.h"
 #include "tools/cli/terminal.h"
 #include "tools/commands/compare/compare.h"
+#include "tools/report/implementation.h"
 
 /* "0.12", "4.56", "1234". */
 static void add_ratio(struct grid *grid, uint64_t a, uint64_t b)
@@ -368,8 +369,39 @@ static void print_differences(const struct compare_node *node, bool markdown,
     fputc('\n', out);
 }
 
+/* Adds a cell that a user has written, so that none of it is markup. */
+static void add_as_text(struct grid *grid, const char *words, bool markdown)
+{
+    struct sim_text cell = {0};
+    for (; *words != '\0'; words++) {
+        bool is_markup = markdown && strchr("\\`*_~[]<>&$", *words) != NULL;
+        sim_text_add(&cell, "%s%c", is_markup ? "\\" : "", *words);
+    }
+    grid_add(grid, "%s", cell.bytes);
+    free(cell.bytes);
+}
+
+/* Says what the names in the heads of the other tables stand for. */
+static void print_implementations(const struct compare *compare, bool markdown,
+                                  FILE *out)
+{
+    const char *heads[] = {"name", "implementation"};
+    struct grid *grid = grid_new(heads, 2);
+    for (uint32_t n = 0; n < compare->options.n_nodes; n++) {
+        const struct compare_node *node = &compare->options.nodes[n];
+        char *words = implementation_words(
+            node->word, implementation_substituted(node->type));
+        grid_add(grid, "%s", node->type->name);
+        add_as_text(grid, words, markdown);
+        free(words);
+    }
+    print_heading("What was compared", markdown, out);
+    grid_finish(grid, markdown, out);
+}
+
 void compare_print(const struct compare *compare, bool markdown, FILE *out)
 {
+    print_implementations(compare, markdown, out);
     print_scenarios(compare, markdown, out);
     print_ends(compare, markdown, out);
     print_figures(compare, markdown, out);

@@ -19,6 +19,7 @@
 #include "tools/failure/subject.h"
 #include "tools/report/explain_json.h"
 #include "tools/report/features.h"
+#include "tools/report/origin.h"
 #include "tools/report/report.h"
 
 /* So many lines are read in a minute. */
@@ -310,8 +311,9 @@ static void print_lacks(const struct subject *subject, FILE *out)
 static void print_title(const struct explanation *explanation, FILE *out)
 {
     terminal_print(out, TERMINAL_TITLE, input_name(explanation->subject.path));
-    fprintf(out, ", seed %" PRIu64 "\n",
+    fprintf(out, ", seed %" PRIu64,
             explanation->subject.runner.simulation.seed);
+    report_end_verdict(&explanation->subject.runner, out);
     if (explanation->subject.scenario->description != NULL) {
         terminal_wrap(out, explanation->subject.scenario->description, 2,
                       terminal_width(out));
@@ -324,21 +326,22 @@ static void print_nothing(const struct explanation *explanation, FILE *out)
 {
     switch (explanation->outcome.result.verdict) {
     case SIM_VERDICT_RUNNING:
-        fputs("\nINTERRUPTED: nothing was violated so far\n", out);
+        fputs("\nINTERRUPTED: nothing was violated so far", out);
         break;
     case SIM_VERDICT_AS_EXPECTED:
-        fputs("\nNothing to explain: the run is as expected.\n", out);
+        fputs("\nNothing to explain: the run is as expected.", out);
         break;
     case SIM_VERDICT_STEP_LIMIT:
     case SIM_VERDICT_TIME_LIMIT:
         fputs("\nNothing to explain: the run was stopped at its limit, and no "
-              "property was violated\nuntil then.\n",
+              "property was violated\nuntil then.",
               out);
         break;
     case SIM_VERDICT_UNEXPECTED:
     case SIM_VERDICT_CONTRACT:
-        break; /* these have one */
+        return; /* these have one */
     }
+    report_end_verdict(&explanation->subject.runner, out);
 }
 
 /* --- the run -------------------------------------------------------------- */
@@ -348,9 +351,12 @@ static void explain_as_json(const struct explanation *explanation,
 {
     struct sim_json_writer json = {.text = NULL};
     char *repeat = subject_repeat(&explanation->subject);
-    explain_put_json(
-        &json, NULL, explanation->subject.path, &explanation->outcome, story,
-        explanation->subject.runner.remarks, &explanation->decided, repeat);
+    sim_json_open_object(&json, NULL);
+    explain_put_members(&json, explanation->subject.path, &explanation->outcome,
+                        story, explanation->subject.runner.remarks,
+                        &explanation->decided, repeat);
+    report_put_implementation(&json, &explanation->subject.runner);
+    sim_json_close_object(&json);
     sim_json_end_line(&json);
     fwrite(json.text, 1, json.size, out);
     sim_json_writer_clear(&json);
@@ -374,6 +380,14 @@ static void explain_as_text(const struct explanation *explanation,
     char *repeat = subject_repeat(&explanation->subject);
     fprintf(out, "\nTo see the whole run: %s --trace -\n", repeat);
     free(repeat);
+}
+
+static void explain_as_mermaid(const struct subject *subject, const char *words,
+                               const struct sim_why_story *story, FILE *out)
+{
+    char *implementation = report_implementation(&subject->runner);
+    explain_print_mermaid(words, implementation, story, out);
+    free(implementation);
 }
 
 static enum exit_code exit_code_of(const struct sim_result *result)
@@ -412,8 +426,9 @@ static enum exit_code explain(struct explanation *explanation, FILE *out)
         explain_as_json(explanation, told ? &story : NULL, out);
         break;
     case AS_MERMAID:
-        explain_print_mermaid(failure_words(&explanation->outcome.result),
-                              told ? &story : NULL, out);
+        explain_as_mermaid(&explanation->subject,
+                           failure_words(&explanation->outcome.result),
+                           told ? &story : NULL, out);
         break;
     }
     if (told) {
@@ -450,8 +465,10 @@ static enum exit_code explain_death(struct explanation *explanation)
     }
     bool is_saved = artifact->failure.type == FAILURE_DIED;
     char *repeat = subject_repeat(subject);
+    char *implementation = report_implementation(&subject->runner);
     const struct death_report report = {
         .path = subject->path,
+        .options = &subject->runner,
         .seed = subject->runner.simulation.seed,
         .steps = is_saved ? artifact->steps : death.at.step,
         .failure = &death.failure,
@@ -461,18 +478,20 @@ static enum exit_code explain_death(struct explanation *explanation)
     if (explanation->format == AS_JSON) {
         report_print_death_json(&report, stdout);
     } else if (explanation->format == AS_MERMAID) {
-        explain_print_mermaid(is_saved ? artifact_words(artifact, words)
-                                       : died_words(&death, words),
-                              NULL, stdout);
+        explain_as_mermaid(subject,
+                           is_saved ? artifact_words(artifact, words)
+                                    : died_words(&death, words),
+                           NULL, stdout);
     } else if (is_saved) {
-        died_print(artifact, &death.failure, stdout);
+        died_print(artifact, &death.failure, implementation, stdout);
         printf("\nTo see the whole run: %s --trace -\n", repeat);
     } else {
         printf("%s, seed %" PRIu64
-               ": %s\nTo see the steps before it: %s --trace -\n",
+               ": %s (%s)\nTo see the steps before it: %s --trace -\n",
                input_name(subject->path), report.seed,
-               died_words(&death, words), repeat);
+               died_words(&death, words), implementation, repeat);
     }
+    free(implementation);
     free(repeat);
     return is_saved ? EXIT_AS_EXPECTED : EXIT_BROKEN;
 }
@@ -488,6 +507,9 @@ static enum exit_code cmd_explain(const struct command_line *line)
                        died_is_possible(&subject->runner)
                    ? explain_death(explanation)
                    : explain(explanation, stdout);
+        fflush(stdout);
+        origin_print(origin_of_subject(subject, "explain"),
+                     explanation->format == AS_TEXT ? stdout : stderr);
     }
     subject_clear(subject);
     sim_remarks_clear(&explanation->remarks);

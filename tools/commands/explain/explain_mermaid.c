@@ -100,8 +100,8 @@ static void print_line(const struct sim_why_line *line,
     }
 }
 
-void explain_print_mermaid(const char *words, const struct sim_why_story *story,
-                           FILE *out)
+void explain_print_mermaid(const char *words, const char *implementation,
+                           const struct sim_why_story *story, FILE *out)
 {
     struct sim_set nodes = nodes_of(story);
     fputs("sequenceDiagram\n", out);
@@ -109,6 +109,8 @@ void explain_print_mermaid(const char *words, const struct sim_why_story *story,
         fprintf(out, "    participant n%" PRIu32 " as node %" PRIu32 "\n", node,
                 node);
     }
+    print_over_all(&nodes, out);
+    print_note(implementation, COLUMNS_OF_ALL, out);
     for (size_t i = 0; story != NULL && i < story->n_lines; i++) {
         print_line(&story->lines[i], &nodes, out);
     }

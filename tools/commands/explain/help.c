@@ -61,7 +61,7 @@ static const struct help_line json[] = {
     {NULL, "With --json, the output is one object:"},
     {"file, seed", "the file as given; the seed as a string"},
     {"verdict", "as 'raftsim run --json' has it, and so are \"violation\", "
-                "\"unmet\" and \"contract\""},
+                "\"unmet\", \"contract\", \"node\" and \"substituted\""},
     {"run_steps, run_time_us", "how long the run was: \"steps\" and "
                                "\"virtual_time_us\" of 'raftsim run --json'"},
     {"property", "what the violated property promises, or null"},

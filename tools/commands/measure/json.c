@@ -6,6 +6,7 @@
 #include "tools/cli/json_tree.h"
 #include "tools/commands/measure/measure.h"
 #include "tools/report/features.h"
+#include "tools/report/implementation.h"
 
 static void put_taken(struct sim_json_writer *json, const char *name,
                       char *text)
@@ -84,6 +85,8 @@ static void put_row(struct sim_json_writer *json,
     sim_json_open_object(json, NULL);
     sim_json_put_raw(json, "settings", text, strlen(text));
     sim_json_put_text(json, "node", row->request.node);
+    implementation_put_substituted(
+        json, implementation_substituted(row->request.type));
     features_put(json, "lacks", row->lacks);
     sim_json_put_number(json, "runs", row->n_runs);
     sim_json_put_number(json, "failed", row->n_failed);

@@ -110,6 +110,10 @@ char *measure_label(const struct measurement *measurement,
 /* The keys that such a label has the values of, to be freed. */
 char *measure_label_title(const struct measurement *measurement);
 
+/* Returns the words for all its implementations (tools/report/implementation.h),
+ * to be freed. */
+char *measure_implementations(const struct measurement *measurement);
+
 /* A sentence on what the node at this place of `nodes` does not have, although
  * the scenario would use it; to be freed. NULL if there is nothing. */
 char *measure_lacks(const struct measurement *measurement, size_t node);

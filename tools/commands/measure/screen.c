@@ -280,8 +280,10 @@ static void print_end(const struct measurement *measurement, FILE *out)
         terminal_print(out, TERMINAL_BAD, "FAILED");
         fputs(": ", out);
     }
-    fprintf(out, "%" PRIu64 " of %s as expected\n", runs - failed,
-            sim_count(runs, "run").text);
+    char *implementations = measure_implementations(measurement);
+    fprintf(out, "%" PRIu64 " of %s as expected (%s)\n", runs - failed,
+            sim_count(runs, "run").text, implementations);
+    free(implementations);
 }
 
 void measure_print(const struct measurement *measurement, FILE *out)

@@ -6,6 +6,7 @@
 #include "tools/cli/terminal.h"
 #include "tools/commands/measure/measure.h"
 #include "tools/report/features.h"
+#include "tools/report/implementation.h"
 #include "tools/report/report.h"
 
 const struct quantity_words quantities[QUANTITY_COUNT] = {
@@ -152,6 +153,20 @@ char *measure_label(const struct measurement *measurement,
 char *measure_label_title(const struct measurement *measurement)
 {
     return label_of(measurement, NULL);
+}
+
+char *measure_implementations(const struct measurement *measurement)
+{
+    struct sim_text text = {0};
+    for (size_t i = 0;
+         i < measurement->n_rows && measurement->rows[i].place == 0; i++) {
+        const struct run_request *request = &measurement->rows[i].request;
+        char *words = implementation_words(
+            request->node, implementation_substituted(request->type));
+        sim_text_add(&text, "%s%s", i > 0 ? " and " : "", words);
+        free(words);
+    }
+    return text.bytes;
 }
 
 char *measure_lacks(const struct measurement *measurement, size_t node)

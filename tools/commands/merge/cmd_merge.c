@@ -20,11 +20,11 @@ static const struct option_row options[] = {
 };
 
 /* Something missing is not known to be as expected. */
-static enum exit_code tell(const struct sweep_report *all,
+static enum exit_code tell(const struct sweep_report *all, const char *program,
                            const struct sweep_files *files, uint64_t max_alike)
 {
-    const struct sweep_summary summary = {.max_alike = max_alike,
-                                          .strict = files->strict};
+    const struct sweep_summary summary = {
+        .program = program, .max_alike = max_alike, .strict = files->strict};
     struct alike alike = {0};
     FILE *out = sweep_files_out(files);
     enum exit_code code = sweep_report_code(all);
@@ -115,7 +115,8 @@ static enum exit_code merge_sweeps(const struct command *command,
         sweep_report_clear(&one);
     } while (code == EXIT_AS_EXPECTED && read_next(reports));
     if (code == EXIT_AS_EXPECTED) {
-        code = tell(&all, &command->files, command->request.max_alike);
+        code = tell(&all, reports->line->program, &command->files,
+                    command->request.max_alike);
     }
     sweep_report_clear(&all);
     return code;

@@ -13,6 +13,7 @@
 #include "tools/cli/scenario_files.h"
 #include "tools/failure/died.h"
 #include "tools/failure/replay.h"
+#include "tools/report/origin.h"
 #include "tools/report/report.h"
 #include "tools/run/request.h"
 
@@ -51,7 +52,19 @@ static bool open_trace(struct replaying *replaying)
     return replaying->runner.trace != NULL;
 }
 
-static void tell(const struct replaying *replaying,
+static void print_end(const struct replaying *replaying, const char *path,
+                      const struct artifact *artifact,
+                      const struct replay *replay)
+{
+    char *implementation = report_implementation(&replaying->runner);
+    replay_print(artifact, replay, implementation, stdout);
+    free(implementation);
+    origin_print(origin_of_failure(replaying->runner.node, replaying->program,
+                                   "replay", path, artifact),
+                 stdout);
+}
+
+static void tell(const struct replaying *replaying, const char *path,
                  const struct artifact *artifact, const struct replay *replay,
                  struct report *report)
 {
@@ -60,7 +73,7 @@ static void tell(const struct replaying *replaying,
         report_print_json(report, stdout);
     } else {
         report_print(report, stdout);
-        replay_print(artifact, replay, stdout);
+        print_end(replaying, path, artifact, replay);
     }
 }
 
@@ -113,7 +126,7 @@ static enum exit_code replay_artifact(struct replaying *replaying,
         }
     }
     report.story = story;
-    tell(replaying, artifact, &replay, &report);
+    tell(replaying, path, artifact, &replay, &report);
     enum exit_code code = report_exit_code(&report);
     free(story);
     free(explain);
@@ -155,6 +168,7 @@ static enum exit_code replay_death(struct replaying *replaying,
         char *repeat = quoting_with_node(replaying->program, "replay", path,
                                          replaying->request.node);
         const struct death_report report = {.path = artifact->file,
+                                            .options = &replaying->runner,
                                             .seed = artifact->seed,
                                             .steps = artifact->steps,
                                             .failure = &death.failure,
@@ -164,8 +178,10 @@ static enum exit_code replay_death(struct replaying *replaying,
         report_print_death_json(&report, stdout);
         free(repeat);
     } else {
-        died_print(artifact, &replay.failure, stdout);
-        replay_print(artifact, &replay, stdout);
+        char *implementation = report_implementation(&replaying->runner);
+        died_print(artifact, &replay.failure, implementation, stdout);
+        free(implementation);
+        print_end(replaying, path, artifact, &replay);
     }
     return EXIT_BROKEN;
 }

@@ -13,7 +13,8 @@ static const struct help_line description[] = {
     {NULL,
      "The summary is that of 'raftsim run'. Then raftsim says what became of "
      "the failure: it still fails in the same way, it fails differently, or it "
-     "no longer fails. With --json, the member \"replay\" says so."},
+     "no longer fails. With --json, the member \"replay\" says so. If "
+     "--node is not the one that failed, a note says that too."},
     {NULL,
      "It also says whether the run followed the recording to its end, or at "
      "which step it diverged: the first step in which a node received "

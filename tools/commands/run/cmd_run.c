@@ -154,6 +154,7 @@ static enum exit_code run_file(struct run *run, const char *const *files, int i)
         if (i > 0 && !run->request.json && !run->request.quiet) {
             putchar('\n');
         }
+        run_keep_origin(run, files[i], scenario);
         struct file_work work = {{run_noted}, run, scenario};
         run_note(run, files[i], &text, seed != NULL ? *seed : scenario->seed);
         run_apart(run, &work.base, &code);
@@ -177,10 +178,14 @@ static enum exit_code run_files(struct run *run, const char *const *files,
     }
     if (!run->request.json && count > 1) {
         ending_print(run->ending, stdout);
-        printf("%s%d of %d scenarios as expected\n",
-               run->request.quiet ? "" : "\n", good, count);
+        fputs(run->request.quiet ? "" : "\n", stdout);
+        run_print_origins(run);
+        printf("%d of %d scenarios as expected", good, count);
+        report_end_verdict(&run->runner, stdout);
     } else if (!run->request.json && run->request.quiet && good == 1) {
-        puts("1 of 1 scenario as expected");
+        run_print_origins(run);
+        fputs("1 of 1 scenario as expected", stdout);
+        report_end_verdict(&run->runner, stdout);
     }
     return code;
 }
@@ -233,6 +238,7 @@ static enum exit_code cmd_run(const struct command_line *line)
             ? go(run, files.argv, (int)files.count)
             : EXIT_BAD_INPUT;
     alike_clear(&run->alike);
+    free(run->origins.bytes);
     arguments_free(&files);
     return code;
 }

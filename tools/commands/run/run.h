@@ -40,6 +40,7 @@ struct run {
     char *first_repeat;  /* of many: repeats the first that failed; or NULL */
     char *first_explain; /* explains it; NULL: it cannot be explained */
     bool repeat_reads_stream;
+    struct sim_text origins; /* the notes of the files, for the totals */
     struct runner_options runner;
 };
 
@@ -52,6 +53,16 @@ bool run_open_trace(struct run *run);
 /* After the last run, whose worst result was `code`: closes the trace, and
  * returns what to exit with. */
 enum exit_code run_finish(struct run *run, enum exit_code code);
+
+/* Returns the note of origin.h for the scenario at `path`. */
+char *run_origin(const struct run *run, const char *path,
+                 const struct sim_scenario *scenario);
+
+/* Keeps that note for run_print_origins(), which prints all before the totals.
+ */
+void run_keep_origin(struct run *run, const char *path,
+                     const struct sim_scenario *scenario);
+void run_print_origins(const struct run *run);
 
 /* Whether little more than the verdict of each run is printed. */
 bool run_is_brief(const struct run *run);

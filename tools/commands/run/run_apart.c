@@ -42,6 +42,7 @@ static void tell_death(struct run *run, const struct death *death,
     if (run->request.json) {
         report_print_death_json(
             &(struct death_report){.path = path,
+                                   .options = &run->runner,
                                    .seed = seed,
                                    .steps = death->at.step,
                                    .failure = &death->failure,
@@ -49,10 +50,12 @@ static void tell_death(struct run *run, const struct death *death,
                                    .repeat = repeat},
             stdout);
     } else if (is_allowed) {
-        printf("%s, %s: %s\nALLOWED: died is waived by --allow\n",
+        printf("%s, %s: %s\nALLOWED: died is waived by --allow",
                input_name(path), title, words);
+        report_end_verdict(&run->runner, stdout);
     } else {
-        printf("%s, %s: %s\n", input_name(path), title, words);
+        printf("%s, %s: %s", input_name(path), title, words);
+        report_end_verdict(&run->runner, stdout);
         if (run->request.failures != NULL && !run->state->failed) {
             printf("The failure is saved in %s.\n", run->request.failures);
         }

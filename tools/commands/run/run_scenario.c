@@ -12,8 +12,10 @@
 #include "tools/cli/output.h"
 #include "tools/cli/quoting.h"
 #include "tools/cli/scenario_files.h"
+#include "tools/cli/terminal.h"
 #include "tools/commands/run/run.h"
 #include "tools/load/program.h"
+#include "tools/report/origin.h"
 
 /* How many of the steps that led to a violation are told. */
 #define STORY_STEPS 20u
@@ -66,6 +68,32 @@ enum exit_code run_finish(struct run *run, enum exit_code code)
     return run->state->failed && code < EXIT_BAD_INPUT ? EXIT_BAD_INPUT : code;
 }
 
+/* --- files that were shrunk with another node ----------------------------- */
+
+char *run_origin(const struct run *run, const char *path,
+                 const struct sim_scenario *scenario)
+{
+    return origin_of_scenario(&run->request, run->program, "run", path,
+                              scenario->shrunk_with);
+}
+
+void run_keep_origin(struct run *run, const char *path,
+                     const struct sim_scenario *scenario)
+{
+    char *note = run_origin(run, path, scenario);
+    if (note != NULL) {
+        sim_text_put(&run->origins, note);
+    }
+    free(note);
+}
+
+void run_print_origins(const struct run *run)
+{
+    if (run->origins.size > 0) {
+        terminal_print(stdout, TERMINAL_CAUTION, run->origins.bytes);
+    }
+}
+
 /* --- the run -------------------------------------------------------------- */
 
 /* `surplus`: there were enough of its kind. */
@@ -86,7 +114,11 @@ static void tell(struct run *run, const struct report *report, bool surplus)
     } else if (run->many) {
         run_tell_short(run, report);
     } else {
-        report_print(report, stdout);
+        struct report noted = *report;
+        char *origin = run_origin(run, report->path, report->scenario);
+        noted.origin = origin;
+        report_print(&noted, stdout);
+        free(origin);
     }
     if (fflush(stdout) != 0) {
         complain(run, "-", errno);

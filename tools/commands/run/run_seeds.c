@@ -103,6 +103,9 @@ static enum exit_code run_one(struct tour *tour, int i, uint64_t seed)
     if (without_apply(run->request.without, scenario, tour->files[i]) &&
         run_open_trace(run)) {
         run->counts = &tour->counts[i];
+        if (seed == tour->seeds.first) {
+            run_keep_origin(run, tour->files[i], scenario);
+        }
         code =
             run_scenario(run, tour->files[i], &tour->texts[i], scenario, seed);
         run->state->done++;
@@ -189,8 +192,10 @@ static void print_total(const struct tour *tour)
         remark_counts_print_allowed(&tour->counts[i],
                                     input_name(tour->files[i]), stdout);
     }
-    printf("%" PRIu64 " of %s as expected\n", run->state->good,
+    run_print_origins(run);
+    printf("%" PRIu64 " of %s as expected", run->state->good,
            sim_count(run->state->done, "run").text);
+    report_end_verdict(&run->runner, stdout);
     if (run->request.double_check > 0) {
         printf("%" PRIu64 " of them run twice and compared step by step\n",
                tour->twice);
@@ -227,8 +232,9 @@ static enum exit_code print_end(const struct tour *tour, enum exit_code code)
         return code;
     }
     fputs("FAILED: a part of the scenario tested nothing, or not what it seems "
-          "to (--strict)\n",
+          "to (--strict)",
           out);
+    report_end_verdict(&run->runner, out);
     return code < EXIT_UNEXPECTED ? EXIT_UNEXPECTED : code;
 }
 
@@ -263,10 +269,12 @@ static enum exit_code go(struct died_work *self)
 static void print_end_by_death(const struct run *run)
 {
     const struct run_state *state = run->state;
-    fprintf(run->request.json ? stderr : stdout,
+    FILE *out = run->request.json ? stderr : stdout;
+    fprintf(out,
             "%" PRIu64 " of %s as expected; later seeds were "
-            "not run, which 'raftsim sweep' does\n",
+            "not run, which 'raftsim sweep' does",
             state->good, sim_count(state->done + 1, "run").text);
+    report_end_verdict(&run->runner, out);
     if (!run->request.json && run->ending->count > 1) {
         printf("To reproduce the first failure: %s\n",
                run->ending->failures[0].command);

@@ -21,6 +21,8 @@
 #include "tools/failure/artifact.h"
 #include "tools/load/node.h"
 #include "tools/process/jobs_option.h"
+#include "tools/report/implementation.h"
+#include "tools/report/origin.h"
 #include "tools/run/request.h"
 
 struct shrinking {
@@ -33,6 +35,7 @@ struct shrinking {
     const char *file;         /* where the failure came from */
     bool is_late;             /* the time ran out */
     struct artifact artifact; /* all zero: it was a scenario */
+    char *origin;             /* the note of origin.h, or NULL */
     struct shrink shrink;
 };
 
@@ -64,6 +67,14 @@ static const struct option_row options[] = {
     {0},
 };
 
+/* Ends a line on stderr with the implementation that ran. */
+static void end_line(const struct shrinking *shrinking)
+{
+    implementation_end_line(
+        shrinking->request.node,
+        implementation_substituted(shrinking->shrink.trials.node_type), stderr);
+}
+
 /* A failure that can be shrunk; false after saying why not. */
 static bool can_shrink(struct shrinking *shrinking, const char *path,
                        const struct failure *failure)
@@ -73,7 +84,8 @@ static bool can_shrink(struct shrinking *shrinking, const char *path,
         failure_unshrinkable(failure, shrink->control.command != NULL);
     shrink->needs_control = failure_unshrinkable(failure, false) != NULL;
     if (reason != NULL) {
-        fprintf(stderr, "raftsim: %s: %s\n", input_name(path), reason);
+        fprintf(stderr, "raftsim: %s: %s", input_name(path), reason);
+        end_line(shrinking);
     }
     return reason == NULL;
 }
@@ -148,8 +160,9 @@ static enum exit_code tell_not_seen(const struct shrinking *shrinking,
     }
     fprintf(stderr,
             "raftsim: %s: the failure could not be reproduced, so it cannot be "
-            "shrunk\n",
+            "shrunk",
             file);
+    end_line(shrinking);
     return EXIT_UNEXPECTED;
 }
 
@@ -165,6 +178,9 @@ static enum exit_code find_failure(struct shrinking *shrinking,
         return EXIT_BAD_INPUT;
     }
     shrinking->seed = seed->given ? seed->value : scenario->seed;
+    shrinking->origin =
+        origin_of_scenario(&shrinking->request, shrinking->line->program,
+                           "shrink", path, scenario->shrunk_with);
     struct failure failure;
     bool ended = trials_first(&shrinking->shrink.trials, scenario,
                               shrinking->seed, &failure);
@@ -196,6 +212,9 @@ static enum exit_code take_artifact(struct shrinking *shrinking,
     if (code != EXIT_AS_EXPECTED) {
         return code;
     }
+    shrinking->origin =
+        origin_of_failure(shrinking->request.node, shrinking->line->program,
+                          "shrink", path, artifact);
     if (!can_shrink(shrinking, path, &artifact->failure)) {
         return EXIT_BAD_INPUT;
     }
@@ -284,9 +303,10 @@ static void tell(const struct shrinking *shrinking)
     const struct shrink *shrink = &shrinking->shrink;
     const struct shrunk *result = &shrink->result;
     uint64_t us = wall_clock_us() - shrink->started_us;
-    fprintf(stderr, "%s, seed %" PRIu64 ": %s\n  ", shrinking->file,
+    fprintf(stderr, "%s, seed %" PRIu64 ": %s", shrinking->file,
             shrinking->seed, shrink->trials.wanted.what);
-    fprintf(stderr, "from %s to %" PRIu64 "%s and %s",
+    end_line(shrinking);
+    fprintf(stderr, "  from %s to %" PRIu64 "%s and %s",
             sim_count(shrink->first.steps, "step").text, result->run.steps,
             result->run.stalls ? " before the stall," : "",
             sim_count(shrunk_actions(result), "action").text);
@@ -327,7 +347,8 @@ static enum exit_code shrink_input(struct shrinking *shrinking,
     }
     shrinking->is_late = wall_clock_us() >= shrink->trials.deadline_us;
     progress_bar_clear(&shrink->bar);
-    shrink_describe(shrink, shrinking->file, shrinking->seed);
+    shrink_describe(shrink, shrinking->file, shrinking->seed,
+                    shrinking->request.node);
     if (!write_output(shrinking)) {
         return EXIT_BAD_INPUT;
     }
@@ -342,6 +363,7 @@ static enum exit_code cmd_shrink(const struct command_line *line)
     runner_catch_interrupt();
     char *path = shipped_find(line->operands[0]);
     enum exit_code code = shrink_input(shrinking, path);
+    origin_print(shrinking->origin, stderr);
     free(path);
     cJSON_Delete(shrinking->shrink.best.scenario);
     cJSON_Delete(shrinking->shrink.checked.scenario);

@@ -36,6 +36,8 @@ static const struct help_line description[] = {
      "failure. Its description says what happens. Of 'expect', only what the "
      "failure is about stays, beside 'progress_within' and, if it is needed, "
      "'keeps_promises'."},
+    {NULL, "The result records the --node that failed, in 'shrunk_with'. That "
+           "is only text: give --node again to run the result."},
     {NULL,
      "With --control, each change also has to pass with a correct "
      "implementation. The result is then a regression test: it fails for as "

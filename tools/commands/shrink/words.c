@@ -9,6 +9,7 @@
 #include "sim/scenario/action_table.h"
 #include "tools/commands/shrink/script.h"
 #include "tools/commands/shrink/tree.h"
+#include "tools/load/node.h"
 
 /* --- steps ---------------------------------------------------------------- */
 
@@ -194,9 +195,9 @@ static char *description(const struct shrink *shrink, const char *file,
 }
 
 static const char *const order[] = {
-    "description", "seed",    "nodes",   "members", "duration", "raft",
-    "snapshots",   "network", "disk",    "host",    "clocks",   "workload",
-    "initial",     "faults",  "nemeses", "expect"};
+    "description", "shrunk_with", "seed",    "nodes",   "members", "duration",
+    "raft",        "snapshots",   "network", "disk",    "host",    "clocks",
+    "workload",    "initial",     "faults",  "nemeses", "expect"};
 
 static void put_in_order(cJSON *scenario)
 {
@@ -219,11 +220,15 @@ static void drop_last_mutes(cJSON *nemeses)
 }
 
 void shrink_describe(struct shrink *shrink, const char *file,
-                     unsigned long long seed)
+                     unsigned long long seed, const char *node)
 {
     const struct shrunk *result = &shrink->result;
     char *text = description(shrink, file, seed);
     put(result->scenario, "description", cJSON_CreateString(text));
+    drop(result->scenario, "shrunk_with");
+    if (!node_is_builtin(node)) {
+        cJSON_AddStringToObject(result->scenario, "shrunk_with", node);
+    }
     drop(result->scenario, "seed");
     if (result->form != SHRINK_CERTAIN) {
         cJSON_AddStringToObject(result->scenario, "seed",

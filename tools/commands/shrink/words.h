@@ -6,8 +6,9 @@
 
 /* Gives the result its description (what happens in it, and what goes wrong)
  * and the seed that it needs, and puts its keys in the order in which a person
- * would. `file` and `seed` are where the failure came from. */
+ * would. `file` and `seed` are where the failure came from, and `node` is the
+ * word of --node that it was shrunk with. */
 void shrink_describe(struct shrink *shrink, const char *file,
-                     unsigned long long seed);
+                     unsigned long long seed, const char *node);
 
 #endif

@@ -114,7 +114,8 @@ static void print_diagram(const struct sweep_report *report, FILE *out)
 static void print_markdown(const struct sweep_report *report, bool tables,
                            FILE *out)
 {
-    const struct sweep_summary all = {.max_alike = UINT64_MAX};
+    const struct sweep_summary all = {.program = "raftsim",
+                                      .max_alike = UINT64_MAX};
     fputs("### raftsim sweep\n\n```\n", out);
     sweep_print_summary(report, &all, out);
     sweep_print_missing(report, out);

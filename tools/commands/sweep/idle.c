@@ -1,5 +1,6 @@
 /* What a sweep had and did not test: remarks of its runs, and no run at all. */
 #include "tools/commands/sweep/report.h"
+#include "tools/report/implementation.h"
 
 /* A shard may have no batch, and another have all. */
 static bool has_no_run(const struct sweep_report *report,
@@ -48,7 +49,8 @@ enum exit_code sweep_judge_idle(const struct sweep_report *report,
     }
     fputs(
         "FAILED: a part of a scenario tested nothing, or not what it seems to "
-        "(--strict)\n",
+        "(--strict)",
         out);
+    implementation_end_line(report->node, &report->substituted, out);
     return code < EXIT_UNEXPECTED ? EXIT_UNEXPECTED : code;
 }

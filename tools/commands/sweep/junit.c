@@ -148,10 +148,11 @@ char *sweep_report_junit(const struct sweep_report *report, bool strict,
     struct junit_counts kept = {0};
     if (report->corpus.wanted) {
         struct sim_text cases = {0};
-        sim_text_put(&cases, "");
+        junit_add_implementation(&cases, report->node, &report->substituted);
         kept = add_corpus(&cases, &report->corpus);
         junit_add_suite(&suites, "corpus", &cases, kept);
     }
+    junit_add_implementation(&scenarios, report->node, &report->substituted);
     struct junit_counts swept = add_scenarios(&scenarios, report, strict);
     if (merged && !sweep_report_is_complete(report)) {
         junit_begin_case(&scenarios, "sweep", "all shards");

@@ -6,6 +6,7 @@
 
 #include "sim/base/memory.h"
 #include "tools/commands/sweep/report.h"
+#include "tools/report/implementation.h"
 #include "tools/run/batches.h"
 
 /* --- whether they belong together ----------------------------------------- */
@@ -59,6 +60,13 @@ static bool fits(const struct sweep_report *report,
         return refuse(path,
                       "it ran another Raft implementation (--node) than the "
                       "other reports",
+                      "");
+    }
+    if (!implementation_is_same_substituted(&report->substituted,
+                                            &other->substituted)) {
+        return refuse(path,
+                      "its node was built with other libraries than that of "
+                      "the other reports",
                       "");
     }
     if (report->double_check != other->double_check) {
@@ -261,12 +269,17 @@ static void begin(struct sweep_report *report, const struct sweep_report *other)
     report->max_time_us = other->max_time_us;
     report->double_check = other->double_check;
     report->node = sim_strdup(other->node);
+    implementation_copy_substituted(&report->substituted, &other->substituted);
     report->n_scenarios = other->n_scenarios;
     report->scenarios =
         sim_calloc(other->n_scenarios, sizeof *report->scenarios);
     for (uint32_t i = 0; i < other->n_scenarios; i++) {
         report->scenarios[i].path = sim_strdup(other->scenarios[i].path);
         report->scenarios[i].hash = other->scenarios[i].hash;
+        if (other->scenarios[i].shrunk_with != NULL) {
+            report->scenarios[i].shrunk_with =
+                sim_strdup(other->scenarios[i].shrunk_with);
+        }
     }
 }
 

@@ -14,6 +14,7 @@
 #include "tools/commands/sweep/report.h"
 #include "tools/load/node.h"
 #include "tools/report/features.h"
+#include "tools/report/implementation.h"
 #include "tools/report/report.h"
 #include "tools/run/batches.h"
 
@@ -207,6 +208,9 @@ static bool read_scenario(struct sweep_scenario *scenario, const cJSON *item,
         return false;
     }
     scenario->path = sim_strdup(path);
+    if (json_text(item, "shrunk_with") != NULL) {
+        scenario->shrunk_with = copy_text(item, "shrunk_with");
+    }
     scenario->lacks = features_read(json_member(item, "lacks"));
     cJSON_ArrayForEach(failure, failures)
     {
@@ -266,6 +270,7 @@ static bool read_report(struct sweep_report *report, const cJSON *object)
         !read_limit(limits, "virtual_time_us", &report->max_time_us) ||
         (twice != NULL && !read_seed(twice, &report->double_check)) ||
         !read_corpus(&report->corpus, json_member(object, "corpus")) ||
+        !implementation_read_substituted(object, &report->substituted) ||
         !cJSON_IsArray(scenarios)) {
         return false;
     }

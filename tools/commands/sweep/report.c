@@ -190,6 +190,7 @@ static void clear_scenario(struct sweep_scenario *scenario)
     remark_counts_clear(&scenario->remarks);
     free(scenario->digests);
     free(scenario->path);
+    free(scenario->shrunk_with);
     ranges_clear(&scenario->done);
 }
 
@@ -201,6 +202,7 @@ void sweep_report_clear(struct sweep_report *report)
     sweep_corpus_clear(&report->corpus);
     free(report->scenarios);
     free(report->node);
+    arguments_free(&report->substituted);
     free(report->present);
     free(report->diagram);
     ranges_clear(&report->seeds);

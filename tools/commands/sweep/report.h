@@ -16,6 +16,7 @@
 #include <stdbool.h>
 #include <stdio.h>
 
+#include "tools/cli/arguments.h"
 #include "tools/cli/command.h"
 #include "tools/commands/sweep/failure.h"
 #include "tools/commands/sweep/kept.h"
@@ -33,6 +34,7 @@ struct sweep_digest {
 struct sweep_scenario {
     char *path;    /* as it was given */
     uint64_t hash; /* of the file's bytes */
+    char *shrunk_with; /* that key of the file, or NULL */
     struct ranges done;
     uint32_t lacks; /* SIM_FEATURE_... that its runs wanted in vain */
     struct sweep_failure *failures; /* by seed */
@@ -55,6 +57,7 @@ struct sweep_report {
     bool guided;           /* runs learnt from each other */
     bool single;           /* each seed is a batch: nodes are programs */
     char *node;            /* whose Raft (tools/load/node.h); never NULL */
+    struct arguments substituted;     /* see tools/report/implementation.h */
     struct sweep_corpus corpus;       /* what was replayed before */
     struct sweep_scenario *scenarios; /* in the order given */
     uint32_t n_scenarios;
@@ -141,6 +144,7 @@ void sweep_print_failure(const struct sweep_scenario *scenario,
 
 /* How a summary is printed. */
 struct sweep_summary {
+    const char *program; /* as typed */
     uint64_t max_alike; /* so many failures of a kind were listed */
     bool saved;         /* and saved */
     bool strict;        /* each nemesis that never struck is named */

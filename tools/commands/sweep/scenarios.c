@@ -8,6 +8,7 @@
 #include "tools/commands/sweep/sweep.h"
 #include "tools/failure/artifact.h"
 #include "tools/load/program.h"
+#include "tools/report/implementation.h"
 
 static bool read_scenario(struct sweep *sweep, uint32_t i)
 {
@@ -22,6 +23,9 @@ static bool read_scenario(struct sweep *sweep, uint32_t i)
     }
     struct sim_scenario *parsed =
         input_parse(path, text->bytes, text->size, &sweep->options.seeds.first);
+    if (parsed != NULL && parsed->shrunk_with != NULL) {
+        told->shrunk_with = sim_strdup(parsed->shrunk_with);
+    }
     sim_scenario_free(parsed);
     sim_hash_bytes(&hash, (const uint8_t *)text->bytes, text->size);
     told->hash = sim_hash_value(&hash);
@@ -40,6 +44,8 @@ bool sweep_init(struct sweep *sweep, const struct sweep_options *options)
     report->guided = options->request.guided;
     report->single = program_is_type(options->type);
     report->node = sim_strdup(options->request.node);
+    implementation_copy_substituted(&report->substituted,
+                                    implementation_substituted(options->type));
     report->n_scenarios = options->n_scenarios;
     report->scenarios =
         sim_calloc(options->n_scenarios, sizeof *report->scenarios);

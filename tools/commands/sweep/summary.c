@@ -6,6 +6,8 @@
 #include "tools/commands/sweep/report.h"
 #include "tools/failure/alike.h"
 #include "tools/report/features.h"
+#include "tools/report/implementation.h"
+#include "tools/report/origin.h"
 
 /* Of many ranges, so many are told. */
 #define MAX_RANGES 4u
@@ -115,6 +117,20 @@ static void print_alike(const struct sweep_report *report,
                      summary->saved ? "listed or saved" : "listed", out);
 }
 
+/* A shrunk file is one run, so its command is 'run', as that of each failure.
+ */
+static void print_origins(const struct sweep_report *report,
+                          const char *program, FILE *out)
+{
+    const struct run_request request = {.node = report->node};
+    for (uint32_t i = 0; i < report->n_scenarios; i++) {
+        const struct sweep_scenario *scenario = &report->scenarios[i];
+        origin_print(origin_of_scenario(&request, program, "run",
+                                        scenario->path, scenario->shrunk_with),
+                     out);
+    }
+}
+
 void sweep_print_summary(const struct sweep_report *report,
                          const struct sweep_summary *summary, FILE *out)
 {
@@ -131,8 +147,10 @@ void sweep_print_summary(const struct sweep_report *report,
                                     report->scenarios[i].path, out);
     }
     print_alike(report, summary, &alike, out);
-    fprintf(out, "%" PRIu64 " of %s as expected\n", runs - failed,
+    print_origins(report, summary->program, out);
+    fprintf(out, "%" PRIu64 " of %s as expected", runs - failed,
             sim_count(runs, "run").text);
+    implementation_end_line(report->node, &report->substituted, out);
     if (report->double_check > 0) {
         fprintf(out,
                 "%" PRIu64 " of them run twice and compared step by step\n",

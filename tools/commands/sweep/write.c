@@ -5,8 +5,8 @@
 #include "sim/simulation.h"
 #include "tools/cli/json_tree.h"
 #include "tools/commands/sweep/report.h"
-#include "tools/load/node.h"
 #include "tools/report/features.h"
+#include "tools/report/implementation.h"
 #include "tools/run/batches.h"
 
 static void put_ranges(struct sim_json_writer *writer, const char *name,
@@ -124,6 +124,9 @@ static void put_scenario(struct sim_json_writer *writer,
     sim_json_open_object(writer, NULL);
     sim_json_put_text(writer, "path", scenario->path);
     sim_json_put_hash(writer, "hash", scenario->hash);
+    if (scenario->shrunk_with != NULL) {
+        sim_json_put_text(writer, "shrunk_with", scenario->shrunk_with);
+    }
     sim_json_put_number(writer, "runs", ranges_size(&scenario->done));
     sim_json_put_number(writer, "failed", scenario->n_failures);
     put_ranges(writer, "done", &scenario->done);
@@ -161,9 +164,8 @@ char *sweep_report_json(const struct sweep_report *report)
     sim_json_put_bool(&writer, "by_time", report->by_time);
     put_shards(&writer, report);
     put_limits(&writer, report);
-    if (!node_is_builtin(report->node)) {
-        sim_json_put_text(&writer, "node", report->node);
-    }
+    sim_json_put_text(&writer, "node", report->node);
+    implementation_put_substituted(&writer, &report->substituted);
     if (report->double_check > 0) {
         sim_json_put_seed(&writer, "double_check", report->double_check);
     }
