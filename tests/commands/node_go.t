@@ -4,6 +4,12 @@ Rafts in Go, which 'raftsim build-go' and --node FOLDER build. See tools/nodes/g
   $ rafts=../tests/nodes/go
   $ build() { raftsim build-go "$@" 2>&1 | sed '/this is done once/d'; }
   $ run() { raftsim run "$@" 2>&1 | sed '/this is done once/d'; }
+  $ module() { # FOLDER LINE...: a Raft that imports a logger, with these lines in its go.mod
+  >     mkdir -p "$1" && cp $rafts/raft/*.go "$1"
+  >     printf '%s\n' 'module example.invalid/mine' 'go 1.19' "${@:2}" >"$1/go.mod"
+  >     echo 'package raft; import _ "example.invalid/logger"' >"$1/log.go"
+  > }
+  $ library() { mkdir -p "$1" && echo "package library; import ($2)" >"$1/library.go"; }
   $ scenario '"nodes": 2, "workload": {"clients": 0}, "expect": {"progress_within": "never"},
   >     "faults": [{"at": "200ms", "crash": 1}, {"at": "210ms", "restart": 1}]' >idle.json
   $ scenario '"nodes": 3, "network": {"drop": "5%", "duplicate": "5%", "delay": {"exponential": "2ms"}},
@@ -13,7 +19,7 @@ Rafts in Go, which 'raftsim build-go' and --node FOLDER build. See tools/nodes/g
 ## A folder is a node, and its runs repeat
 
   $ run faults.json --node $rafts/raft --seeds 1..3 --double-check 1 | tail -n 2
-  3 of 3 runs as expected
+  3 of 3 runs as expected (--node ../tests/nodes/go/raft)
   3 of them run twice and compared step by step
 
 ## TCP, net/rpc, net/http and UDP run on the simulated network
@@ -22,18 +28,18 @@ Rafts in Go, which 'raftsim build-go' and --node FOLDER build. See tools/nodes/g
   $ for transport in rpc http udp; do
   >     run faults.json --node "./raftsim-node $transport" --seeds 1..2 --double-check 1 | tail -n 2
   > done
-  2 of 2 runs as expected
+  2 of 2 runs as expected (--node './raftsim-node rpc')
   2 of them run twice and compared step by step
-  2 of 2 runs as expected
+  2 of 2 runs as expected (--node './raftsim-node http')
   2 of them run twice and compared step by step
-  2 of 2 runs as expected
+  2 of 2 runs as expected (--node './raftsim-node udp')
   2 of them run twice and compared step by step
 
 Nodes may also have one port on different hosts.
 
   $ for transport in rpc udp; do run faults.json --node "./raftsim-node $transport hosts" | tail -n 1; done
-  AS EXPECTED
-  AS EXPECTED
+  AS EXPECTED (--node './raftsim-node rpc hosts')
+  AS EXPECTED (--node './raftsim-node udp hosts')
 
 ## A race between two critical sections is found
 
@@ -62,7 +68,7 @@ Two candidates ask at once, and a voter lets go of its mutex between the check a
   $ build $rafts/odd -o odd
   $ run idle.json --node './odd polls' | pick '^tick|AS EXP' | uniq
   tick
-  AS EXPECTED
+  AS EXPECTED (--node './odd polls')
 
 ## Short sleeps cost few steps, and keep their pace
 
@@ -70,13 +76,13 @@ Two candidates ask at once, and a voter lets go of its mutex between the check a
   $ run idle.json --node './odd counts' | pick '^counted' | uniq
   counted 500ms
   $ raftsim run idle.json --node './odd counts' --max-steps 300 2>&1 | tail -n 1
-  AS EXPECTED
+  AS EXPECTED (--node './odd counts')
 
 ## Encode and Decode agree with package gob
 
   $ build $rafts/odd -o odd
   $ run idle.json --node './odd gobs' | tail -n 1
-  AS EXPECTED
+  AS EXPECTED (--node './odd gobs')
 
 ## Commands are no longer than the Raft allows
 
@@ -161,7 +167,7 @@ Without raftsim, whose patience a loaded machine could exhaust first.
 
   $ mkdir 'my raft' && cp $rafts/raft/*.go 'my raft'
   $ run idle.json --node './my raft' | tail -n 1
-  AS EXPECTED
+  AS EXPECTED (--node './my raft')
   $ echo 'func init() { var _ int = "" }' >>'my raft/raft.go'
   $ refused raftsim run idle.json --node './my raft' | pick -o 'raft.go:[0-9]+:[0-9]+: cannot use' | sed 's/[0-9]\+/N/g'
   raft.go:N:N: cannot use
@@ -172,16 +178,123 @@ Without raftsim, whose patience a loaded machine could exhaust first.
 
 ## A module that is not downloaded is taken from GOPATH
 
-  $ mkdir -p mine libraries/src/example.invalid/logger && cp $rafts/raft/*.go mine
-  $ printf 'module example.invalid/mine\ngo 1.19\nrequire example.invalid/logger v1.0.0\n' >mine/go.mod
-  $ echo 'package raft; import _ "example.invalid/logger"' >mine/log.go
-  $ echo 'package logger' >libraries/src/example.invalid/logger/logger.go
+  $ module mine 'require example.invalid/logger v1.0.0'
+  $ library libraries/src/example.invalid/logger
   $ GOPATH=$PWD/libraries run idle.json --node ./mine | pick '^raftsim:|EXPECTED'
-  raftsim: its modules are not downloaded, so it was built with the libraries in GOPATH and /usr/share/gocode
-  AS EXPECTED
-  $ echo 'package logger; import _ "example.invalid/rotate"' >libraries/src/example.invalid/logger/logger.go
+  raftsim: its modules are not downloaded, so it was built with the libraries in GOPATH and /usr/share/gocode:
+  AS EXPECTED (--node ./mine, with a substituted library: example.invalid/logger from GOPATH instead of v1.0.0)
+  $ library libraries/src/example.invalid/logger '_ "example.invalid/rotate"'
   $ GOPATH=$PWD/libraries refused build mine | tail -n 1
   Neither GOPATH nor /usr/share/gocode has "example.invalid/rotate".
+
+## A substituted library is named, also from the cache and by a program that was built before
+
+  $ module mine 'require example.invalid/logger v1.0.0'
+  $ library libraries/src/example.invalid/logger '_ "example.invalid/rotate"'
+  $ library libraries/src/example.invalid/rotate
+  $ export GOPATH=$PWD/libraries
+  $ build mine -o built
+  raftsim: its modules are not downloaded, so it was built with the libraries in GOPATH and /usr/share/gocode:
+    example.invalid/logger from GOPATH instead of v1.0.0
+    example.invalid/rotate from GOPATH
+  $ run idle.json --node ./mine | pick '^raftsim:|EXPECTED'
+  AS EXPECTED (--node ./mine, with substituted libraries: example.invalid/logger from GOPATH instead of v1.0.0; example.invalid/rotate from GOPATH)
+  $ run idle.json --node ./built | tail -n 1
+  AS EXPECTED (--node ./built, with substituted libraries: example.invalid/logger from GOPATH instead of v1.0.0; example.invalid/rotate from GOPATH)
+
+When the module has been downloaded, it takes the place of its substitute.
+
+  $ library libraries/pkg/mod/example.invalid/logger@v1.0.0 '_ "example.invalid/rotate"'
+  $ run idle.json --node ./mine | tail -n 1
+  AS EXPECTED (--node ./mine, with a substituted library: example.invalid/rotate from GOPATH)
+
+## A library of Debian is named with its version
+
+  $ test -d /usr/share/gocode/src/github.com/mattn/go-isatty || exit 80
+  $ module mine 'require github.com/mattn/go-isatty v0.0.1'
+  $ sed -i 's|example.invalid/logger|github.com/mattn/go-isatty|' mine/log.go
+  $ build mine | pick -o 'github.com/mattn.*'
+  github.com/mattn/go-isatty 0.* from Debian instead of v0.0.1 (glob)
+
+## A module that is replaced is never taken from elsewhere
+
+GOPATH has a copy of each library that compiles.
+
+  $ export GOPATH=$PWD/libraries
+  $ library libraries/src/example.invalid/logger '_ "example.invalid/rotate"'
+  $ library libraries/src/example.invalid/logger/more; library libraries/src/example.invalid/rotate
+  $ fails() { refused build "$1" | sed "s|$(pwd -P)/||g" | pick -o '[a-z./]*go:[0-9:]* undefined.*|raftsim: .* (replaces|is the module) .*'; }
+  $ spoil() { echo 'var _ = nothing' >>"$1/library.go"; }
+
+The replacement does not compile: by itself, and behind another module that is missing.
+
+  $ module mine 'require example.invalid/logger v1.0.0' 'replace example.invalid/logger => ../fork'
+  $ library fork; echo 'module example.invalid/logger' >fork/go.mod; spoil fork
+  $ fails mine
+  ../fork/library.go:2:9: undefined: nothing
+  $ library fork '_ "example.invalid/rotate"'; spoil fork
+  $ fails mine
+  fork/library.go:2:9: undefined: nothing
+
+It is built with a substitute for that module, and again when it has changed.
+
+  $ library fork '_ "example.invalid/rotate"'
+  $ run idle.json --node ./mine | tail -n 1
+  AS EXPECTED (--node ./mine, with a substituted library: example.invalid/rotate from GOPATH)
+  $ spoil fork; fails mine
+  fork/library.go:2:9: undefined: nothing
+
+It lacks a package, is missing, or is another version that is not downloaded.
+
+  $ library fork '_ "example.invalid/logger/more"'; fails mine
+  raftsim: mine/go.mod replaces example.invalid/logger by ../fork, so raftsim does not take the package example.invalid/logger/more from libraries/src/example.invalid/logger/more.
+  $ mv fork away; fails mine
+  raftsim: mine/go.mod replaces example.invalid/logger by ../fork, which is missing, and raftsim takes no other copy in its place. Correct the path, or run 'go mod download'.
+  $ module mine 'require example.invalid/logger v1.0.0' 'replace example.invalid/logger => example.invalid/fork v1.2.0'
+  $ fails mine
+  raftsim: mine/go.mod replaces example.invalid/logger by example.invalid/fork v1.2.0, which is missing, and raftsim takes no other copy in its place. Correct the path, or run 'go mod download'.
+
+Only a library imports it, or vendor/ has an older copy.
+
+  $ module mine 'require example.invalid/logger v1.0.0' 'replace example.invalid/rotate => ../fork'
+  $ library fork; echo 'module example.invalid/rotate' >fork/go.mod; spoil fork
+  $ fails mine
+  fork/library.go:2:9: undefined: nothing
+  $ library fork; library mine/vendor/example.invalid/rotate; library mine/vendor/example.invalid/logger '_ "example.invalid/rotate"'
+  $ fails mine
+  raftsim: mine/go.mod replaces example.invalid/rotate by ../fork, so raftsim does not take the package example.invalid/rotate from mine/vendor/example.invalid/rotate.
+
+A workspace that appears after a build replaces it, or uses a module of that name.
+
+  $ rm -r mine/vendor; module mine 'require example.invalid/logger v1.0.0'
+  $ build mine | tail -n 1
+    example.invalid/rotate from GOPATH
+  $ spoil fork; printf 'go 1.19\nuse ./mine\nreplace example.invalid/rotate => ./fork\n' >go.work
+  $ fails mine
+  fork/library.go:2:9: undefined: nothing
+  $ printf 'go 1.19\nuse ./mine\nuse ./fork\n' >go.work
+  $ fails mine
+  fork/library.go:2:9: undefined: nothing
+
+## A compile error is shown, although modules are missing
+
+The go.mod is one that Go 1.19 cannot read.
+
+  $ module mine 'toolchain go1.21.0' 'require example.invalid/logger v1.0.0'
+  $ library libraries/src/example.invalid/logger
+  $ echo 'var _ = nothing' >>mine/log.go
+  $ GOPATH=$PWD/libraries refused build mine | tail -n 3
+  With the libraries in GOPATH and /usr/share/gocode for those that are missing, it does not build either: go build: exit status 2
+  # example.invalid/mine
+  ./log.go:2:9: undefined: nothing
+
+A library in vendor/ does not compile.
+
+  $ module mine 'require example.invalid/logger v1.0.0'
+  $ library mine/vendor/example.invalid/logger; echo 'var _ = nothing' >>mine/vendor/example.invalid/logger/library.go
+  $ printf '# example.invalid/logger v1.0.0\n## explicit\nexample.invalid/logger\n' >mine/vendor/modules.txt
+  $ GOPATH=$PWD/libraries refused build mine | tail -n 1
+  vendor/example.invalid/logger/library.go:2:9: undefined: nothing
 
 ## What cannot be built is explained
 

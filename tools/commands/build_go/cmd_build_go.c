@@ -65,6 +65,9 @@ static const struct help_line description[] = {
            "are then simulated. Nothing is downloaded, and nothing in FOLDER "
            "is changed. '--node FOLDER' does the same, and keeps the program "
            "in the cache."},
+    {NULL, "A module that is not downloaded is substituted by its source in "
+           "GOPATH or among Debian's packages, and every verdict names it. One "
+           "that go.mod or go.work replaces is never substituted."},
     {NULL, "The first build with a version of Go compiles its standard library "
            "with a simulated runtime, and runs a probe twice. If the two runs "
            "differ, that version is refused."},

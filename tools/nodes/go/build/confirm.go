@@ -73,7 +73,7 @@ func compareProbes(program string) error {
 }
 
 func (t *toolchain) mark() string {
-	return filepath.Join(t.cache, "confirmed-"+describe([]string{filepath.Join(t.sources, "probe")}, time.Now()))
+	return filepath.Join(t.cache, "confirmed-"+describe([]string{filepath.Join(t.sources, "probe")}, nil, time.Now()))
 }
 
 func (t *toolchain) isConfirmed() bool {

@@ -18,6 +18,7 @@ const debianLibraries = "/usr/share/gocode"
 // A job builds one folder. It writes nothing there.
 type job struct {
 	tool   *toolchain
+	given  string // the folder, as dir is at first
 	dir    string
 	fields []string
 
@@ -28,22 +29,28 @@ type job struct {
 	root, module string // the folder and name of its module, if that needs others
 	inGopath     bool   // see moveToGopath
 
+	// In a GOPATH: see modules.go.
+	wanted      map[string]wanted
+	roots       []string // with the links to those that are there
+	substituted []string
+
 	home   string // in the cache
 	output string
+	isNew  bool // this process has built it
 }
 
 // A listed package is what "go list" says of it.
 type listed struct {
 	ImportPath, Name, Dir string
 	Standard              bool
-	Deps                  []string
+	Deps, GoFiles         []string
 	Error                 *struct{ Err string }
 	Module                *struct{ GoMod, Version string }
 }
 
 func (t *toolchain) newJob(dir string, fields []string) *job {
-	home := filepath.Join(t.cache, digest(dir, fields))
-	return &job{tool: t, dir: dir, fields: fields, files: map[string][]byte{}, target: ".",
+	home := filepath.Join(t.cache, digest(dir, fields, os.Getenv("GOWORK")))
+	return &job{tool: t, given: dir, dir: dir, fields: fields, files: map[string][]byte{}, target: ".",
 		home: home, output: filepath.Join(home, "node")}
 }
 
@@ -89,7 +96,7 @@ func (j *job) goCommand(verb string, arguments ...string) ([]byte, error) {
 
 // list returns the target and all that it imports, the target last.
 func (j *job) list() ([]listed, error) {
-	output, err := j.goCommand("list", "-e", "-deps", "-json=ImportPath,Name,Dir,Standard,Deps,Error,Module")
+	output, err := j.goCommand("list", "-e", "-deps", "-json=ImportPath,Name,Dir,Standard,Deps,GoFiles,Error,Module")
 	var all []listed
 	for decoder := json.NewDecoder(bytes.NewReader(output)); err == nil && decoder.More(); {
 		all = append(all, listed{})
@@ -128,10 +135,12 @@ func (j *job) moveToGopath() error {
 	if err := os.MkdirAll(filepath.Dir(link), 0o777); err != nil {
 		return err
 	}
-	err := os.Symlink(j.root, link)
+	if err := os.Symlink(j.root, link); err != nil {
+		return err
+	}
 	j.dir, j.inGopath = filepath.Join(link, below), true
 	j.files, j.env, j.flags, j.target = map[string][]byte{}, nil, nil, "."
-	return err
+	return j.linkWanted()
 }
 
 // checkVersion refuses a module for a newer Go. Before 1.21, Go would build it
@@ -156,7 +165,7 @@ func (j *job) withoutModule() {
 			roots = append(roots, filepath.Dir(dir))
 		}
 	}
-	roots = append(roots, j.tool.gopath, debianLibraries)
+	roots = append(append(roots, j.roots...), j.tool.gopath, debianLibraries)
 	j.env = append(j.env, "GO111MODULE=off", "GOPATH="+strings.Join(roots, ":"))
 	if j.tool.minor >= 22 { // as "go run" would: a variable for each turn of a loop
 		j.flags = append(j.flags, fmt.Sprintf("-gcflags=./...=-lang=go1.%d", j.tool.minor))
@@ -216,26 +225,37 @@ func main() { raftsim.Fail("no init function of the package has called raftsim.R
 var lacksPackage = regexp.MustCompile(`module|go\.sum|cannot find package|not in (std|GOROOT)|cgo|build constraints`)
 
 func (j *job) compile() error {
+	if j.inGopath {
+		if err := j.declareSubstituted(); err != nil {
+			return err
+		}
+	}
 	_, err := j.goCommand("build", "-o", j.output)
-	if err != nil && lacksPackage.MatchString(err.Error()) {
+	if err != nil && !j.inGopath && lacksPackage.MatchString(err.Error()) {
 		return fmt.Errorf("%w\nraftsim builds without cgo, and downloads nothing. "+
 			"If a module is missing, run 'go mod download' first, or put its source into GOPATH.", err)
 	}
 	return err
 }
 
-// describe tells the state of all files directly in some folders. One that has
-// changed after `until` is left out, so that it counts as changed later.
-func describe(folders []string, until time.Time) string {
+// describe tells the state of all files directly in some folders, and of more files.
+// One that has changed after `until` is left out, so that it counts as changed later.
+func describe(folders, files []string, until time.Time) string {
 	var text strings.Builder
+	add := func(name, path string) {
+		info, err := os.Stat(path)
+		if err == nil && !info.IsDir() && (info.ModTime().Before(until) || info.ModTime().After(time.Now())) {
+			fmt.Fprintln(&text, name, info.Size(), info.ModTime().UnixNano())
+		}
+	}
 	for _, folder := range folders {
 		entries, _ := os.ReadDir(folder)
 		for _, entry := range entries {
-			info, err := os.Stat(filepath.Join(folder, entry.Name()))
-			if err == nil && !info.IsDir() && (info.ModTime().Before(until) || info.ModTime().After(time.Now())) {
-				fmt.Fprintln(&text, entry.Name(), info.Size(), info.ModTime().UnixNano())
-			}
+			add(entry.Name(), filepath.Join(folder, entry.Name()))
 		}
+	}
+	for _, file := range files {
+		add(file, file)
 	}
 	return digest(text.String())
 }
@@ -243,8 +263,9 @@ func describe(folders []string, until time.Time) string {
 // A stamp tells what a program was built from. Asking Go takes half a second, and
 // every worker of a sweep asks.
 type stamp struct {
-	Folders []string
-	State   string
+	Folders, Files []string // they need not exist
+	State          string
+	Substituted    []string
 }
 
 func (j *job) stamp(began time.Time) error {
@@ -252,23 +273,40 @@ func (j *job) stamp(began time.Time) error {
 	if err != nil {
 		return err
 	}
-	s := stamp{Folders: []string{j.dir, filepath.Join(j.tool.sources, "build")}}
+	s := stamp{Folders: []string{j.dir, filepath.Join(j.tool.sources, "build")}, Substituted: j.substituted}
+	// These decide which modules are taken, also if they appear only later.
+	s.Files = []string{os.Getenv("GOWORK")}
+	for _, dir := range []string{j.given, j.root} {
+		for ; dir != "" && dir != "/"; dir = filepath.Dir(dir) {
+			for _, name := range []string{"go.mod", "go.sum", "go.work", "vendor/modules.txt"} {
+				s.Files = append(s.Files, filepath.Join(dir, name))
+			}
+		}
+	}
+	for _, w := range j.wanted {
+		s.Folders = append(s.Folders, w.folder)
+	}
 	for _, p := range all {
 		if !p.Standard {
 			s.Folders = append(s.Folders, p.Dir)
 		}
-		if p.Module != nil {
+		if p.Module != nil && p.Module.GoMod != "" {
 			s.Folders = append(s.Folders, filepath.Dir(p.Module.GoMod))
 		}
 	}
-	s.State = describe(s.Folders, began)
+	s.State = describe(s.Folders, s.Files, began)
 	text, _ := json.Marshal(s)
 	return replace(filepath.Join(j.home, "stamp.json"), text, 0o666)
 }
 
+// isFresh takes over what the stamp says of the program, if that is up to date.
 func (j *job) isFresh() bool {
 	var s stamp
 	text, _ := os.ReadFile(filepath.Join(j.home, "stamp.json"))
 	_, err := os.Stat(j.output)
-	return err == nil && json.Unmarshal(text, &s) == nil && describe(s.Folders, time.Now()) == s.State
+	if err != nil || json.Unmarshal(text, &s) != nil || describe(s.Folders, s.Files, time.Now()) != s.State {
+		return false
+	}
+	j.substituted = s.Substituted
+	return true
 }

@@ -239,6 +239,8 @@ func (l *lab) writeModule() error {
 	if !l.external || findModule(l.folder) != file {
 		l.files[file] = []byte(fmt.Sprintf("module %s\n\ngo 1.%d\n", l.name, minor))
 		l.flags = append(l.flags, "-mod=mod") // not what is in vendor/
+	} else if work, err := findWorkspace(file); work != nil || err != nil {
+		return err // it may replace a library
 	}
 	l.env = append(l.env, "GOWORK=off")
 	return nil

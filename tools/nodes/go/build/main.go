@@ -12,7 +12,6 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"regexp"
 	"strings"
 	"syscall"
 	"time"
@@ -27,33 +26,23 @@ func (w *words) String() string        { return strings.Join(*w, " ") }
 func (w *words) Set(word string) error { *w = append(*w, word); return nil }
 
 // build falls back on the libraries that are installed as source, if those that a
-// module needs are not downloaded.
+// module needs are not downloaded: see modules.go.
 func (j *job) build() error {
 	first := j.attempt()
-	if j.root == "" || !errors.As(first, new(goError)) {
+	if j.root == "" || !errors.As(first, new(goError)) || !j.lacksModules() {
+		return first
+	}
+	var err error
+	if j.wanted, err = j.tool.readWanted(findModule(j.dir)); err != nil {
 		return first
 	}
 	if err := j.moveToGopath(); err != nil {
 		return err
 	}
-	err := j.attempt()
-	if errors.As(err, new(goError)) {
-		return withMissing(first, err)
-	} else if err == nil {
-		fmt.Fprintf(os.Stderr, "raftsim: its modules are not downloaded, so it was built with the "+
-			"libraries in GOPATH and %s\n", debianLibraries)
+	if err := j.attempt(); err != nil {
+		return j.bothErrors(first, err)
 	}
-	return err
-}
-
-// withMissing names the package that the fallback lacks. Go's complaint about
-// modules names any that is not downloaded, also one that is installed as source.
-func withMissing(first, fallback error) error {
-	missing := regexp.MustCompile(`cannot find package ("[^"]+")`).FindStringSubmatch(fallback.Error())
-	if missing == nil || !regexp.MustCompile(`GOPROXY=off|go\.sum`).MatchString(first.Error()) {
-		return first
-	}
-	return fmt.Errorf("%w\nNeither GOPATH nor %s has %s.", first, debianLibraries, missing[1])
+	return nil
 }
 
 func (j *job) attempt() error {
@@ -123,7 +112,7 @@ func (j *job) update() error {
 	if err := os.Rename(j.output, final); err != nil {
 		return err
 	}
-	j.output = final
+	j.output, j.isNew = final, true
 	return j.stamp(began)
 }
 
@@ -142,6 +131,10 @@ func run(sources, cache, folder, output string, fields []string) error {
 	j := tool.newJob(dir, fields)
 	if err := j.update(); err != nil {
 		return err
+	}
+	if j.substituted != nil && (j.isNew || output != "") {
+		fmt.Fprintf(os.Stderr, "raftsim: its modules are not downloaded, so it was built with the "+
+			"libraries in GOPATH and %s:\n  %s\n", debianLibraries, strings.Join(j.substituted, "\n  "))
 	}
 	if output == "" {
 		fmt.Println(j.output)

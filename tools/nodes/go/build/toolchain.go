@@ -17,14 +17,15 @@ const oldest = 19
 
 // toolchain is the installed Go, and what raftsim lays over it.
 type toolchain struct {
-	version string // "go1.19.8"
-	minor   int
-	root    string // GOROOT
-	links   string // the GOROOT of builds: see link
-	gopath  string
-	sources string            // tools/nodes/go
-	cache   string            // for this Go and this overlay
-	overlay map[string][]byte // by the path below GOROOT/src
+	version   string // "go1.19.8"
+	minor     int
+	root      string // GOROOT
+	links     string // the GOROOT of builds: see link
+	gopath    string
+	downloads string            // GOMODCACHE
+	sources   string            // tools/nodes/go
+	cache     string            // for this Go and this overlay
+	overlay   map[string][]byte // by the path below GOROOT/src
 }
 
 func digest(parts ...interface{}) string {
@@ -51,12 +52,12 @@ func goCommand(dir string, env []string, arguments ...string) ([]byte, error) {
 }
 
 func findToolchain(sources, cache string) (*toolchain, error) {
-	output, err := goCommand("/", nil, "env", "GOVERSION", "GOROOT", "GOPATH", "GOEXPERIMENT")
+	output, err := goCommand("/", nil, "env", "GOVERSION", "GOROOT", "GOPATH", "GOEXPERIMENT", "GOMODCACHE")
 	if err != nil {
 		return nil, err
 	}
 	lines := strings.Split(string(output), "\n")
-	t := &toolchain{version: lines[0], root: lines[1], gopath: lines[2], sources: sources}
+	t := &toolchain{version: lines[0], root: lines[1], gopath: lines[2], downloads: lines[4], sources: sources}
 	if fmt.Sscanf(t.version, "go1.%d", &t.minor); t.minor < oldest {
 		return nil, fmt.Errorf("%s is not supported; install Go 1.%d or newer", t.version, oldest)
 	}

@@ -97,6 +97,9 @@ func has(words []string, word string) bool {
 	return false
 }
 
+// substituted has the libraries that the build took in place of others. The build sets it.
+var substituted []string
+
 func (o *Options) declaration() map[string]interface{} {
 	shows := []string{"log"}
 	for _, word := range []string{"role", "vote", "commit"} {
@@ -136,6 +139,9 @@ func (o *Options) declaration() map[string]interface{} {
 	}
 	for key, value := range o.More {
 		declared[key] = value
+	}
+	if substituted != nil {
+		declared["substituted"] = substituted
 	}
 	return map[string]interface{}{"declare": declared}
 }

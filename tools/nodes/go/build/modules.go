@@ -1,0 +1,331 @@
+package main
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"sort"
+	"strings"
+)
+
+// A module that needs others which are not downloaded is built in a GOPATH. Each
+// module that is on this machine in the form that go.mod or go.work asks for is
+// linked into that. Any other is substituted by a library that is installed as
+// source, unless it is replaced, and the program declares the substitution.
+
+// A wanted module is one that the sources ask for.
+type wanted struct {
+	version string // "" if no go.mod names one
+	folder  string // where it is, or will be when it is downloaded
+	pinned  string // why it cannot be substituted; "" if it can
+}
+
+type moduleVersion struct{ Path, Version string }
+
+// A moduleFile is a go.mod or a go.work, as Go prints it.
+type moduleFile struct {
+	path    string
+	Module  moduleVersion
+	Require []moduleVersion
+	Replace []struct{ Old, New moduleVersion }
+	Use     []struct{ DiskPath string }
+}
+
+// newerDirectives choose no module, and an older Go may refuse them.
+var newerDirectives = regexp.MustCompile(`(?m)^[ \t]*(go|toolchain|godebug|tool|ignore)[ \t]+(\([^)]*\)|.*)`)
+
+// readModuleFile reads a go.mod if the kind is "mod", and a go.work if it is "work".
+func readModuleFile(kind, path string) (*moduleFile, error) {
+	file := &moduleFile{path: path}
+	text, err := os.ReadFile(path)
+	if err != nil {
+		return file, err
+	}
+	folder, err := os.MkdirTemp("", "raftsim")
+	if err != nil {
+		return file, err
+	}
+	defer os.RemoveAll(folder)
+	plain := filepath.Join(folder, "go."+kind)
+	if err := os.WriteFile(plain, newerDirectives.ReplaceAll(text, nil), 0o666); err != nil {
+		return file, err
+	}
+	output, err := goCommand("/", nil, kind, "edit", "-json", plain)
+	if err == nil {
+		err = json.Unmarshal(output, file)
+	}
+	return file, err
+}
+
+// resolve returns the folder that the file means by a path.
+func (f *moduleFile) resolve(path string) string {
+	if filepath.IsAbs(path) {
+		return filepath.Clean(path)
+	}
+	return filepath.Join(filepath.Dir(f.path), path)
+}
+
+// findWorkspace returns the go.work that uses the module with this go.mod, or nil.
+func findWorkspace(goMod string) (*moduleFile, error) {
+	output, err := goCommand(filepath.Dir(goMod), nil, "env", "GOWORK")
+	path := strings.TrimSpace(string(output))
+	if err != nil || path == "" || path == "off" {
+		return nil, err
+	}
+	work, err := readModuleFile("work", path)
+	for _, use := range work.Use {
+		if isWithin(work.resolve(use.DiskPath), filepath.Dir(goMod)) &&
+			isWithin(filepath.Dir(goMod), work.resolve(use.DiskPath)) {
+			return work, err
+		}
+	}
+	return nil, err
+}
+
+// isWithin tells whether a path is the folder or lies below it, behind all links.
+func isWithin(path, folder string) bool {
+	path, _ = filepath.EvalSymlinks(path)
+	folder, err := filepath.EvalSymlinks(folder)
+	return err == nil && strings.HasPrefix(path+"/", folder+"/")
+}
+
+// downloadFolder returns where "go mod download" puts a module.
+func (t *toolchain) downloadFolder(m moduleVersion) string {
+	return filepath.Join(t.downloads, regexp.MustCompile(`[A-Z]`).ReplaceAllStringFunc(m.Path+"@"+m.Version,
+		func(letter string) string { return "!" + strings.ToLower(letter) }))
+}
+
+// readWanted returns the modules that a go.mod and its workspace ask for, by their paths.
+func (t *toolchain) readWanted(goMod string) (map[string]wanted, error) {
+	all := map[string]wanted{}
+	if goMod == "" {
+		return all, nil
+	}
+	work, err := findWorkspace(goMod)
+	if err != nil {
+		return nil, err
+	}
+	paths := []string{goMod}
+	for i := 0; work != nil && i < len(work.Use); i++ {
+		paths = append(paths, filepath.Join(work.resolve(work.Use[i].DiskPath), "go.mod"))
+	}
+	require := func(file *moduleFile) {
+		for _, m := range file.Require {
+			if _, has := all[m.Path]; !has {
+				all[m.Path] = wanted{version: m.Version, folder: t.downloadFolder(m)}
+			}
+		}
+	}
+	var own []*moduleFile
+	for _, path := range paths {
+		file, err := readModuleFile("mod", path)
+		if err != nil {
+			return nil, err
+		}
+		require(file)
+		own = append(own, file)
+	}
+	for _, file := range append(own, work) { // the workspace has the last word
+		for _, folder := range t.applyReplacements(file, all) {
+			if replacement, err := readModuleFile("mod", filepath.Join(folder, "go.mod")); err == nil {
+				require(replacement)
+			}
+		}
+	}
+	for _, file := range own {
+		folder := filepath.Dir(file.path)
+		all[file.Module.Path] = wanted{folder: folder, pinned: fmt.Sprintf("%s is the module in %s", file.Module.Path, folder)}
+	}
+	return all, nil
+}
+
+// applyReplacements pins the modules that a file, or nil, replaces. It returns their folders.
+func (t *toolchain) applyReplacements(file *moduleFile, all map[string]wanted) (folders []string) {
+	if file == nil {
+		return nil
+	}
+	// The replacement of one version takes precedence over that of all.
+	sort.SliceStable(file.Replace, func(a, b int) bool { return file.Replace[a].Old.Version < file.Replace[b].Old.Version })
+	for _, r := range file.Replace {
+		version := all[r.Old.Path].version
+		if r.Old.Version != "" && version != "" && r.Old.Version != version {
+			continue
+		}
+		folder := file.resolve(r.New.Path)
+		if r.New.Version != "" {
+			folder = t.downloadFolder(r.New)
+		}
+		all[r.Old.Path] = wanted{version, folder,
+			strings.TrimSpace(fmt.Sprintf("%s replaces %s by %s %s", file.path, r.Old.Path, r.New.Path, r.New.Version))}
+		folders = append(folders, folder)
+	}
+	return folders
+}
+
+// wantedPaths returns the paths of the wanted modules, each before those that it lies within.
+func (j *job) wantedPaths() (paths []string) {
+	for path := range j.wanted {
+		paths = append(paths, path)
+	}
+	sort.Sort(sort.Reverse(sort.StringSlice(paths)))
+	return paths
+}
+
+// linkWanted gives each module that is there a root of GOPATH of its own, because
+// the link to one module cannot hold that to another.
+func (j *job) linkWanted() error {
+	os.RemoveAll(filepath.Join(j.home, "modules"))
+	for i, path := range j.wantedPaths() {
+		if !isFolder(j.wanted[path].folder) || path == j.module {
+			continue
+		}
+		root := filepath.Join(j.home, "modules", fmt.Sprint(i))
+		link := filepath.Join(root, "src", filepath.Clean("/"+path))
+		if err := os.MkdirAll(filepath.Dir(link), 0o777); err != nil {
+			return err
+		}
+		if err := os.Symlink(j.wanted[path].folder, link); err != nil {
+			return err
+		}
+		j.roots = append(j.roots, root)
+	}
+	return nil
+}
+
+// withRealFolders puts the user's folders into a message of Go, in place of the links to them.
+func (j *job) withRealFolders(text string) string {
+	for i, path := range j.wantedPaths() {
+		link := regexp.MustCompile(`(?m)^[^\n:]*` + regexp.QuoteMeta(fmt.Sprintf("/modules/%d/src/%s/", i, path)))
+		text = link.ReplaceAllLiteralString(text, j.wanted[path].folder+"/")
+	}
+	return text
+}
+
+// moduleOf returns the path of the wanted module that has a package, or "".
+func (j *job) moduleOf(importPath string) string {
+	for _, path := range j.wantedPaths() {
+		if strings.HasPrefix(importPath+"/", path+"/") {
+			return path
+		}
+	}
+	return ""
+}
+
+// lacksModules tells whether Go misses a package, as opposed to refusing one that it has.
+func (j *job) lacksModules() bool {
+	all, err := j.list()
+	for _, p := range all {
+		if p.Error != nil && p.Dir == "" {
+			return true
+		}
+	}
+	return err != nil
+}
+
+// findSubstituted returns a text for each library that a build in a GOPATH takes
+// from elsewhere than the sources ask for. It fails if one of them is pinned.
+func (j *job) findSubstituted() (texts []string, err error) {
+	all, err := j.list()
+	if err != nil {
+		return nil, err
+	}
+	seen := map[string]bool{}
+	for _, p := range all[:len(all)-1] {
+		parts := strings.Split("/"+p.ImportPath, "/vendor/")
+		importPath, isVendored := strings.TrimPrefix(parts[len(parts)-1], "/"), len(parts) > 1
+		name := j.moduleOf(importPath)
+		w := j.wanted[name]
+		isOwn := strings.HasPrefix(p.Dir, filepath.Join(j.home, "src")+"/") && !isVendored
+		switch {
+		case p.Standard, name != "" && isWithin(p.Dir, w.folder) && !isVendored:
+			continue
+		case isOwn && (name == "" || name == j.module): // a lab may have no go.mod, or no folder for labrpc
+			continue
+		case w.pinned != "" && !isFolder(w.folder):
+			return nil, fmt.Errorf("%s, which is missing, and raftsim takes no other copy in its place. "+
+				"Correct the path, or run 'go mod download'.", w.pinned)
+		case w.pinned != "" && p.Dir != "":
+			folder, _ := filepath.EvalSymlinks(p.Dir)
+			return nil, fmt.Errorf("%s, so raftsim does not take the package %s from %s.", w.pinned, importPath, folder)
+		case p.Dir == "":
+			continue // the compiler says that it is missing
+		case name == "":
+			name = libraryOf(importPath, p.Dir)
+		}
+		if !seen[name] {
+			seen[name] = true
+			texts = append(texts, describeSubstitute(name, w.version, p, isVendored))
+		}
+	}
+	sort.Strings(texts)
+	sort.SliceStable(texts, func(a, b int) bool { // those that a go.mod names come first
+		return strings.Contains(texts[a], insteadOf) && !strings.Contains(texts[b], insteadOf)
+	})
+	return texts, nil
+}
+
+// libraryOf names a package that no go.mod asks for after its own module, if it has one.
+func libraryOf(importPath, dir string) string {
+	text, _ := os.ReadFile(findModule(dir))
+	if name := moduleName(text); name != "" && strings.HasPrefix(importPath+"/", name+"/") {
+		return name
+	}
+	return importPath
+}
+
+const insteadOf = " instead of "
+
+// describeSubstitute returns a text such as "a.org/b 1.1.2-1 from Debian instead of v1.7.0".
+func describeSubstitute(name, version string, p listed, isVendored bool) string {
+	text := name + " from GOPATH"
+	if isWithin(p.Dir, debianLibraries) {
+		text = strings.TrimSpace(name+" "+debianVersion(p)) + " from Debian"
+	} else if isVendored {
+		text = name + " from vendor/"
+	}
+	if version != "" {
+		text += insteadOf + version
+	}
+	return text
+}
+
+// debianVersion returns the version of Debian's package with this one in it, or "".
+func debianVersion(p listed) string {
+	folder, err := filepath.EvalSymlinks(p.Dir)
+	if err != nil || len(p.GoFiles) == 0 {
+		return ""
+	}
+	owner, _ := exec.Command("dpkg-query", "--search", filepath.Join(folder, p.GoFiles[0])).Output()
+	name, _, found := strings.Cut(string(owner), ": ")
+	if !found {
+		return ""
+	}
+	version, _ := exec.Command("dpkg-query", "--show", "--showformat=${Version}", name).Output()
+	return string(version)
+}
+
+// declareSubstituted lays a file over the package raftsim, from which the program declares them.
+func (j *job) declareSubstituted() (err error) {
+	if j.substituted, err = j.findSubstituted(); j.substituted != nil {
+		j.files[filepath.Join(j.tool.links, "src", "raftsim", "substituted.go")] = []byte(
+			fmt.Sprintf("package raftsim\n\nfunc init() { substituted = %#v }\n", j.substituted))
+	}
+	return err
+}
+
+// bothErrors returns the errors of the build as a module and of that in a GOPATH.
+func (j *job) bothErrors(first, second error) error {
+	if !errors.As(second, new(goError)) {
+		return second
+	}
+	// Go's complaint about modules names any that is not downloaded, also one that is installed as source.
+	if missing := regexp.MustCompile(`cannot find package ("[^"]+")`).FindStringSubmatch(second.Error()); missing != nil {
+		return fmt.Errorf("%w\nNeither GOPATH nor %s has %s.", first, debianLibraries, missing[1])
+	}
+	return fmt.Errorf("%w\nWith the libraries in GOPATH and %s for those that are missing, it does not build either: %s",
+		first, debianLibraries, j.withRealFolders(second.Error()))
+}
