@@ -69,7 +69,7 @@ A Raft with the interface of the MIT 6.5840 labs: tools/nodes/go/LAB.md.
   "check":"election_safety.leader_without_majority"
   [1]
   $ raftsim run ../scenarios/hashicorp/snapshot-late.json --node './lab old-snapshot' | tail -n 1
-  AS EXPECTED: state_machine_safety was violated
+  AS EXPECTED: state_machine_safety was violated (--node './lab old-snapshot')
 
 ## Figure 8 is found, replayed, shrunk, explained and shown
 
@@ -78,7 +78,7 @@ A Raft with the interface of the MIT 6.5840 labs: tools/nodes/go/LAB.md.
   [1] UNSAFE: leader_completeness
   [1]
   $ raftsim replay found/figure-8-*[0-9].json --node './lab figure-8' | pick 'STILL FAILING'
-  STILL FAILING in the same way
+  STILL FAILING in the same way (--node './lab figure-8')
   [1]
   $ raftsim shrink found/figure-8-*[0-9].json --node './lab figure-8' --time 3s -j 1 -o small.json >/dev/null 2>&1
   $ raftsim explain small.json --node './lab figure-8' | unwrap | pick -o 'commits by counting replicas only an entry of its own term' | uniq
@@ -89,39 +89,39 @@ A Raft with the interface of the MIT 6.5840 labs: tools/nodes/go/LAB.md.
 
   $ built
   $ passes crashes './lab leader-as-vote,old-term'
-  AS EXPECTED
+  AS EXPECTED (--node './lab leader-as-vote,old-term')
   $ passes crashes './lab marked-vote'
-  AS EXPECTED
+  AS EXPECTED (--node './lab marked-vote')
   $ passes elections './lab old-term,no-own-vote,loyal'
-  AS EXPECTED
+  AS EXPECTED (--node './lab old-term,no-own-vote,loyal')
   $ passes snapshots './lab no-op,leads-late'
-  AS EXPECTED
+  AS EXPECTED (--node './lab no-op,leads-late')
   $ passes replication './lab pairs,marked-beat'
-  AS EXPECTED
+  AS EXPECTED (--node './lab pairs,marked-beat')
   $ scenario '"nodes": 3, "workload": {"rate": "20/s", "timeout": "1s"}' >few.json
   $ raftsim run few.json --rules --node './lab overlap' | tail -n 1
-  AS EXPECTED
+  AS EXPECTED (--node './lab overlap')
   $ passes elections './lab asks-commit,bare-heartbeat,asks-again'
-  AS EXPECTED
+  AS EXPECTED (--node './lab asks-commit,bare-heartbeat,asks-again')
   $ scenario '"nodes": 3, "workload": {"rate": "20/s"}' >calm.json
   $ raftsim run calm.json --node './lab early-cut,trusts-commit' | tail -n 1
-  AS EXPECTED
+  AS EXPECTED (--node './lab early-cut,trusts-commit')
 
 A candidate whose log is saved needs its term and own vote only when it leads. Nodes 1 and 2 campaign at once.
 
   $ scenario '"nodes": 3, "workload": {"clients": 0}, "faults": [{"at": "0s", "isolate": 3, "for": "50ms"},
   >     {"at": "0s", "expire_timer": 1}, {"at": "0s", "expire_timer": 2}]' >rivals.json
   $ raftsim run rivals.json --node './lab gives-up' | tail -n 1
-  AS EXPECTED
+  AS EXPECTED (--node './lab gives-up')
   $ raftsim run rivals.json --node './lab two-minds' | pick '^FAILED'
-  FAILED: one_vote_per_term was violated
+  FAILED: one_vote_per_term was violated (--node './lab two-minds')
   [1]
   $ scenario '"nodes": 3, "workload": {"clients": 0}, "faults": [{"at": "0s", "isolate": 1, "for": "50ms"},
   >     {"at": "0s", "expire_timer": 1}, {"at": "1ms", "crash": 1, "for": "1ms"}]' >unsaved.json
   $ raftsim run unsaved.json --node './lab saves-late' | tail -n 1
-  AS EXPECTED
+  AS EXPECTED (--node './lab saves-late')
   $ passes crashes './lab saves-late'
-  AS EXPECTED
+  AS EXPECTED (--node './lab saves-late')
 
 A node with a stale log and a clock that stays too fast would keep the others' timers from expiring. That
 clock does not suit timeouts that are constants, so a portable run has none.
@@ -129,17 +129,17 @@ clock does not suit timeouts that are constants, so a portable run has none.
   $ scenario '"nodes": 3, "clocks": [{"nodes": 3, "rate": "900%"}], "expect": {"progress_within": "5s"}, "faults": [
   >     {"at": "0s", "crash": 3, "for": "600ms"}, {"at": "600ms", "crash": "leader", "for": "1ms"}]' >fast.json
   $ raftsim run fast.json --node './lab waits-anew' | pick '^FAILED'
-  FAILED: progress was violated
+  FAILED: progress was violated (--node './lab waits-anew')
   [1]
   $ raftsim run fast.json --portable --node './lab waits-anew' | tail -n 1
-  AS EXPECTED
+  AS EXPECTED (--node './lab waits-anew')
 
 An empty entry is never delivered. On a slow network, it may be the last one when the wait for progress ends.
 
   $ scenario '"nodes": 3, "workload": {"clients": 0}, "network": {"delay": {"uniform": ["1ms", "220ms"]}},
   >     "expect": {"progress_within": "20s"}' >slow.json
   $ raftsim sweep slow.json --seeds 1..40 -j 1 --node './lab no-op' 2>/dev/null | tail -n 1
-  40 of 40 runs as expected
+  40 of 40 runs as expected (--node './lab no-op')
 
 Node 1's request of term 1 arrives when node 3 has term 2 from node 2's entries, and no vote.
 
@@ -150,6 +150,40 @@ Node 1's request of term 1 arrives when node 3 has term 2 from node 2's entries,
   $ raftsim run stale.json --node './lab stale-grant' --trace - | pick -o '3 -> 1 vote_response:.*|AS EXPECTED'
   3 -> 1 vote_response: Elect reply, term 2, granted
   AS EXPECTED
+
+## The votes of a candidate that holds its lock are checked
+
+GetState cannot tell its term while it asks. The second build also has pre-votes.
+
+  $ copy src
+  $ sed -i 's/^var variant = .*/var variant = "waits-locked," + os.Args[len(os.Args)-1]/' src/raft/variants.go
+  $ raftsim build-go src -o lab 2>&1 | pick '^(vote|granted|note|election)'
+  vote durable.Choice
+  granted Elect: Refused
+  election timeouts of 300ms to 600ms
+  $ passes crashes ./lab
+  AS EXPECTED (--node ./lab)
+  $ raftsim run ../scenarios/test/crashes.json --portable --seeds 1..12 --until-failure --node './lab forgotten-vote' --json |
+  >     pick -o '"check":"[^"]*"' | uniq
+  "check":"durable_before_acknowledged.vote_forgotten"
+  [1]
+  $ sed -i 's/waits-locked,/&pre-vote,/' src/raft/variants.go
+  $ raftsim build-go src --field vote=Choice -o lab 2>&1 | pick '^(vote|granted|note)'
+  vote durable.Choice
+  granted Elect: Refused
+  $ passes crashes ./lab
+  AS EXPECTED (--node ./lab)
+
+## A workspace may replace a library of the solution
+
+  $ copy src; mkdir -p fork libraries/src/example.invalid/logger
+  $ sed -i 's|"6.5840/labrpc"|&; _ "example.invalid/logger"|' src/raft/raft.go
+  $ echo 'require example.invalid/logger v1.0.0' >>src/go.mod
+  $ echo 'package logger' | tee fork/logger.go >libraries/src/example.invalid/logger/logger.go
+  $ echo 'module example.invalid/logger' >fork/go.mod; echo 'var _ = nothing' >>fork/logger.go
+  $ printf 'go 1.19\nuse ./src\nreplace example.invalid/logger => ./fork\n' >go.work
+  $ GOPATH=$PWD/libraries refused raftsim build-go src | pick -o 'undefined: nothing'
+  undefined: nothing
 
 ## Before modules: labrpc is in a GOPATH, or beside the Raft
 
@@ -170,7 +204,7 @@ Make has options, sends on applyCh, and starts a loop that only spins. It votes 
   > type config struct { t *testing.T; net *labrpc.Network }
   > END
   $ passes crashes src/raft
-  AS EXPECTED
+  AS EXPECTED (--node src/raft)
   $ pick '^(vote|granted|note)' <errors
   vote durable.Choice
   granted Elect: Refused
@@ -183,9 +217,10 @@ command again.
   $ mkdir -p repository/2018 libraries/src/example.invalid/logger; mv src repository/2018
   $ echo 'package logger' >libraries/src/example.invalid/logger/logger.go
   $ GOPATH=$PWD/libraries passes elections ./repository
-  AS EXPECTED
-  $ tail -n 1 errors
-  raftsim: its modules are not downloaded, so it was built with the libraries in GOPATH and /usr/share/gocode
+  AS EXPECTED (--node ./repository, with a substituted library: example.invalid/logger from GOPATH)
+  $ tail -n 2 errors
+  raftsim: its modules are not downloaded, so it was built with the libraries in GOPATH and /usr/share/gocode:
+    example.invalid/logger from GOPATH
   $ cp -r repository/2018 repository/2019
   $ refused raftsim build-go repository | sed "s|$(pwd -P)/||"
   raftsim: repository has several solutions of the lab; give one of these folders:
@@ -221,7 +256,7 @@ Here each package is a module.
   > END
   $ sed -i 's/^\tif receipt.Outcome == stored && end/\tif method == "Raft.Replace" { r.next[peer] = end + 1; return false }\n&/' src/raft/replication.go
   $ passes snapshots src
-  AS EXPECTED
+  AS EXPECTED (--node src)
 
 With a CondInstallSnapshot of its own kind, no snapshot is taken, and a note says so.
 
@@ -262,7 +297,7 @@ for votes also carry the commit index, which is not to be taken for the last ind
   >     s/^\tr.Cut, r.CutEpoch, r.image = .*/&; r.note()/
   >     $a func (r *Raft) note() { if r.Cut > 0 { r.snapshot = &Image{Cut: r.Cut} } }' src/raft1/raft.go
   $ passes snapshots src/raft1
-  AS EXPECTED
+  AS EXPECTED (--node src/raft1)
   $ pick '^(snapshot|last)-index' <errors
   snapshot-index snapshot.Cut
   last-index Elect: Size
@@ -287,13 +322,13 @@ votes are repeated, and a goroutine sleeps for nanoseconds.
   snapshot-index durable.Cut
   granted Elect: Refused
   $ raftsim sweep ../scenarios/test/elections.json --seeds 1..3 --portable -j 1 --node ./lab 2>/dev/null | tail -n 1
-  3 of 3 runs as expected
+  3 of 3 runs as expected (--node ./lab)
 
 With an empty entry in each heartbeat, the commit index is never that of a command, and the log never rests.
 
   $ copy busy; sed -i 's/^var variant = .*/var variant, _ = "entry-beats", os.Args/' busy/raft/variants.go
   $ passes partitions busy
-  AS EXPECTED
+  AS EXPECTED (--node busy)
 
 A Raft that ends in the trial run keeps the fields that were found before.
 
@@ -318,7 +353,7 @@ This log keeps each command in a list.
   $ raftsim build-go src -o lab 2>&1 | pick 'note:'
   note: no slice has structs with the commands, so only terms, leaders and what is applied are checked
   $ passes partitions ./lab
-  AS EXPECTED
+  AS EXPECTED (--node ./lab)
   $ copy plain; raftsim build-go plain --field commit=delivered 2>&1 | pick '^commit'
   commit delivered
 
@@ -336,4 +371,4 @@ The field with that end is found, and is not taken for the commit index.
   log-end free
   commit settled
   $ passes snapshots ./lab
-  AS EXPECTED
+  AS EXPECTED (--node ./lab)

@@ -12,20 +12,21 @@ import (
 // layout is what the survey has found out about a Raft. A place that it has not
 // found is nil.
 type layout struct {
-	Timeout   [2]time.Duration // of elections: shortest, longest
-	TermAdd   int              // 1 if terms begin at -1
-	Vote      *place
-	Commit    *place
-	Log       *place
-	End       *place // the last index, if Log may have leftovers behind it
-	EntryTerm *place // in an element of Log
-	Command   *place // likewise
-	Snapshot  *place // the index of its last entry
-	Dummies   [2]int // elements of Log before the first entry: without a snapshot, and with one
-	Asks      bool   // the service has to call CondInstallSnapshot
-	VotesOnce bool   // it grants a vote only as it enters a term, so it need not store it
-	Methods   map[string]*method
-	Trials    map[string]bool // the shapes of pre-votes
+	Timeout    [2]time.Duration // of elections: shortest, longest
+	TermAdd    int              // 1 if terms begin at -1
+	Vote       *place
+	Commit     *place
+	Log        *place
+	End        *place // the last index, if Log may have leftovers behind it
+	EntryTerm  *place // in an element of Log
+	Command    *place // likewise
+	Snapshot   *place // the index of its last entry
+	Dummies    [2]int // elements of Log before the first entry: without a snapshot, and with one
+	Asks       bool   // the service has to call CondInstallSnapshot
+	VotesOnce  bool   // it grants a vote only as it enters a term, so it need not store it
+	AsksLocked bool   // a candidate holds its lock while it asks for votes
+	Methods    map[string]*method
+	Trials     map[string]bool // the shapes of pre-votes
 }
 
 // method is an RPC whose meaning is known.

@@ -77,6 +77,7 @@ type node struct {
 	asked   time.Time // when a GetState began that has not returned
 	steps   int       // since then
 	held    uint64    // the last term in which its field had a vote
+	canvass chan bool // closed a step after a candidate has released its lock; nil if it does not hold it
 	votes   bool      // in this step
 	commit  uint64
 	terms   map[uint64]uint64 // of the last entries of snapshots that it was given
@@ -249,12 +250,40 @@ func (n *node) call(to int, method string, args, reply interface{}) bool {
 		raise(&n.led, m.Term)
 		n.correctAppend(m, reflect.ValueOf(args))
 	}
+	asks := m.Kind == "vote_request" || m.Text == withoutOwnVote
+	if n.AsksLocked && n.canvass == nil && (asks || n.Trials[shapeOf(method, reflect.ValueOf(args))]) {
+		n.canvass = make(chan bool)
+	}
 	n.reach(m.Term)
 	got := n.sim.Call(to, m, time.Duration(n.chance.Intn(2))*2*n.Timeout[1])
-	if got != nil {
-		decode(got.Body, reply)
+	if got == nil {
+		return false
 	}
-	return got != nil
+	if m.Term > 0 && m.Term < n.current {
+		n.awaitCanvass()
+	}
+	decode(got.Body, reply)
+	return true
+}
+
+// awaitCanvass keeps back a message that may bring a later term, while a candidate holds
+// its lock. If the message waited for that lock instead, the candidate could win and be
+// deposed within one step, and would seem to have sent entries without ever leading.
+func (n *node) awaitCanvass() {
+	for end := time.Now().Add(n.Timeout[1]); n.canvass != nil && time.Now().Before(end); {
+		select {
+		case <-n.canvass:
+		case <-time.After(time.Until(end)):
+		}
+	}
+}
+
+// endCanvass lets those messages through in a later step, if GetState has returned.
+func (n *node) endCanvass() {
+	if over := n.canvass; over != nil && n.asked.IsZero() {
+		n.canvass = nil
+		raftsim.Try(func() { time.AfterFunc(1, func() { close(over) }) })
+	}
 }
 
 // correctAppend goes by the sender's log. The first element of a request may be no
@@ -295,6 +324,9 @@ func (n *node) reach(term uint64) {
 func (n *node) serve(from int, m *raftsim.Message) *raftsim.Message {
 	if given, found := markIn(m.Body); found {
 		n.terms[given.index] = given.term
+	}
+	if m.Term > n.current {
+		n.awaitCanvass()
 	}
 	before := n.current
 	if m.Kind == "append_request" || m.Kind == "install_request" {
@@ -372,6 +404,7 @@ func (n *node) ask() {
 
 func (n *node) state() raftsim.State {
 	n.ask()
+	n.endCanvass()
 	log := n.logOf(n.raft)
 	if !n.asked.IsZero() {
 		n.reach(n.terms[log.snapshot])

@@ -344,7 +344,10 @@ func (s *survey) run(create interface{}) error {
 		s.report("snapshots are not tested")
 		s.findSnapshots()
 	}
-	if s.ballot == nil {
+	if s.ballot == nil && s.AsksLocked {
+		s.notes = append(s.notes, "GetState() was blocked during the elections, and no request made its receiver "+
+			"enter a term, so votes are not checked")
+	} else if s.ballot == nil {
 		s.notes = append(s.notes, "no candidate raises its term before it asks for votes, so votes are not checked")
 	} else if !s.VotesOnce {
 		s.need(theVote, "", "a vote that a restart loses is noticed only when another is given")

@@ -15,6 +15,9 @@ type exchange struct {
 	term           uint64
 	index, logTerm uint64 // of the candidate's last entry, or the one before the entries
 	end            uint64 // the last index of the entries
+
+	// The request, if its sender holds its lock and may be a candidate. GetState cannot tell its term.
+	locked reflect.Value
 }
 
 // call is the survey's network, on which only servers that are cut off lose anything.
@@ -23,7 +26,8 @@ func (s *survey) call(from, to *member, name string, args, reply interface{}) bo
 	sent := reflect.New(reflect.TypeOf(args)) // the sender may use args again
 	decode(x.body, sent.Interface())
 	shape := shapeOf(name, sent)
-	if s.leader == nil && !hasSlice(sent) && s.refresh(from) && s.all(func(m *member) bool { return !m.leads })() {
+	isAlone := s.all(func(m *member) bool { return m.cut }) // so none can have won
+	if s.leader == nil && !hasSlice(sent) && (s.refresh(from) || isAlone()) && s.all(func(m *member) bool { return !m.leads })() {
 		s.campaigns[shape] = true
 	}
 	// A request that is sent again tells nothing of its sender's present state.
@@ -31,7 +35,10 @@ func (s *survey) call(from, to *member, name string, args, reply interface{}) bo
 	if !s.sent[key] && from.asked.IsZero() && (s.leader == nil || s.campaigns[shape]) {
 		from.asked = time.Now()
 	}
-	if !s.sent[key] && s.refresh(from) {
+	if !s.sent[key] {
+		if !s.refresh(from) && !from.leads && !hasSlice(sent) {
+			x.locked, s.AsksLocked = sent, true
+		}
 		s.sent[key] = true
 		s.studyRequest(x, shape, sent)
 	}
@@ -88,8 +95,38 @@ func (s *survey) studyRequest(x *exchange, shape string, args reflect.Value) {
 	default:
 		return
 	}
-	x.term, s.kinds[x.method] = x.from.term, x.kind
-	s.sample(requestTerm, x.method, args, x.term)
+	if s.kinds[x.method] = x.kind; !x.locked.IsValid() {
+		x.term = x.from.term
+		s.sample(requestTerm, x.method, args, x.term)
+	}
+}
+
+// deliverLocked learns the term of a request from its receiver, if that enters it.
+func (s *survey) deliverLocked(x *exchange) reflect.Value {
+	to, args := x.to, x.locked
+	isKnown, termBefore := s.refresh(to), to.term
+	log := s.logOf(to.raft)
+	fits := x.kind == "vote" && x.isUpToDate(&log)
+	reply := to.handle(x.method, x.body)
+	if !isKnown || !s.refresh(to) || to.term == termBefore {
+		return reply
+	}
+	x.term, x.locked = to.term, reflect.Value{}
+	// The sender cannot lead a term that no other server has entered.
+	if s.leader == nil && s.all(func(m *member) bool { return m == x.from || m == to || m.term < x.term })() {
+		s.campaigns[shapeOf(x.method, args)] = true
+	}
+	if x.kind == "vote" {
+		s.sample(requestTerm, x.method, args, x.term)
+		s.studyReply(x, reply, termBefore, fits)
+	}
+	return reply
+}
+
+// isUpToDate tells whether the candidate's log is at least as up-to-date as this one.
+func (x *exchange) isUpToDate(log *log) bool {
+	top := log.entry(log.last).Term
+	return x.logTerm > top || x.logTerm == top && x.index >= log.last
 }
 
 // locate finds the entries of a request in its sender's log.
@@ -104,19 +141,30 @@ func (x *exchange) locate(log *log, carried holding, args reflect.Value) bool {
 	return false
 }
 
-// deliver learns from a reply where the paper leaves the receiver no choice.
 func (s *survey) deliver(x *exchange) reflect.Value {
 	to := x.to
+	if x.locked.IsValid() {
+		return s.deliverLocked(x)
+	}
 	if !s.seesLog || x.kind == "" || !s.refresh(to) {
 		return to.handle(x.method, x.body)
 	}
 	log, termBefore := s.logOf(to.raft), to.term
-	flag, fits := success, log.continues(x.index, x.logTerm)
+	fits := log.continues(x.index, x.logTerm)
 	if x.kind == "vote" {
-		top := log.entry(log.last).Term
-		flag, fits = granted, x.logTerm > top || x.logTerm == top && x.index >= log.last
+		fits = x.isUpToDate(&log)
 	}
 	reply := to.handle(x.method, x.body)
+	s.studyReply(x, reply, termBefore, fits)
+	return reply
+}
+
+// studyReply learns from a reply where the paper leaves the receiver no choice.
+func (s *survey) studyReply(x *exchange, reply reflect.Value, termBefore uint64, fits bool) {
+	to, flag := x.to, success
+	if x.kind == "vote" {
+		flag = granted
+	}
 	switch {
 	case !s.refresh(to):
 	case termBefore > x.term || !fits:
@@ -131,7 +179,6 @@ func (s *survey) deliver(x *exchange) reflect.Value {
 	if s.past[x.kind] == nil {
 		s.past[x.kind] = x
 	}
-	return reply
 }
 
 // refusesWithinTerm asks a server for its vote in a new term twice: with an empty
