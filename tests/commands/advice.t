@@ -89,9 +89,9 @@ It changes no run, and the schema takes it too.
   /expect/new_leader_within: the first election met this, before /faults/0; to require one after it, write "during": [{"from": "2s", "new_leader_within": "1s"}]
   $ window=$(pick -o '"during".*' <out)
   $ story "$crash" "$window"; raftsim run x.json --strict | tail -n 1
-  AS EXPECTED
+  AS EXPECTED (raftsim's built-in library)
   $ story "$crash"', {"at": "2s", "crash": "a follower"}' "$window"; raftsim run x.json | pick '^FAILED'
-  FAILED: an expectation was not met
+  FAILED: an expectation was not met (raftsim's built-in library)
   [1]
   $ story '{"when": {"committed": 5}, "crash": "leader"}' '"new_leader_within": "1s"'
   $ raftsim run x.json | pick -o 'the first election met this'
@@ -102,8 +102,8 @@ The first election can be meant: without faults, or under one.
   $ for faults in '' '{"at": "0s", "crash": 3, "for": "1500ms"}, '"$crash"; do
   >   story "$faults" '"new_leader_within": "1s"'; raftsim run x.json --strict | tail -n 1
   > done
-  AS EXPECTED
-  AS EXPECTED
+  AS EXPECTED (raftsim's built-in library)
+  AS EXPECTED (raftsim's built-in library)
 
 ## A file that is given as a node is told how to run
 
@@ -115,16 +115,16 @@ The first election can be meant: without faults, or under one.
   $ cp $follower raft.sh; cp $follower "it's mine.sh"; chmod -x ./*.sh; cp $follower raft; chmod +x raft
   $ follow raft.sh
   raftsim: --node raft.sh: give a script with its interpreter: --node 'sh raft.sh'
-  AS EXPECTED
+  AS EXPECTED (--node 'sh raft.sh')
   $ follow ./raft.sh
   raftsim: --node ./raft.sh: give a script with its interpreter: --node 'sh ./raft.sh'
-  AS EXPECTED
+  AS EXPECTED (--node 'sh ./raft.sh')
   $ follow "it's mine.sh"
   raftsim: --node it's mine.sh: give a script with its interpreter: --node 'sh '\''it'\''\'\'''\''s mine.sh'\'''
-  AS EXPECTED
+  AS EXPECTED (--node 'sh '\''it'\''\'\'''\''s mine.sh'\''')
   $ follow raft
   raftsim: --node raft: to load a file, give a path with a '/', such as ./raft
-  AS EXPECTED
+  AS EXPECTED (--node ./raft)
   $ touch raft.js raft.go; for file in raft.js raft.go mistyped.py; do refused raftsim run x.json --node $file; done
   raftsim: --node raft.js: give a script with its interpreter: --node 'node raft.js'
   raftsim: --node raft.go: for Go, give the folder of the package, such as --node .
