@@ -118,8 +118,8 @@ static uint64_t steps_to_decide(const struct runner_options *runner)
                                                          : STEPS_TO_DECIDE / 10;
 }
 
-/* The line of the title is cut off at the edge of the page, so what must be read
- * in full has a paragraph of its own. */
+/* The line of the title is cut off at the edge of the page, so what must be
+ * read in full has a paragraph of its own. */
 static void put_implementation(struct sim_json_writer *json,
                                const struct subject *subject)
 {

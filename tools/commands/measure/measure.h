@@ -110,8 +110,8 @@ char *measure_label(const struct measurement *measurement,
 /* The keys that such a label has the values of, to be freed. */
 char *measure_label_title(const struct measurement *measurement);
 
-/* Returns the words for all its implementations (tools/report/implementation.h),
- * to be freed. */
+/* Returns the words for all its implementations
+ * (tools/report/implementation.h), to be freed. */
 char *measure_implementations(const struct measurement *measurement);
 
 /* A sentence on what the node at this place of `nodes` does not have, although

@@ -32,8 +32,8 @@ struct sweep_digest {
 };
 
 struct sweep_scenario {
-    char *path;    /* as it was given */
-    uint64_t hash; /* of the file's bytes */
+    char *path;        /* as it was given */
+    uint64_t hash;     /* of the file's bytes */
     char *shrunk_with; /* that key of the file, or NULL */
     struct ranges done;
     uint32_t lacks; /* SIM_FEATURE_... that its runs wanted in vain */
@@ -145,10 +145,10 @@ void sweep_print_failure(const struct sweep_scenario *scenario,
 /* How a summary is printed. */
 struct sweep_summary {
     const char *program; /* as typed */
-    uint64_t max_alike; /* so many failures of a kind were listed */
-    bool saved;         /* and saved */
-    bool strict;        /* each nemesis that never struck is named */
-    bool quiet;         /* nothing of what went well */
+    uint64_t max_alike;  /* so many failures of a kind were listed */
+    bool saved;          /* and saved */
+    bool strict;         /* each nemesis that never struck is named */
+    bool quiet;          /* nothing of what went well */
 };
 
 /* What was run, what failed, and what that says (summary.c). */
