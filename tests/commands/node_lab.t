@@ -153,7 +153,7 @@ Node 1's request of term 1 arrives when node 3 has term 2 from node 2's entries,
 
 ## The votes of a candidate that holds its lock are checked
 
-GetState cannot tell its term while it asks. The second build also has pre-votes.
+GetState cannot tell its term while it asks.
 
   $ copy src
   $ sed -i 's/^var variant = .*/var variant = "waits-locked," + os.Args[len(os.Args)-1]/' src/raft/variants.go
@@ -167,6 +167,20 @@ GetState cannot tell its term while it asks. The second build also has pre-votes
   >     pick -o '"check":"[^"]*"' | uniq
   "check":"durable_before_acknowledged.vote_forgotten"
   [1]
+
+Node 2's request of term 2 waits for the lock of node 1, which then wins term 1. That has to be seen.
+
+  $ scenario '"nodes": 3, "workload": {"clients": 0}, "faults": [{"at": "0s", "isolate": 2, "for": "90ms"},
+  >     {"at": "0s", "link": {"from": 3, "to": 1, "delay": "10ms"}},
+  >     {"at": "0s", "link": {"from": 2, "to": 3, "delay": "80ms"}, "for": "150ms"},
+  >     {"at": "0s", "expire_timer": 2}, {"at": "100ms", "expire_timer": 1}, {"at": "100ms", "expire_timer": 2}]' >deposed.json
+  $ raftsim run deposed.json --node ./lab --trace - | pick -o '. becomes leader of term [12]$|AS EXPECTED'
+  1 becomes leader of term 1
+  2 becomes leader of term 2
+  AS EXPECTED
+
+The same holds with pre-votes, and the field can be named.
+
   $ sed -i 's/waits-locked,/&pre-vote,/' src/raft/variants.go
   $ raftsim build-go src --field vote=Choice -o lab 2>&1 | pick '^(vote|granted|note)'
   vote durable.Choice
