@@ -128,6 +128,9 @@ static const char *const headlines[SIM_CHECK_COUNT] = {
     [SIM_CHECK_SLOW_AFTER_FAULTS] = "The cluster stays slow after the faults",
     [SIM_CHECK_WAITS_FOR_TIMER] = "A request waits for a timer without need",
     [SIM_CHECK_NO_TAKEOVER] = "The node of the highest priority does not lead",
+    [SIM_CHECK_MINORITY_NOT_TOLERATED] =
+        "The failure of a minority stops the majority",
+    [SIM_CHECK_FOLLOWER_LEFT_BEHIND] = "A follower does not catch up",
     [SIM_CHECK_TIMEOUT_TOO_SHORT] =
         "Node {a} campaigned before its election timeout",
     [SIM_CHECK_TIMEOUT_TOO_LONG] =

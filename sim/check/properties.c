@@ -203,11 +203,13 @@ static const struct {
                              "one moment between its call and its answer.",
                              .hidden = NULL},
     [SIM_PROGRESS] =
-        {"progress", "Progress when all is well (paper, 5.6)",
+        {"progress", "Progress (paper, 5.6)",
          "When no fault is active, a leader is elected, a new entry is "
          "committed and all members apply it, and no change of members stays "
-         "unfinished, within the stated time. With \"keeps_promises\", every "
-         "request is answered and every feature works, too.",
+         "unfinished, within the stated time. With \"despite_faults\", a "
+         "working majority does so while the other nodes stay broken. With "
+         "\"keeps_promises\", every request is answered and every feature "
+         "works, too.",
          .hidden = NULL},
     {"settings_obeyed", "Settings Obeyed (with \"keeps_promises\")",
      "A server obeys each setting that its implementation promises to obey, "

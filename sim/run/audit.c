@@ -6,6 +6,7 @@
 
 #include "sim/base/text.h"
 #include "sim/run/trials.h"
+#include "sim/stall/pace.h"
 
 /* The trials themselves cause up to seven. */
 #define MAX_ELECTIONS 14u
@@ -13,14 +14,16 @@
 struct sim_audit sim_audit_new(struct sim_cluster *cluster,
                                struct sim_clients *clients,
                                const struct sim_faults *faults,
-                               struct sim_operator *op)
+                               struct sim_operator *op,
+                               struct sim_tolerance *tolerance)
 {
-    return (struct sim_audit){.cluster = cluster,
-                              .clients = clients,
-                              .faults = faults,
-                              .op = op,
-                              .last_requests =
-                                  sim_last_requests_new(cluster, clients)};
+    return (struct sim_audit){
+        .cluster = cluster,
+        .clients = clients,
+        .faults = faults,
+        .op = op,
+        .tolerance = tolerance,
+        .last_requests = sim_last_requests_new(cluster, clients, tolerance)};
 }
 
 void audit__wake(struct sim_audit *audit, uint64_t time_us)
@@ -73,8 +76,9 @@ static void go_on(struct sim_audit *audit)
     /* They are made at the leader, or while there is one. */
     bool has_trials =
         cluster->scenario->expect.keeps_promises && cluster->knows_leaders;
-    while (trial->state != NULL &&
-           !((trial->in_every_run || has_trials) && find_node(audit, trial))) {
+    while (trial->state != NULL && !((trial->in_every_run || has_trials) &&
+                                     (audit->is_whole || !trial->needs_all) &&
+                                     find_node(audit, trial))) {
         audit->node = SIM_NONE;
         trial = &audit__trials[++audit->trial];
     }
@@ -90,18 +94,22 @@ static void go_on(struct sim_audit *audit)
 static void fail(struct sim_audit *audit, const struct trial *trial)
 {
     struct sim_cluster *cluster = audit->cluster;
-    char words[256];
+    char words[384];
     struct sim_text text = sim_text_in(words, sizeof words);
-    sim_text_add(&text,
-                 "after the run, with nothing broken, node %" PRIu32
-                 " did not %s, from %s to %s",
+    bool has_faults = audit->tolerance->is_demanded;
+    audit->goes_on = false;
+    if (has_faults && !sim_tolerance_review(audit->tolerance)) {
+        return;
+    }
+    sim_text_put(&text, "after the run, with ");
+    sim_tolerance_add_faults(&text, audit->tolerance);
+    sim_text_add(&text, ", node %" PRIu32 " did not %s, from %s to %s",
                  audit->node, trial->what, sim_seconds(audit->began_us).text,
                  sim_seconds(cluster->now_us).text);
     if (audit->attempts > 1) {
         sim_text_add(&text, ", in %" PRIu32 " attempts", audit->attempts);
     }
     sim_text_put(&text, ".");
-    audit->goes_on = false;
     audit->missed =
         (struct sim_question){.topic = trial->topic,
                               .time = {audit->began_us, cluster->now_us},
@@ -109,7 +117,10 @@ static void fail(struct sim_audit *audit, const struct trial *trial)
                               .stalls = true,
                               .waited_us = audit->began_us - audit->due_us};
     struct sim_evidence *evidence = sim_checker_new_evidence(cluster->checker);
-    sim_show_words(evidence, "with nothing broken, it did not", trial->what);
+    sim_show_words(evidence,
+                   has_faults ? "with a majority, it did not"
+                              : "with nothing broken, it did not",
+                   trial->what);
     sim_show_node(evidence, "the node", audit->node);
     sim_show_number(evidence, "attempts", audit->attempts);
     sim_checker_unserved(cluster->checker, trial->check, words);
@@ -190,13 +201,62 @@ static bool move(struct sim_audit *audit)
     return true;
 }
 
+static bool is_possible(const struct sim_audit *audit)
+{
+    return audit->tolerance->is_demanded || sim_faults_is_calm(audit->faults);
+}
+
+/* Returns whether the node's own disk and links make it answer later than an
+ * election timeout in about half of all cases. */
+static bool is_always_late(const struct sim_cluster *cluster, uint32_t node)
+{
+    struct sim_disk_of_node disk = sim_scenario_disk(cluster->scenario, node);
+    uint64_t nearest_us = cluster->n > 1 ? SIM_MAX_DURATION_US : 0;
+    for (uint32_t other = 1; other <= cluster->n; other++) {
+        if (other != node) {
+            uint64_t us =
+                sim_pace_usual_us(
+                    sim_network_usual_delay(cluster->network, node, other)) +
+                sim_pace_usual_us(
+                    sim_network_usual_delay(cluster->network, other, node));
+            nearest_us = us < nearest_us ? us : nearest_us;
+        }
+    }
+    return nearest_us + sim_pace_usual_us(disk.write) +
+               sim_pace_usual_us(disk.fsync) >=
+           cluster->scenario->raft.election_timeout_min_us;
+}
+
+/* If no quorum is quicker than the others, the scenario expects its slow nodes
+ * to work. */
+static void find_reliable(struct sim_audit *audit)
+{
+    const struct sim_cluster *cluster = audit->cluster;
+    struct sim_set all = {{0}};
+    struct sim_set quick = {{0}};
+    for (uint32_t node = 1; node <= cluster->n; node++) {
+        sim_set_add(&all, node);
+        if (!is_always_late(cluster, node)) {
+            sim_set_add(&quick, node);
+        }
+    }
+    if (audit->tolerance->is_demanded) {
+        audit->reliable = audit->tolerance->serving;
+        return;
+    }
+    bool is_quorum =
+        sim_configuration_is_quorum(sim_cluster_members(cluster), &quick);
+    audit->reliable = is_quorum ? quick : all;
+    audit->is_whole = sim_set_equal(&audit->reliable, &all);
+}
+
 void sim_audit_look(struct sim_audit *audit)
 {
     const struct sim_cluster *cluster = audit->cluster;
     do {
         /* A node may have found its disk corrupted. */
         audit->goes_on =
-            audit->goes_on && sim_faults_is_calm(audit->faults) &&
+            audit->goes_on && is_possible(audit) &&
             cluster->contract[0] == '\0' &&
             sim_checker_violation(cluster->checker) == NULL &&
             (audit__trials[audit->trial].in_every_run ||
@@ -209,9 +269,10 @@ void sim_audit_begin(struct sim_audit *audit)
     struct sim_cluster *cluster = audit->cluster;
     if (cluster->checker == NULL ||
         cluster->scenario->expect.progress_within_us == SIM_UNLIMITED ||
-        !sim_faults_is_calm(audit->faults)) {
+        !is_possible(audit)) {
         return;
     }
+    find_reliable(audit);
     sim_cluster_report_node(cluster, SIM_WORLD_LAST_REQUESTS, SIM_NONE);
     sim_clients_fall_silent(audit->clients);
     audit->elections = cluster->elections;

@@ -13,6 +13,10 @@
  * because chance may still lose messages. A cluster whose leaders do not stay
  * ends the audit without a result.
  *
+ * While faults stay (tolerance.h), or if a minority is always later than an
+ * election timeout, the trials rely on the other nodes alone, and those about
+ * the pace are left out.
+ *
  * What the run did is counted, and its hash taken, before the audit.
  */
 #ifndef SIM_AUDIT_H
@@ -25,6 +29,9 @@ struct sim_audit {
     struct sim_clients *clients;
     const struct sim_faults *faults;
     struct sim_operator *op;
+    struct sim_tolerance *tolerance;
+    struct sim_set reliable; /* the nodes that trials may count on */
+    bool is_whole;           /* these are all, and nothing is broken */
     struct sim_last_requests last_requests;
     bool goes_on;
     struct sim_question
@@ -57,14 +64,15 @@ struct sim_audit {
     uint64_t healed_us; /* the quickest burst of commands; 0: quick enough */
 };
 
-/* All four outlive it. */
+/* All five outlive it. */
 struct sim_audit sim_audit_new(struct sim_cluster *cluster,
                                struct sim_clients *clients,
                                const struct sim_faults *faults,
-                               struct sim_operator *op);
+                               struct sim_operator *op,
+                               struct sim_tolerance *tolerance);
 
 /* The run is over. Does nothing if there are no checks, if the scenario expects
- * no progress, or if something is still broken. */
+ * no progress, or if something is broken that need not be tolerated. */
 void sim_audit_begin(struct sim_audit *audit);
 
 /* After each event. Tells the checker if a trial has failed. */

@@ -2,12 +2,13 @@
 #include "sim/base/text.h"
 
 #include <inttypes.h>
-#include <stdio.h>
 
 struct sim_last_requests sim_last_requests_new(struct sim_cluster *cluster,
-                                               struct sim_clients *clients)
+                                               struct sim_clients *clients,
+                                               struct sim_tolerance *tolerance)
 {
-    return (struct sim_last_requests){.cluster = cluster, .clients = clients};
+    return (struct sim_last_requests){
+        .cluster = cluster, .clients = clients, .tolerance = tolerance};
 }
 
 static bool is_offered(const struct sim_cluster *cluster,
@@ -81,7 +82,8 @@ void sim_last_requests_look(struct sim_last_requests *last)
 void sim_last_requests_deadline(struct sim_last_requests *last, uint64_t number)
 {
     struct sim_cluster *cluster = last->cluster;
-    char text[160];
+    char words[320];
+    struct sim_text text = sim_text_in(words, sizeof words);
     if (!last->go_on || number != last->number) {
         return;
     }
@@ -90,11 +92,15 @@ void sim_last_requests_deadline(struct sim_last_requests *last, uint64_t number)
         return;
     }
     last->go_on = false;
-    snprintf(text, sizeof text,
-             "after the run, with nothing broken, a client asked %s at %s and "
-             "got no answer in time.",
-             sim_probe_request_name(last->request),
-             sim_seconds(last->asked_us).text);
+    if (last->tolerance->is_demanded &&
+        !sim_tolerance_review(last->tolerance)) {
+        return;
+    }
+    sim_text_put(&text, "after the run, with ");
+    sim_tolerance_add_faults(&text, last->tolerance);
+    sim_text_add(&text, ", a client asked %s at %s and got no answer in time.",
+                 sim_probe_request_name(last->request),
+                 sim_seconds(last->asked_us).text);
     bool reads = last->request == SIM_PROBE_READ ||
                  last->request == SIM_PROBE_READ_LEASE;
     last->missed = (struct sim_question){
@@ -106,5 +112,5 @@ void sim_last_requests_deadline(struct sim_last_requests *last, uint64_t number)
     sim_show_words(sim_checker_new_evidence(cluster->checker),
                    "a client asked in vain",
                    sim_probe_request_name(last->request));
-    sim_checker_unserved(cluster->checker, SIM_CHECK_CLIENTS_NOT_SERVED, text);
+    sim_checker_unserved(cluster->checker, SIM_CHECK_CLIENTS_NOT_SERVED, words);
 }

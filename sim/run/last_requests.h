@@ -11,6 +11,7 @@
 
 #include "sim/clients/clients.h"
 #include "sim/faults/faults.h"
+#include "sim/run/tolerance.h"
 #include "sim/stall/stall.h"
 #include "sim/stall/turn.h"
 #include "sim/world/cluster.h"
@@ -18,6 +19,7 @@
 struct sim_last_requests {
     struct sim_cluster *cluster;
     struct sim_clients *clients;
+    struct sim_tolerance *tolerance;
     bool go_on; /* the probe waits for an answer */
     enum sim_probe_request request;
     uint64_t asked_us;
@@ -27,9 +29,10 @@ struct sim_last_requests {
         missed; /* about the request that got no answer; all zero: none */
 };
 
-/* Nothing is asked for yet. Both outlive it. */
+/* Nothing is asked for yet. All three outlive it. */
 struct sim_last_requests sim_last_requests_new(struct sim_cluster *cluster,
-                                               struct sim_clients *clients);
+                                               struct sim_clients *clients,
+                                               struct sim_tolerance *tolerance);
 
 /* The clients are silent. */
 void sim_last_requests_begin(struct sim_last_requests *last);

@@ -55,9 +55,8 @@ static bool is_linked(const struct sim_cluster *cluster, uint32_t node,
     return true;
 }
 
-/* Whether no message passes between the node and these. */
-static bool is_away(const struct sim_cluster *cluster, uint32_t node,
-                    const struct sim_set *from)
+bool sim_majority_is_away(const struct sim_cluster *cluster, uint32_t node,
+                          const struct sim_set *from)
 {
     SIM_SET_FOR_EACH (other, from) {
         if (!sim_network_is_blocked(cluster->network, node, other) ||
@@ -68,9 +67,7 @@ static bool is_away(const struct sim_cluster *cluster, uint32_t node,
     return true;
 }
 
-/* It has known members, and is not one by the leader's log. No leader tells it
- * anything, so it may campaign for ever (dissertation, 4.2.3). */
-static bool was_removed(const struct sim_cluster *cluster, uint32_t node)
+bool sim_majority_was_removed(const struct sim_cluster *cluster, uint32_t node)
 {
     struct sim_set members =
         sim_configuration_members(sim_cluster_members(cluster));
@@ -119,6 +116,17 @@ static struct sim_set find_usable(const struct sim_cluster *cluster,
     return usable;
 }
 
+struct sim_set sim_majority_core(const struct sim_cluster *cluster,
+                                 const struct sim_injector *injector,
+                                 const struct sim_set *nodes)
+{
+    struct sim_set disks = sim_injector_nodes(injector, SIM_ACTION_DISK);
+    struct sim_set clocks = sim_injector_nodes(injector, SIM_ACTION_CLOCK);
+    struct sim_set damaged = sim_set_union(&disks, &clocks);
+    struct sim_set usable = find_usable(cluster, nodes, &damaged);
+    return find_core(cluster, &usable);
+}
+
 bool sim_majority_works(const struct sim_cluster *cluster,
                         const struct sim_injector *injector, bool leader_stays)
 {
@@ -127,8 +135,8 @@ bool sim_majority_works(const struct sim_cluster *cluster,
     struct sim_set disks = sim_injector_nodes(injector, SIM_ACTION_DISK);
     struct sim_set clocks = sim_injector_nodes(injector, SIM_ACTION_CLOCK);
     struct sim_set damaged = sim_set_union(&disks, &clocks);
-    struct sim_set usable = find_usable(cluster, &members->voters, &damaged);
-    struct sim_set core = find_core(cluster, &usable);
+    struct sim_set core =
+        sim_majority_core(cluster, injector, &members->voters);
     bool steps_down = raft->check_quorum &&
                       sim_cluster_can(cluster, SIM_FEATURE_CHECK_QUORUM);
     bool is_robust = raft->pre_vote &&
@@ -140,11 +148,12 @@ bool sim_majority_works(const struct sim_cluster *cluster,
         return false;
     }
     for (uint32_t node = 1; node <= cluster->n; node++) {
-        bool is_harmless =
-            sim_set_has(&core, node) || !sim_cluster_runs(cluster, node) ||
-            is_away(cluster, node, &core) ||
-            (!sim_set_has(&damaged, node) && !was_removed(cluster, node) &&
-             is_linked(cluster, node, &core));
+        bool is_harmless = sim_set_has(&core, node) ||
+                           !sim_cluster_runs(cluster, node) ||
+                           sim_majority_is_away(cluster, node, &core) ||
+                           (!sim_set_has(&damaged, node) &&
+                            !sim_majority_was_removed(cluster, node) &&
+                            is_linked(cluster, node, &core));
         bool keeps_clients = !steps_down && !sim_set_has(&core, node) &&
                              sim_cluster_runs(cluster, node) &&
                              cluster->machines[node].view.role == SIM_LEADER;

@@ -24,6 +24,21 @@
  * campaigns. */
 bool sim_majority_is_timely(const struct sim_cluster *cluster);
 
+/* Returns the largest set of these nodes that run, and have their usual disks,
+ * clocks, and links to each other and to clients. */
+struct sim_set sim_majority_core(const struct sim_cluster *cluster,
+                                 const struct sim_injector *injector,
+                                 const struct sim_set *nodes);
+
+/* Returns whether no message passes between the node and these. */
+bool sim_majority_is_away(const struct sim_cluster *cluster, uint32_t node,
+                          const struct sim_set *from);
+
+/* Returns whether the node knows members, and is not one by the leader's log.
+ * No leader tells it anything, so it may campaign for ever (dissertation,
+ * 4.2.3). */
+bool sim_majority_was_removed(const struct sim_cluster *cluster, uint32_t node);
+
 /* Whether a majority works at this moment. `leader_stays`: and, once it has a
  * leader, nothing makes correct nodes elect another one. */
 bool sim_majority_works(const struct sim_cluster *cluster,

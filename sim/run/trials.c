@@ -34,7 +34,7 @@ static bool is_member(const struct sim_audit *audit, uint32_t node)
 {
     struct sim_set members =
         sim_configuration_members(sim_cluster_members(audit->cluster));
-    return sim_set_has(&members, node) &&
+    return sim_set_has(&members, node) && sim_set_has(&audit->reliable, node) &&
            sim_cluster_runs(audit->cluster, node);
 }
 
@@ -181,8 +181,8 @@ static uint64_t quick_us(const struct sim_audit *audit)
 static bool can_be_quick(struct sim_audit *audit)
 {
     const struct sim_scenario *scenario = audit->cluster->scenario;
-    return promises(audit, SIM_PROMISES_NO_WAITING) && scenario->n_rules == 0 &&
-           scenario->n_links == 0 &&
+    return audit->is_whole && promises(audit, SIM_PROMISES_NO_WAITING) &&
+           scenario->n_rules == 0 && scenario->n_links == 0 &&
            scenario->network.drop_ppm <= MAX_DROP_PPM &&
            quick_us(audit) < options_of(audit)->heartbeat_interval_us;
 }
@@ -342,6 +342,24 @@ static enum trial_state reads_what_was_written(struct sim_audit *audit)
 
 /* --- members: a voter becomes a learner, leaves, and comes back ----------- */
 
+/* Returns the next full voter that the reliable ones can do without. */
+static uint32_t find_spare_voter(const struct sim_audit *audit)
+{
+    const struct sim_cluster *cluster = audit->cluster;
+    for (uint32_t node = audit->node % cluster->n + 1; node != audit->node;
+         node = node % cluster->n + 1) {
+        struct sim_set voters = sim_cluster_members(cluster)->voters;
+        if (sim_set_has(&voters, node) &&
+            !sim_set_has(&cluster->witnesses, node)) {
+            sim_set_remove(&voters, node);
+            if (sim_set_has_majority(&audit->reliable, &voters)) {
+                return node;
+            }
+        }
+    }
+    return SIM_NONE;
+}
+
 /* With nodes that are down for good, the others may all be needed. A change
  * names the scenario's witnesses, whether the nodes know of any or not. */
 static bool can_change(struct sim_audit *audit)
@@ -351,7 +369,7 @@ static bool can_change(struct sim_audit *audit)
         cluster->n_refused == 0 &&
         (sim_set_is_empty(&cluster->witnesses) ||
          sim_cluster_can(cluster, SIM_FEATURE_WITNESSES))) {
-        audit->subject = find_other_voter(audit);
+        audit->subject = find_spare_voter(audit);
     }
     return audit->subject != SIM_NONE;
 }
@@ -359,6 +377,12 @@ static bool can_change(struct sim_audit *audit)
 static bool has_subject(struct sim_audit *audit)
 {
     return audit->subject != SIM_NONE;
+}
+
+/* A new voter has to catch up first. */
+static bool can_add_subject(struct sim_audit *audit)
+{
+    return has_subject(audit) && sim_set_has(&audit->reliable, audit->subject);
 }
 
 static void request(struct sim_audit *audit, enum sim_action_kind kind)
@@ -522,21 +546,22 @@ const struct trial audit__trials[] = {
     {"commit commands", .applies = knows_leaders, .attempt = burst,
      .state = measure_healed, .give_up = restart_all,
      .check = SIM_CHECK_REQUEST_NOT_ANSWERED, .topic = SIM_TOPIC_FEW_COMMITS,
-     .max_attempts = BURSTS},
+     .max_attempts = BURSTS, .needs_all = true},
     {"commit commands half as fast as after a restart of all nodes",
      .applies = was_slow, .attempt = burst, .state = measure_fresh,
      .check = SIM_CHECK_SLOW_AFTER_FAULTS, .max_attempts = BURSTS},
     /* A takeover that has failed may pause for long. */
     {"leave its leadership to a voter of higher priority",
      .applies = has_takeover, .state = has_given_way,
-     .check = SIM_CHECK_NO_TAKEOVER, .timeouts = 400, .outlasts_leader = true},
+     .check = SIM_CHECK_NO_TAKEOVER, .timeouts = 400, .outlasts_leader = true,
+     .needs_all = true},
     {"transfer its leadership", .applies = can_transfer,
      .attempt = transfer_to_next, .state = is_transferred,
      .check = SIM_CHECK_TRANSFER_DOES_NOT_WORK, .timeouts = 40},
     {"transfer its leadership to a voter of its choice",
      .applies = can_transfer, .attempt = transfer_to_any,
      .state = is_transferred, .check = SIM_CHECK_TRANSFER_DOES_NOT_WORK,
-     .timeouts = 40},
+     .timeouts = 40, .needs_all = true},
     {"serve a read by lease", .applies = can_hold_lease,
      .attempt = read_by_lease, .state = is_served_by_later_lease,
      .check = SIM_CHECK_LEASES_DO_NOT_WORK, .timeouts = 40},
@@ -550,7 +575,7 @@ const struct trial audit__trials[] = {
     {"remove a member", .applies = has_subject, .attempt = remove_subject,
      .state = is_changed, .check = SIM_CHECK_CHANGE_DOES_NOT_WORK,
      .topic = SIM_TOPIC_MEMBERS, .outlasts_leader = true},
-    {"add a voter and bring it up to date", .applies = has_subject,
+    {"add a voter and bring it up to date", .applies = can_add_subject,
      .attempt = add_subject, .state = is_changed_or_refused,
      .check = SIM_CHECK_CHANGE_DOES_NOT_WORK, .topic = SIM_TOPIC_MEMBERS,
      .outlasts_leader = true},

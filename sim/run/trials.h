@@ -28,6 +28,7 @@ struct trial {
     uint32_t
         timeouts; /* the deadline is at least so many election timeouts away */
     bool outlasts_leader; /* else an election ends an attempt */
+    bool needs_all;       /* it is left out unless all nodes are reliable */
     bool in_every_run;    /* and it has deadlines of its own */
 };
 

@@ -575,6 +575,7 @@ Test(faults, what_ends_with_the_scenario_has_no_place_in_it)
         1, &echo_node_type);
     rig_run_until(rig, 1 * S);
     sim_faults_end(rig->faults);
+    sim_faults_heal(rig->faults);
     cr_expect_not_null(
         strstr(rig->trace.text, "[   1.000000] -- restart: node 2\n"));
     rig_free(rig);

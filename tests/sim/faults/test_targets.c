@@ -229,6 +229,23 @@ Test(targets, sets_with_the_leader_hold_it)
     }
 }
 
+Test(targets, a_minority_without_the_leader_waits_for_one_and_spares_it)
+{
+    for (uint32_t n = 1; n <= 6; n++) {
+        struct rig *rig = cluster_of(n);
+        struct sim_node_list list;
+        expect_none(rig, SIM_ACTION_CUT, SIM_TARGET_MINORITY_WITHOUT_LEADER);
+        set_role(rig, n, SIM_LEADER);
+        for (uint32_t k = 0; k < N_SEEDS; k++) {
+            cr_assert(resolve(rig, SIM_ACTION_CUT,
+                              SIM_TARGET_MINORITY_WITHOUT_LEADER, 0, &list));
+            cr_assert_eq(list.count, (n - 1) / 2);
+            cr_assert_not(sim_node_list_has(&list, n));
+        }
+        rig_free(rig);
+    }
+}
+
 /* The largest cluster: no list overflows, nobody is named twice. */
 Test(targets, sets_of_128)
 {

@@ -36,6 +36,8 @@ static const struct excuse {
      "It is a topic of its own, or it would hide all else in most programs."},
     {"initial", "It cannot be drawn; crashes and partitions make such logs."},
     {"faults.link.messages=other", "No message of raft/ is of this kind."},
+    {"faults.crash=minority without leader",
+     "It is for scripts; \"minority\" draws the same nodes."},
     {"faults.lost_writes", BEYOND_RAFT},
     {"faults.beyond", BEYOND_RAFT},
     {"faults.after", SCRIPTED},

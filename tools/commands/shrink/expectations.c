@@ -22,16 +22,24 @@ static bool is_missed(const struct failure *failure, uint32_t window,
     return false;
 }
 
-/* Leaves the members that are missed, and `always` and `also`. */
+static bool is_among(const char *key, const char *const *keys)
+{
+    while (*keys != NULL && strcmp(key, *keys) != 0) {
+        keys++;
+    }
+    return *keys != NULL;
+}
+
+/* Leaves the members that are missed, and those of `always`, which NULL ends.
+ */
 static void keep_missed(cJSON *object, uint32_t window,
-                        const struct failure *failure, const char *always,
-                        const char *also)
+                        const struct failure *failure,
+                        const char *const *always)
 {
     for (cJSON *each = object->child; each != NULL;) {
         cJSON *next = each->next;
         if (!is_missed(failure, window, each->string) &&
-            strcmp(each->string, always) != 0 &&
-            strcmp(each->string, also) != 0) {
+            !is_among(each->string, always)) {
             cJSON_Delete(cJSON_DetachItemViaPointer(object, each));
         }
         each = next;
@@ -49,7 +57,8 @@ static void keep_windows(cJSON *expect, struct failure *failure)
     for (cJSON *each = during->child; each != NULL; window++) {
         cJSON *next = each->next;
         if (is_missed(failure, window, NULL)) {
-            keep_missed(each, window, failure, "from", "until");
+            keep_missed(each, window, failure,
+                        (const char *const[]){"from", "until", NULL});
             failure_move_window(failure, window, left++);
         } else {
             cJSON_Delete(cJSON_DetachItemViaPointer(during, each));
@@ -64,8 +73,9 @@ void shrink_expectations(struct cJSON *scenario, struct failure *failure)
     if (expect == NULL) {
         return;
     }
-    keep_missed(expect, FAILURE_WHOLE_RUN, failure, "progress_within",
-                "keeps_promises");
+    keep_missed(expect, FAILURE_WHOLE_RUN, failure,
+                (const char *const[]){"progress_within", "keeps_promises",
+                                      "despite_faults", NULL});
     keep_windows(expect, failure);
     if (expect->child == NULL) {
         drop(scenario, "expect");

@@ -34,8 +34,8 @@ static const struct help_line description[] = {
     {NULL,
      "The result is a scenario without randomness: every seed shows the "
      "failure. Its description says what happens. Of 'expect', only what the "
-     "failure is about stays, beside 'progress_within' and, if it is needed, "
-     "'keeps_promises'."},
+     "failure is about stays, beside 'progress_within' and, if they are "
+     "needed, 'keeps_promises' and 'despite_faults'."},
     {NULL, "The result records the --node that failed, in 'shrunk_with'. That "
            "is only text: give --node again to run the result."},
     {NULL,

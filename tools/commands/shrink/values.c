@@ -36,7 +36,8 @@ static bool is_of_action(const struct place *place)
 static bool is_given(const struct shrink *shrink, const struct place *place)
 {
     if (is_in(place, "expect")) {
-        return !is_named(place, "keeps_promises");
+        return !is_named(place, "keeps_promises") &&
+               !is_named(place, "despite_faults");
     }
     return (is_in(place, "initial") && place->depth > 1) ||
            is_named(place, "clock_drift") || is_named(place, "fifo") ||
