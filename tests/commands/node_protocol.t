@@ -9,21 +9,28 @@ it; its arguments choose variants and plant defects.
   $ check() { run "$1" --json "${@:2}" | grep -Eo '"check":"[^"]*"|"verdict":"as_expected"' | sed -n 1p; }
   $ power='"faults": [{"at": "700ms", "crash": "all", "for": "50ms", "unfinished_writes": "lost"}]'
 
-## It passes every topic that it has
+## It passes the first run of every topic that it has
 
-  $ raftsim test --node "$complete files" --runs 12 -j 1 -q --rules | pick -o '^[a-z]+ passed|^PASSED.*'
+  $ raftsim test --node "$complete files leases" --runs 25 -j 1 -q --rules | pick -o '^[a-z0-9-]+ passed|^[A-Z]+: 25 runs'
+  minority-down passed
+  minority-cut-off passed
+  minority-slow passed
+  catch-up passed
   elections passed
   replication passed
   partitions passed
+  figure-8 passed
   crashes passed
   disks passed
   determinism passed
   snapshots passed
   reads passed
+  leases passed
   transfers passed
   members passed
   unsynced passed
-  PASSED: 12 runs; 1 topic not reached
+  UNDECIDED: 25 runs
+  [1]
 
 ## Each variant runs through crashes, snapshots and a transfer
 
@@ -107,7 +114,7 @@ A follower whose disk hangs acknowledges what it has not stored.
   [1]
   $ check files
   "verdict":"as_expected"
-  $ raftsim test --node "$complete files never-syncs" --runs 12 -j 1 -q --no-shrink --failures f >out
+  $ raftsim test --node "$complete files never-syncs" --runs 24 -j 1 -q --no-shrink --failures f >out
   [1]
   $ pick -o '^(crashes|disks|unsynced) [A-Za-z]+' <out; unwrap <out | pick -o 'In this run[^.]*' | uniq
   crashes passed

@@ -4,7 +4,7 @@ raftsim test: the plan, its verdicts, their evidence and their reports.
   $ follower='sh ../tests/nodes/follower.sh'
   $ [ -d $variants ] || exit 80
   $ python=$(python3 -c 'import sys; print(sys.executable)')
-  $ check() { raftsim test -q "$@" 2>&1 | sed 's/; [0-9]* topics* not reached//'; }
+  $ check() { raftsim test -q "$@" 2>&1 | sed -E 's/; [0-9]* topics* not reached//; s/ \((--node|raftsim.s built-in) .*\)$//'; }
 
 `toy SCRIPT` builds the toy Raft, changed by sed, as toy.so.
 
@@ -19,58 +19,109 @@ The lines of causes, without the numbers that depend on the swarms.
 
 ## The library passes every topic, and nothing is left behind
 
-  $ check --runs 120
-  elections        passed      3 runs
-  replication      passed      3 runs
-  partitions       passed      3 runs
-  figure-8         passed      3 runs
-  crashes          passed      3 runs
-  disks            passed      3 runs
-  determinism      passed      3 runs
-  pre-vote         passed      3 runs
-  check-quorum     passed      3 runs
-  snapshots        passed      3 runs
-  sessions         passed      3 runs
-  reads            passed      3 runs
-  leases           passed      3 runs
-  transfers        passed      3 runs
-  members          passed      3 runs
-  joint-consensus  passed      3 runs
-  witnesses        passed      3 runs
-  priorities       passed      3 runs
-  back-pressure    passed      3 runs
-  little-memory    passed      3 runs
-  swarms           passed      60 runs
+  $ raftsim test -q --runs 120
+  raftsim test (raftsim's built-in library)
   
-  PASSED: 120 runs
+  minority-down     passed      6 runs
+  minority-cut-off  passed      6 runs
+  minority-slow     passed      6 runs
+  catch-up          passed      9 runs
+  elections         passed      4 runs
+  replication       passed      3 runs
+  partitions        passed      3 runs
+  figure-8          passed      4 runs
+  crashes           passed      3 runs
+  disks             passed      3 runs
+  determinism       passed      3 runs
+  single-node       passed      1 run
+  pre-vote          passed      3 runs
+  check-quorum      passed      3 runs
+  snapshots         passed      3 runs
+  sessions          passed      3 runs
+  reads             passed      3 runs
+  leases            passed      3 runs
+  transfers         passed      3 runs
+  members           passed      3 runs
+  joint-consensus   passed      6 runs
+  witnesses         passed      3 runs
+  priorities        passed      3 runs
+  back-pressure     passed      3 runs
+  little-memory     passed      3 runs
+  swarms            passed      27 runs
+  
+  PASSED: 120 runs (raftsim's built-in library)
   $ ls
 
 ## Each topic has 3, 4 and 5 nodes with its first seeds, and all its parts act
 
   $ for topic in ../scenarios/test/*.json; do
-  >   [[ $topic == */probe.json || $topic == */figure-8.json ]] ||
-  >     raftsim run "$topic" --seeds 1..3 --json | pick -o '"nodes":[0-9]+' | uniq | xargs
-  > done | sort -u
-  nodes:3 nodes:4 nodes:5
-  $ slow; raftsim run ../scenarios/test --seeds 1..15 --strict -q
+  >   sizes=$(raftsim run "$topic" --seeds 1..3 --json | pick -o '"nodes":[0-9]+' | uniq | xargs)
+  >   [ "$sizes" = 'nodes:3 nodes:4 nodes:5' ] || echo "${topic##*/} $sizes"
+  > done
+  figure-8-on-five.json nodes:5
+  joint-minority.json nodes:4 nodes:5
+  probe.json nodes:5
+  second-vote.json nodes:5
+  single-node.json nodes:1
+  $ slow; raftsim run ../scenarios/test ../scenarios/test/attacks --seeds 1..15 --strict -q
   * runs as expected (*) (glob)
 
-## What a node lacks is not tested, and is no failure
+## The manual counts the runs of the floor
 
-  $ check --node $tick --runs 30 | pick '^(disks|pre-vote|joint|swarms|PASSED)'
-  disks passed 3 runs
-  pre-vote not tested the node does not declare pre_vote
-  joint-consensus not tested the node does not declare members, joint
-  swarms passed 9 runs
-  PASSED: 30 runs
+  $ for node in $tick builtin; do raftsim test --node $node --runs 1 --json - 2>/dev/null | pick -o '"floor":\{[^}]*'; done
+  "floor":{"runs":48,"made":1
+  "floor":{"runs":93,"made":1
+  [1]
+  $ unwrap <../tools/README.md | pick -o 'That is [0-9]+ runs for a Raft without features, and [0-9]+'
+  That is 48 runs for a Raft without features, and 93
+
+## A budget that ends before the floor is no pass, and its advice works
+
+  $ check --node $tick --runs 47 --junit junit.xml >out
+  [1]
+  $ tail -n 3 out | unwrap; pick -o '<failure type="[a-z]+" message="A pass needs' <junit.xml
+  A pass needs a floor of 48 runs, but the budget ended after 47. Leave out --time, and give --runs 48 or more, or neither option. UNDECIDED: 47 runs
+  <failure type="undecided" message="A pass needs
+  $ check --node $tick $(unwrap <out | pick -o -e '--runs [0-9]+') | tail -n 1
+  PASSED: 48 runs
+
+## The floor has only the sizes of cluster that a program supports
+
+  $ sed 's/"stays_alive": True/&, "min_nodes": 3, "max_nodes": 3/' ../tools/nodes/template.py >three.py
+  $ check --node "$python three.py" --runs 1 | pick -o '^single-node.*|floor of [0-9]+ runs'
+  single-node not tested the node does not run in a cluster of that size
+  floor of 45 runs
+  [1]
+
+## The first and the last line name the implementation
+
+  $ raftsim test -q --node $tick --runs 48 --set network.duplicate=1% --junit junit.xml | pick 'tick.so|--set'
+  raftsim test (--node ../build/tests/tick.so)
+  All scenarios were changed by --set network.duplicate=1%
+  PASSED: 48 runs (--node ../build/tests/tick.so)
+  $ pick -o '<property name="[a-z]*" value="[^"]*"' <junit.xml
+  <property name="implementation" value="--node ../build/tests/tick.so"
+
+## What a node lacks takes one line, and is no failure
+
+  $ check --node $tick --runs 60 >out; sed -n '/^determinism/,/^$/p' out | squeeze
+  determinism passed 3 runs
+  single-node passed 1 run
+  swarms passed 12 runs
+  
+  $ unwrap <out | pick -o 'The node does not declare [^.]*|Not tested: [^.]*|[0-9]+ of [0-9]+ rules are off|PASSED.*'
+  The node does not declare snapshots, members, witnesses, transfer, reads, sessions, pre_vote, check_quorum, leases, priorities, joint, back_pressure, failed_allocations
+  Not tested: its reads, its answers to clients and its state machine
+  4 of 56 rules are off
+  PASSED: 60 runs
 
 ## Rafts of another make pass
 
   $ for right in late-acknowledgement role-not-shown; do
-  >   check --node $variants/$right.so --runs 40 --no-shrink | tail -n 1
+  >   check --node $variants/$right.so --runs 60 --no-shrink | tail -n 1
   > done
-  PASSED: 40 runs
-  PASSED: 40 runs
+  PASSED: 60 runs
+  PASSED: 60 runs
 
 ## A feature that does not work counts against its own topic
 
@@ -80,28 +131,29 @@ This Raft declares transfers, and refuses each.
   >   -e 's/case SIM_INPUT_PROPOSAL:/case SIM_INPUT_TRANSFER: sim_answers_reject(\&self->answers, input->transfer.tag, SIM_LATER, 0); break; &/' \
   >   ../tests/nodes/tick_node.c >node.c
   $ cc -shared -fPIC -O1 -I../tests/.. -I../tests/nodes node.c ../tests/nodes/tick_raft.c -o no-transfer.so
-  $ check --node ./no-transfer.so --runs 14 --no-shrink | pick '^\[|^(elections|transfers)'
-  [1] STALLS: progress.transfer_does_not_work, in 14 runs
+  $ check --node ./no-transfer.so --runs 20 --no-shrink | pick '^\[|^(elections|transfers)'
+  [1] STALLS: progress.transfer_does_not_work, in 17 runs
   elections passed 2 runs
-  transfers STALLS 1 run: 14 of all topics with [1]
+  transfers STALLS 1 run: 17 of all topics with [1]
   [1]
 
 ## What a node hides is named
 
-  $ check --node $variants/vote-not-saved-and-mute.so --runs 1 | sed -n '/^Not checked/,$p' | unwrap
-  Not checked with this node ('raftsim run' says why): election_safety, leader_append_only, leader_completeness, one_vote_per_term, monotonic_term, monotonic_commit, durable_before_acknowledged, configuration_matches_log PASSED: 1 run
+  $ check --node $variants/vote-not-saved-and-mute.so --runs 1 | unwrap | pick -o 'Not checked[^:]*:[a-z_, ]*'
+  Not checked with this node ('raftsim run' says why): election_safety, leader_append_only, leader_completeness, one_vote_per_term, monotonic_term, monotonic_commit, durable_before_acknowledged, configuration_matches_log
+  [1]
 
 ## An unsafe Raft has a cause with files, and commands that work
 
   $ check --node $variants/logged-twice.so --runs 8 >out
   [1]
-  $ pick '^\[|^(saved|shrunk|explain|view|elections|FAILED)' <out
+  $ pick '^\[|^(saved|shrunk|explain|view|minority-down|FAILED)' <out
   [1] UNSAFE: exactly_once.logged_without_request, in 8 runs
-  saved raftsim-failures/elections-1.json
-  shrunk raftsim-failures/shrunk/elections-1.json
-  explain raftsim explain raftsim-failures/shrunk/elections-1.json --node ../build/tests/variants/logged-twice.so
-  view raftsim view raftsim-failures/shrunk/elections-1.json --node ../build/tests/variants/logged-twice.so
-  elections UNSAFE 2 runs: 2 with [1]
+  saved raftsim-failures/followers-down-1.json
+  shrunk raftsim-failures/shrunk/followers-down-1.json
+  explain raftsim explain raftsim-failures/shrunk/followers-down-1.json --node ../build/tests/variants/logged-twice.so
+  view raftsim view raftsim-failures/shrunk/followers-down-1.json --node ../build/tests/variants/logged-twice.so
+  minority-down UNSAFE 2 runs: 2 with [1]
   FAILED: 1 cause in 8 runs
   $ eval "$(sed -n 's/^ *explain  //p' out)" | pick 'The rule$'
   The rule
@@ -122,48 +174,97 @@ This Raft declares transfers, and refuses each.
 This one votes for any log.
 
   $ toy 's/free_to && recent;/free_to; (void)recent;/'
-  $ check --node ./toy.so --runs 6 | pick -o '^\[[^,]*|^With the same cause: [a-z_.]*|^The rule [a-z_]*|^FAILED: 1 cause'
+  $ check --node ./toy.so --runs 12 | pick -o '^\[[^,]*|^With the same cause: [a-z_.]*|^The rule [a-z_]*|^FAILED: 1 cause'
   [1] UNSAFE: leader_completeness.new_leader_lacks_entry
   The rule vote_for_newer_log
   With the same cause: vote_for_newer_log
   FAILED: 1 cause
   [1]
 
-## A broken rule alone is a deviation, unless --rules is given
+## A broken rule that attacks do not turn into harm is a deviation, unless --rules is given
 
-  $ ignores() { check --node $variants/leader-ignores-higher-terms.so --runs 6 --no-shrink "$@" | causes; }
-  $ ignores
-  [1] deviates from the paper: higher_term_wins
-  PASSED: 6 runs; 1 deviation from the paper
-  $ ignores --rules
-  [1] deviates from the paper: higher_term_wins
-  FAILED: 1 cause in 6 runs
+This one saves no vote while it is the only voter.
+
+  $ alone() { check --node $variants/alone-without-a-vote.so --runs 48 --no-shrink "$@"; }
+  $ alone >out; causes <out; unwrap <out | pick -o 'This was followed up with [^.]*'
+  [1] deviates from the paper: majority_elects
+  PASSED: 48 runs; 1 deviation from the paper
+  This was followed up with 2 attacks, and none of them did harm
+  $ alone --rules | causes
+  [1] deviates from the paper: majority_elects
+  FAILED: 1 cause in 48 runs
+  [1]
+
+## A forgotten vote is followed up, even if the budget is small
+
+  $ sed 's/start\["term"\], start\["vote"\]/start["term"], 0/' ../tools/nodes/template.py >forgets.py
+  $ check --node "$python forgets.py" --runs 2 --no-shrink >out
+  [1]
+  $ pick -o '^\[[^,]*|^follow-up [A-Z]*|^FAILED: 1 cause in 2 runs' <out; unwrap <out | pick -o 'An attack[^:]*'
+  [1] UNSAFE: one_vote_per_term.second_vote_in_term
+  [2] deviates from the paper: one_vote
+  follow-up UNSAFE
+  FAILED: 1 cause in 2 runs
+  An attack on the breach of one_vote did harm
+
+## An attack that begins at the breach is an ordinary failure
+
+This one commits entries of older terms by counting. Its empty entry follows them within a round trip.
+
+  $ mkdir tmp; export TMPDIR=$PWD/tmp
+  $ toy 's/index > raft->committed && term_at(raft, index) == raft->term;/index > raft->committed;/'
+  $ check --node ./toy.so --runs 48 >out
+  [1]
+  $ pick -o '^\[[^,]*|^The rule [a-z_]*|^saved raftsim-failures/[a-z]*|^follow-up [A-Z]*' <out; ls tmp
+  [1] UNSAFE: leader_completeness.new_leader_lacks_entry
+  The rule own_term_commits
+  saved raftsim-failures/depose
+  follow-up UNSAFE
+  $ raftsim replay raftsim-failures/depose*.json | pick -o '^STILL FAILING'
+  STILL FAILING
+  [1]
+  $ raftsim run raftsim-failures/shrunk/depose*.json --node ./toy.so --json | members check | uniq
+  "check":"leader_completeness.new_leader_lacks_entry"
+  [1]
+  $ raftsim run raftsim-failures/shrunk/depose*.json --node $tick --json | members check verdict
+  "verdict":"as_expected"
+
+## A deviation that the time leaves without a follow-up is no pass
+
+  $ check --node $tick --runs 48 --json whole.json | tail -n 1
+  PASSED: 48 runs
+  $ sed 's/"findings":\[/&{"what":"expectation","kind":"\/expect\/keeps_rules","rule":"one_vote","text":"x","scenario":"x","place":0,"steps":1,"seed":"1"}/' \
+  >   whole.json >open.json
+  $ raftsim merge open.json | unwrap | pick -o 'The test ended before this[^.]*|A rule about[^.]*|UNDECIDED'
+  The test ended before this was followed up, so it may do harm
+  A rule about safety was broken, and the time ended before that was followed up
+  UNDECIDED
   [1]
 
 ## A program with timeouts of its own passes, in scaled scenarios
 
   $ sed 's/randint(least, most)/randint(20_000_000, 40_000_000)/; s/self.start\["heartbeat_interval_us"\]/5_000_000/' \
   >   ../tools/nodes/template.py >slow.py
-  $ check --node "$python slow.py" --runs 1 | pick '^(elections|The node|PASSED)'
-  elections passed 1 run
+  $ check --node "$python slow.py" --runs 1 | pick '^(minority-down|The node keeps)'
+  minority-down passed 1 run
   The node keeps its own election timeout, about 19s; all times were scaled to it.
-  PASSED: 1 run
+  [1]
 
 ## A node that dies is broken, and the test goes on
 
   $ export STRANGE=abort
-  $ check --node ../build/tests/dies.so --runs 6 --no-shrink | pick '^\[|died:|^saved|^(disks|FAILED)'
+  $ check --node ../build/tests/dies.so --runs 6 --no-shrink | pick '^\[|died:|^saved|^(minority-slow|FAILED)'
   [1] BROKEN: died, in 6 runs
   The node died: killed by SIGABRT.
-  saved raftsim-failures/elections-1.json
-  disks BROKEN 1 run: 1 with [1]
+  saved raftsim-failures/followers-down-1.json
+  minority-slow BROKEN 2 runs: 2 with [1]
   FAILED: 1 cause in 6 runs
   [3]
   $ pick -c '"last_steps": \[$' <raftsim-failures/*.json
   1
-  $ check --node ../build/tests/dies.so --runs 6 --allow died | causes
+  $ check --node ../build/tests/dies.so --runs 100 --allow died | causes
   [1] allowed: died
-  PASSED: 6 runs; 1 check waived by --allow
+  PASSED: 100 runs; 1 check waived by --allow
 
 ## A broken contract and a hang are broken too
 
@@ -174,43 +275,43 @@ This one votes for any log.
   $ DOES='[ $n = 1 ] || sleep 60' check --node "$follower" --runs 1 --max-wall-time 300ms | pick '^\[|hangs|^replay'
   [1] BROKEN: died, in 1 run
   The node hangs, or needs a longer --max-wall-time: no sign of life for 0.300
-  replay raftsim replay raftsim-failures/elections-1-died.json --node 'sh ../tests/nodes/follower.sh'
+  replay raftsim replay raftsim-failures/followers-down-1-died.json --node 'sh ../tests/nodes/follower.sh'
   [3]
 
 ## A waived crash does not waive an invalid answer
 
   $ DOES='case $input in *\"nodes\":4*) echo nonsense ;; *\"start\"*) ;; *) echo "{\"crashed\": \"Bad\"}" ;; esac' \
-  >   check --node "$follower" --runs 14 --no-shrink --allow contract.program_crashed | causes
+  >   check --node "$follower" --runs 20 --no-shrink --allow contract.program_crashed | causes
   [1] BROKEN: contract.step_refused_input
   [2] allowed: contract.program_crashed: Bad
-  FAILED: 1 cause in 14 runs; 1 check waived by --allow
+  FAILED: 1 cause in 20 runs; 1 check waived by --allow
   [3]
 
 ## The time holds even if no run ends
 
   $ SECONDS=0; DOES='[ $n = 1 ] || sleep 60' check --node "$follower" --time 1s | tail -n 1
-  UNDECIDED: 0 runs; the test was cut short
+  UNDECIDED: 0 runs
   [1]
   $ [ $SECONDS -lt 15 ]
 
 A shard does not pass then either.
 
   $ check --time 1us --shard 2/2 --junit junit.xml | tail -n 1
-  UNDECIDED: 0 runs; the test was cut short
+  UNDECIDED: 0 runs
   [1]
   $ pick -o 'failures="[0-9]+"|<failure type="[a-z]+"' <junit.xml | uniq
   failures="1"
   <failure type="undecided"
 
-## A test does not pass if the time ends the run of a topic
+## A test does not pass if the time ends the floor
 
 Runs on 3 nodes have a waived crash, and the first on 4 does not end.
 
-  $ DOES='case $input in *\"nodes\":4*) sleep 60 ;; *\"start\"*) ;; *) echo "{\"crashed\": \"Bad\"}"; read -r x ;; esac' \
-  >   check --node "$follower" -j 1 --time 3s --allow contract |
-  >   pick -o 'a run, which may be a stall|run test/[a-z]* --seed [0-9]*|^(PASSED|UNDECIDED)'
-  a run, which may be a stall
-  run test/elections --seed 2
+  $ DOES='case $input in *\"nodes\":4*) sleep 60 ;; *\"start\"*) ;; *) echo "{\"crashed\": \"Bad\"}" ;; esac' \
+  >   check --node "$follower" -j 1 --time 3s --allow contract | unwrap |
+  >   pick -o 'A pass needs a floor of 48 runs|Leave out --time|PASSED|UNDECIDED'
+  A pass needs a floor of 48 runs
+  Leave out --time
   UNDECIDED
   [1]
 
@@ -231,23 +332,23 @@ That finds a stall which does not repeat.
 ## A run that is not reproducible is found
 
   $ ln -s ../scenarios raftsim-scenarios; cp ../build/tests/raftsim-unrepeatable .
-  $ ./raftsim-unrepeatable test -q --runs 10 | pick '^\[|^determinism'
+  $ ./raftsim-unrepeatable test -q --runs 20 | pick '^\[|^determinism'
   [1] BROKEN: not_repeatable, in 1 run
   determinism BROKEN 1 run: 1 with [1]
   [3]
 
 ## --allow waives a check or its property, visibly
 
-  $ twice() { check --node $variants/logged-twice.so --runs 6 --no-shrink "$@"; }
-  $ twice --allow exactly_once.logged_without_request | pick '^\[|^elections|^PASSED'
-  [1] allowed: exactly_once.logged_without_request, in 6 runs
-  elections allowed 1 run: 1 with [1]
-  PASSED: 6 runs; 1 check waived by --allow
+  $ twice() { check --node $variants/logged-twice.so --runs 48 --no-shrink "$@"; }
+  $ twice --allow exactly_once.logged_without_request | pick '^\[|^crashes|^PASSED'
+  [1] allowed: exactly_once.logged_without_request, in 48 runs
+  crashes allowed 3 runs: 3 with [1]
+  PASSED: 48 runs; 1 check waived by --allow
   $ ls
   $ twice --allow exactly_once --allow one_vote | tail -n 1
-  PASSED: 6 runs; 1 check waived by --allow
+  PASSED: 48 runs; 1 check waived by --allow
   $ twice --allow exactly_once.logged_different_request | tail -n 1
-  FAILED: 1 cause in 6 runs
+  FAILED: 1 cause in 48 runs
   [1]
   $ refused raftsim test --allow exactly_one
   raftsim: --allow 'exactly_one': no such check; did you mean 'exactly_once'?
@@ -260,14 +361,14 @@ That finds a stall which does not repeat.
   FAILED: 1 cause in 2 runs
   [1]
   $ ls raftsim-failures
-  elections-1.json
+  followers-down-1.json
 
 ## A budget in runs gives the same report for any -j, and in shards
 
   $ report() { check --node $variants/logged-twice.so --runs 60 --no-shrink --json "$@" >/dev/null; }
   $ report one.json -j 1; report three.json -j 3; cmp one.json three.json
   $ for i in 1 2 3; do report $i.json --shard $i/3; done; raftsim merge 3.json 1.json 2.json --json all.json | tail -n 1
-  FAILED: 1 cause in 60 runs
+  FAILED: 1 cause in 60 runs (--node ../build/tests/variants/logged-twice.so)
   [1]
   $ cmp one.json all.json
   $ report other.json --start-from 1001; cat one.json other.json | members digest | uniq | wc -l
@@ -275,25 +376,57 @@ That finds a stall which does not repeat.
 
 ## Shards that are missing or do not fit are not a verdict
 
-  $ for i in 1 2; do check --node $tick --runs 12 --shard $i/2 --json $i.json; done | pick '^(elections|This|PASSED)'
-  elections passed 2 runs
+  $ for i in 1 2; do check --node $tick --runs 61 --shard $i/2 --json $i.json; done | pick '^(single-node|This|SHARD|PASSED)'
+  single-node not tested this shard made no run of it
+  This covers shard 1 of 2 only. 'raftsim merge' gives the verdict of all.
+  SHARD PASSED: 31 runs
+  single-node passed 1 run
+  This covers shard 2 of 2 only. 'raftsim merge' gives the verdict of all.
+  SHARD PASSED: 30 runs
+  $ raftsim merge 1.json | tail -n 3
   This covers shard 1 of 2 only.
-  PASSED: 12 runs
-  elections not tested left to other shards
-  This covers shard 2 of 2 only.
-  PASSED: 0 runs
-  $ raftsim merge 1.json | tail -n 2
-  This covers shard 1 of 2 only.
-  UNDECIDED: 12 runs
+  A pass needs all shards. Give 'raftsim merge' the report of each.
+  UNDECIDED: 31 runs (--node ../build/tests/tick.so)
   [1]
   $ refused raftsim merge 1.json 1.json
   raftsim: 1.json: one of its shards is in another report too; give each shard once
-  $ check --node $tick --runs 13 --shard 2/2 --json 2.json >/dev/null; refused raftsim merge 1.json 2.json
+  $ check --node $tick --runs 62 --shard 2/2 --json 2.json >/dev/null; refused raftsim merge 1.json 2.json
   raftsim: 2.json: its test had other options (--runs, --start-from, --rules, --allow) than those of the other reports
   $ head -c 300 1.json >cut.json; refused raftsim merge cut.json
   raftsim: cut.json: a damaged report
   $ scenario >s.json; refused raftsim merge 1.json s.json
   raftsim: s.json: not a report of 'raftsim test', as the first one is
+
+## Shards get even parts, and none passes without its part of the floor
+
+  $ for i in 1 2 3 4 5 6 7; do check --runs 200 --shard $i/7 --json $i.json | tail -n 1; done | uniq -c | squeeze
+  4 SHARD PASSED: 29 runs
+  3 SHARD PASSED: 28 runs
+  $ raftsim merge [1-7].json --json all.json | tail -n 1
+  PASSED: 200 runs (raftsim's built-in library)
+  $ check --runs 200 --json one.json >/dev/null; cmp one.json all.json
+  $ check --runs 60 --shard 2/2 | tail -n 3 | unwrap
+  A pass needs a floor of 93 runs, 46 of them here, but the budget ended after 30. Leave out --time, and give --runs 93 or more, or neither option. UNDECIDED: 30 runs
+  [1]
+  $ check --node $tick --runs 48 --shard 50/50 | tail -n 2
+  This shard made no run. Use fewer shards, or a larger budget.
+  UNDECIDED: 0 runs
+  [1]
+
+## A report of a6dace16 opens, and its pass has no floor
+
+  $ raftsim merge ../tests/failures/test-a6dace16-passed.json | pick '^(elections|minority-down|This|UNDECIDED|PASSED)'
+  minority-down not tested the report has no run of it
+  elections passed 1 run
+  This test was made by an earlier raftsim, which did not have the floor that a
+  UNDECIDED: 20 runs (raftsim's built-in library)
+  [1]
+  $ raftsim merge ../tests/failures/test-a6dace16-failed.json | pick '^(\[|saved|elections|FAILED)'
+  [1] UNSAFE: exactly_once.logged_without_request, in 2 runs
+  saved raftsim-failures/elections-1.json
+  elections UNSAFE 1 run: 1 with [1]
+  FAILED: 1 cause in 2 runs (--node ./logged-twice.so)
+  [1]
 
 ## Reports for programs, JUnit, pages and GitHub
 
@@ -306,23 +439,23 @@ That finds a stall which does not repeat.
   "check":"exactly_once.logged_without_request"
   "allowed":false
   "fails":true
-  "saved":"raftsim-failures/elections-1.json"
-  "shrunk":"raftsim-failures/shrunk/elections-1.json"
-  "page":"pages/elections-1.html"
+  "saved":"raftsim-failures/followers-down-1.json"
+  "shrunk":"raftsim-failures/shrunk/followers-down-1.json"
+  "page":"pages/followers-down-1.html"
   [1]
   $ python3 - <<END
   > from xml.etree.ElementTree import parse
   > for case in parse("junit.xml").iter("testcase"):
-  >     if case.get("name") in ("replication", "pre-vote"):
+  >     if case.get("name") in ("minority-down", "pre-vote"):
   >         print(case.get("name"), case[0].tag, case[0].get("type") or case[0].get("message"))
   > END
-  replication failure unsafe
+  minority-down failure unsafe
   pre-vote skipped the node does not declare pre_vote
   $ ls pages; pick -o '^::error title=[a-z_.]*' <err; pick '^#|^FAILED' <summary.md
-  elections-1.html
+  followers-down-1.html
   ::error title=exactly_once.logged_without_request
   ### raftsim test
-  FAILED: 1 cause in 2 runs; * topics not reached (glob)
+  FAILED: 1 cause in 2 runs; * topics not reached (--node *) (glob)
 
 ## Wrong usage
 

@@ -66,6 +66,11 @@ static bool read_failure(const cJSON *line, const char *verdict,
     const cJSON *unmet = json_member(line, "unmet");
     copy_text(cJSON_GetArrayItem(unmet, cJSON_GetArraySize(unmet) - 1), "text",
               failure->unmet, sizeof failure->unmet);
+    uint64_t node = SIM_NONE;
+    json_number(json_member(json_member(line, "breach"), "time_us"),
+                &failure->breach.time_us);
+    json_number(json_member(json_member(line, "breach"), "node"), &node);
+    failure->breach.node = node <= SIM_MAX_NODES ? (uint32_t)node : SIM_NONE;
     return failure->id.type != FAILURE_NONE && strlen(what) < FAILURE_WHAT_SIZE;
 }
 

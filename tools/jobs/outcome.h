@@ -15,6 +15,12 @@
 /* 16 digits. */
 #define OUTCOME_HASH_SIZE 17u
 
+/* When a rule was broken, and by which node; all zero: none was. */
+struct outcome_breach {
+    uint64_t time_us;
+    uint32_t node;
+};
+
 /* A run that was not as expected. Texts are empty where they are not known. */
 struct outcome_failure {
     struct failure id; /* a hang is a death too: failure_is_hang() */
@@ -27,6 +33,7 @@ struct outcome_failure {
                                             the rule if one was broken */
     char draws[DRAWS_SIZE];              /* as a request has them */
     char *last_steps; /* before a death, lines; NULL: nobody has asked */
+    struct outcome_breach breach;
 };
 
 /* See struct sim_result; all zero after a death. */

@@ -23,7 +23,10 @@ static void print_line(const struct progress *progress,
     if (progress->n_runs > 0) {
         fprintf(stderr, " of %" PRIu64, progress->n_runs);
     }
-    fprintf(stderr, " runs, %s, %" PRIu64 " failed\n",
+    fprintf(stderr, " run%s, %s, %" PRIu64 " failed\n",
+            (progress->n_runs > 0 ? progress->n_runs : progress->n_done) == 1
+                ? ""
+                : "s",
             progress_bar_pace(bar, progress->n_done).text, progress->n_failed);
 }
 

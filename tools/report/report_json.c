@@ -308,6 +308,12 @@ static void put_end(struct sim_json_writer *json, const struct report *report)
     }
     failure_of(&failure, result, report->differs);
     put_failure(json, &failure);
+    if (result->rule != NULL) {
+        sim_json_open_object(json, "breach");
+        sim_json_put_number(json, "time_us", result->breach_us);
+        sim_json_put_number(json, "node", result->breach_node);
+        sim_json_close_object(json);
+    }
     if (report->kept != NULL) {
         sim_json_put_text(json, "kept", report->kept);
     }

@@ -9,17 +9,19 @@
 #include "sim/faults/asks.h"
 #include "sim/node/node_type.h"
 #include "sim/node/traits.h"
-#include "tools/cli/help.h"
 #include "tools/cli/self.h"
 #include "tools/cli/shipped.h"
+#include "tools/cli/wall_clock.h"
 #include "tools/commands/sweep/pictures.h"
 #include "tools/commands/sweep/start_from.h"
-#include "tools/commands/test/test.h"
+#include "tools/commands/test/help.h"
+#include "tools/commands/test/stage.h"
 #include "tools/failure/artifact.h"
 #include "tools/jobs/plan_options.h"
 #include "tools/load/launch.h"
 #include "tools/load/node.h"
 #include "tools/process/jobs_option.h"
+#include "tools/report/implementation.h"
 
 #define USUAL_TIME_US UINT64_C(60000000)
 
@@ -32,14 +34,15 @@ static const struct option_row options[] = {
      .value = "TIME",
      .type = &option_duration,
      .offset = offsetof(struct test, time_us),
-     .help = "Take this much wall-clock time, shrinking included (default: 1m; "
-             "with --runs, no limit)."},
+     .help = "Take this much wall-clock time, shrinking included (default: 1m, "
+             "or as long as the floor needs; with --runs, no limit)."},
     {.name = "runs",
      .value = "N",
      .type = &option_count,
      .offset = offsetof(struct test, runs),
      .max = OPTION_JSON_MAX,
-     .help = "Make N runs, in all shards together. Without --time, the result "
+     .help = "Make N runs, in all shards together, and the attacks on broken "
+             "rules besides. Without --time, the result "
              "is the same for any -j and on any machine."},
     {.group = jobs_option, .offset = offsetof(struct test, plan.n_workers)},
     {.name = "start-from",
@@ -96,7 +99,8 @@ static const struct option_row options[] = {
 
 static bool has_scenarios(const struct test *test)
 {
-    char *path = (char *)test_item(test, 0, test_topics[0].name).path;
+    const struct test_source first = {.name = test_scenario_at(0).name};
+    char *path = (char *)test_item(test, &first).path;
     bool has = access(path, R_OK) == 0;
     if (!has) {
         fprintf(stderr,
@@ -110,7 +114,8 @@ static bool has_scenarios(const struct test *test)
 
 static bool fits(const struct test *test, uint64_t place, const char *name)
 {
-    struct plan_item item = test_item(test, place, name);
+    struct plan_item item =
+        test_item(test, &(struct test_source){place, .name = name});
     bool good = run_request_check(&item.request, item.path);
     free((char *)item.path);
     return good;
@@ -121,11 +126,13 @@ static bool fits_all(const struct test *test)
 {
     struct arguments swarms = shipped_swarms();
     bool good = true;
-    for (uint32_t i = 0; good && i + 1 < test_n_topics; i++) {
-        good = fits(test, i, test_topics[i].name);
+    for (uint64_t place = 0; good && place < test_first_place(TEST_FOLLOW_UP);
+         place++) {
+        const char *name = test_scenario_at(place).name;
+        good = name == NULL || fits(test, place, name);
     }
     for (size_t i = 0; good && i < swarms.count; i++) {
-        good = fits(test, test_n_topics, swarms.argv[i]);
+        good = fits(test, test_first_place(TEST_SWARMS), swarms.argv[i]);
     }
     arguments_free(&swarms);
     return good;
@@ -189,10 +196,17 @@ static uint32_t hidden_properties(const struct sim_node_type *type)
 static void begin(struct test *test)
 {
     struct test_verdict *verdict = &test->verdict;
-    if (test->time_us == 0 && test->runs == 0) {
+    test->has_budget = test->time_us > 0 || test->runs > 0;
+    if (!test->has_budget) {
         test->time_us = USUAL_TIME_US;
     }
     verdict->node = sim_strdup(test->request.node);
+    implementation_copy_substituted(&verdict->substituted,
+                                    implementation_substituted(test->type));
+    for (size_t i = 0; i < test->request.set.count; i++) {
+        arguments_add(&verdict->set, "%s", test->request.set.argv[i]);
+    }
+    verdict->scope = scope_of(test->type);
     bool has_files = sim_traits_of(test->type).has_files;
     uint32_t features =
         test->type->features | (has_files ? SIM_FEATURE_FILES : 0u);
@@ -205,9 +219,27 @@ static void begin(struct test *test)
     verdict->shards = test->plan.shards;
     verdict->present = sim_calloc(verdict->shards, sizeof *verdict->present);
     verdict->present[test->plan.shard - 1] = true;
-    test->progress = (struct progress){.n_runs = test->runs / verdict->shards,
-                                       .time_us = test->time_us,
-                                       .has_lines = true};
+    test->progress = (struct progress){
+        .n_runs = test_share(test->runs, test->plan.shard, verdict->shards),
+        .time_us = test->time_us,
+        .has_lines = true};
+}
+
+/* Says on stderr how much --time the floor needs, if that has ended it. */
+static void estimate_time(const struct test *test)
+{
+    const struct test_verdict *verdict = &test->verdict;
+    uint64_t made = verdict->floor_made;
+    if (test_verdict_doubt(verdict) != TEST_FLOOR_UNFINISHED || made == 0 ||
+        test_left_us(test) > 0) {
+        return;
+    }
+    /* Larger clusters come later, and take longer. */
+    uint64_t needs_us = 2 * (wall_clock_us() - test->bar.started_us) *
+                        test_floor_due(verdict) / made;
+    fprintf(stderr,
+            "raftsim: at this pace, --time %s should be enough for the floor\n",
+            sim_duration((needs_us / 10000000 + 1) * 10000000).text);
 }
 
 static enum exit_code go(struct test *test)
@@ -221,12 +253,7 @@ static enum exit_code go(struct test *test)
     if (!test->request.quiet) {
         progress_print_total(&test->progress, &test->bar, test->plan.n_workers);
     }
-    if (test->unfinished != NULL && test_verdict_is_undecided(verdict)) {
-        fprintf(stderr,
-                "raftsim: the time ended a run, which may be a stall. Give the "
-                "test a longer --time, or finish that run: %s\n",
-                test->unfinished);
-    }
+    estimate_time(test);
     test_print(verdict, program, sweep_files_out(&test->files));
     good = test_publish(verdict, &test->files, program) && good;
     return runner_is_interrupted() ? EXIT_INTERRUPTED
@@ -261,13 +288,11 @@ static enum exit_code cmd_test(const struct command_line *line)
         code = go(test);
     }
     test_verdict_clear(&test->verdict);
-    free(test->unfinished);
+    test_remove_scratch(test);
     free(test->folder);
     free(path);
     return code;
 }
-
-extern const struct help_section test_page[];
 
 const struct help_topic help_test = {
     .name = "test",
@@ -278,4 +303,5 @@ const struct help_topic help_test = {
     .options = options,
     .size = sizeof(struct test),
     .sections = test_page,
+    .table = test_print_table,
 };

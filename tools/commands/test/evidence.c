@@ -12,7 +12,7 @@
 #include "sim/base/memory.h"
 #include "tools/cli/json_tree.h"
 #include "tools/cli/wall_clock.h"
-#include "tools/commands/test/test.h"
+#include "tools/commands/test/stage.h"
 #include "tools/failure/artifact.h"
 #include "tools/load/node.h"
 
@@ -76,7 +76,9 @@ static bool save(struct test *test, struct test_finding *finding)
 {
     struct test_example *example = &finding->example;
     const char *directory = test->request.failures;
-    struct plan_item item = test_item(test, example->place, example->scenario);
+    const struct test_source source = {example->place, example->scenario,
+                                       example->file};
+    struct plan_item item = test_item(test, &source);
     struct saver saver = {.plan = test->plan, .test = test};
     struct input_text text;
     item.request.seeds.range = (struct seeds){example->seed, example->seed};

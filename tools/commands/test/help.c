@@ -1,14 +1,30 @@
-/* The page 'raftsim help test', but for its options. */
-#include "tools/cli/help.h"
+#include "tools/commands/test/help.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/text.h"
+#include "tools/commands/test/attacks.h"
+#include "tools/commands/test/topics.h"
+#include "tools/report/features.h"
 
 static const struct help_line description[] = {
     {NULL,
-     "Tests a Raft implementation without a scenario of yours. It goes from "
-     "easy to hard on 3, 4 and 5 nodes: elections, replication, partitions, "
-     "crashes, disks, determinism, then each feature that the node declares. "
-     "The rest of the time goes to the shipped swarms. First it measures "
-     "whether the node keeps an election timeout of its own; if so, all times "
-     "are scaled to that."},
+     "Tests a Raft implementation without a scenario of yours. It begins with "
+     "fault tolerance: a majority has to work while a minority stays down, cut "
+     "off or slow. Then come elections, replication, partitions, crashes, "
+     "disks, determinism, a single node, and each feature that the node "
+     "declares. The rest of the time goes to the shipped swarms. If the node "
+     "keeps an election timeout of its own, all times are scaled to that."},
+    {NULL,
+     "A pass needs the floor: a fixed set of runs that has each topic on 3, 4 "
+     "and 5 nodes. 'raftsim help --table test floor' lists it. Without --time "
+     "and --runs, the test takes as long as the floor needs, unless it has "
+     "failed already. If a budget ends first, the verdict is UNDECIDED."},
+    {NULL,
+     "If a step breaks a rule about safety and nothing comes of it, the test "
+     "follows it up: it attacks the cluster from that step on, to turn the "
+     "breach into a violation."},
     {NULL,
      "Only properties, promises and rules are checked. Being slow or lacking a "
      "feature is not a failure."},
@@ -30,16 +46,18 @@ static const struct help_line results[] = {
     {"BROKEN", "The node died, hung or broke the contract with the simulator, "
                "or a run was not reproducible."},
     {"deviates", "A step broke a rule of the paper, and no property was "
-                 "violated. This fails only with --rules."},
+                 "violated in that run. This fails with --rules, or if the "
+                 "follow-up does harm."},
     {"allowed", "Only checks failed that --allow waives."},
     {"not tested", "The line says why."},
     {NULL, NULL},
 };
 
 static const struct help_line exit_status[] = {
-    {"0", "Passed, possibly with deviations and allowed checks."},
-    {"1", "Unsafe, stalls or disobeys; with --rules, also deviates. Or no run "
-          "ended in time."},
+    {"0", "Passed, possibly with deviations and allowed checks. A shard has "
+          "passed its part only."},
+    {"1", "Unsafe, stalls or disobeys; with --rules, also deviates. Or "
+          "undecided: the budget ended before the floor or a follow-up."},
     {"2", "Wrong usage, a file that cannot be read or written, or workers that "
           "refused their work."},
     {"3", "Broken, and nothing worse."},
@@ -50,7 +68,7 @@ static const struct help_line exit_status[] = {
 static const struct help_line examples[] = {
     {NULL, "Test a Raft in Python:"},
     {"raftsim help template > my_raft.py", NULL},
-    {"raftsim test --node 'python3 my_raft.py' --time 10s", NULL},
+    {"raftsim test --node 'python3 my_raft.py' --runs 50", NULL},
     {NULL, "Make the same runs on any machine, in two shards:"},
     {"raftsim test --runs 200 --shard 1/2 --json 1.json", NULL},
     {"raftsim test --runs 200 --shard 2/2 --json 2.json", NULL},
@@ -63,3 +81,72 @@ const struct help_section test_page[] = {
     {"EXIT STATUS", exit_status}, {"ENVIRONMENT", help_environment},
     {"EXAMPLES", examples},       {NULL, NULL},
 };
+
+/* --- tables for the manual ------------------------------------------------ */
+
+static void add_scenario(struct sim_text *text, uint64_t place)
+{
+    struct test_scenario scenario = test_scenario_at(place);
+    uint32_t more = scenario.needs & ~test_topics[test_topic_at(place)].needs;
+    if (scenario.name == NULL) {
+        return;
+    }
+    sim_text_add(text, "%s`%s`", text->size > 0 ? ", " : "", scenario.name);
+    if (test_floor_seeds(&scenario) == 1) {
+        sim_text_add(text, " (once, on %s)",
+                     sim_count(scenario.min_nodes, "node").text);
+    } else if (scenario.min_nodes > 0) {
+        sim_text_add(text, " (on %u nodes or more)",
+                     (unsigned)scenario.min_nodes);
+    }
+    if (more != 0) {
+        sim_text_put(text, " (with ");
+        features_add(text, more);
+        sim_text_put(text, ")");
+    }
+}
+
+static void print_floor(FILE *out)
+{
+    fputs("| topic | scenarios | needs |\n|---|---|---|\n", out);
+    for (uint32_t topic = 0; topic < TEST_FOLLOW_UP; topic++) {
+        struct sim_text row = {0};
+        for (uint32_t i = 0; i < TEST_MAX_SCENARIOS; i++) {
+            add_scenario(&row, test_first_place(topic) + i);
+        }
+        sim_text_put(&row, " | ");
+        features_add(&row, test_topics[topic].needs);
+        fprintf(out, "| %s | %s |\n", test_topics[topic].name, row.bytes);
+        free(row.bytes);
+    }
+}
+
+static void print_attacks(FILE *out)
+{
+    fputs("| attack | begins | rules |\n|---|---|---|\n", out);
+    for (size_t i = 0; i < test_n_attacks; i++) {
+        const struct test_attack *attack = &test_attacks[i];
+        fprintf(out, "| `%s` | %s | %s", attack->name,
+                attack->is_staged ? "on a new cluster" : "at the breach",
+                attack->rules[0] == NULL ? "all" : "");
+        for (size_t k = 0;
+             k < TEST_MAX_ATTACKED_RULES && attack->rules[k] != NULL; k++) {
+            fprintf(out, "%s`%s`", k > 0 ? ", " : "", attack->rules[k]);
+        }
+        fputs(" |\n", out);
+    }
+}
+
+bool test_print_table(const char *name, FILE *out)
+{
+    if (strcmp(name, "floor") == 0) {
+        print_floor(out);
+    } else if (strcmp(name, "attacks") == 0) {
+        print_attacks(out);
+    } else {
+        fputs("raftsim: the tables of the page 'test' are floor and attacks\n",
+              stderr);
+        return false;
+    }
+    return true;
+}

@@ -8,6 +8,7 @@
 #include "tools/cli/terminal.h"
 #include "tools/commands/test/verdict.h"
 #include "tools/report/features.h"
+#include "tools/report/implementation.h"
 #include "tools/run/batches.h"
 
 #define FORMAT "raftsim test"
@@ -35,6 +36,7 @@ static void put_topic(struct sim_json_writer *json,
     sim_json_put_text(json, "name", test_topics[topic].name);
     sim_json_put_text(json, "result", test_result_name(result));
     sim_json_put_number(json, "runs", verdict->runs[topic]);
+    sim_json_put_number(json, "floor", verdict->floor[topic]);
     put_known(json, "reason", reason.bytes);
     sim_json_close_object(json);
     free(reason.bytes);
@@ -71,6 +73,13 @@ static void put_finding(struct sim_json_writer *json,
     put_known(json, "saved", example->saved);
     put_known(json, "shrunk", example->shrunk);
     put_known(json, "page", example->page);
+    if (finding->result == TEST_DEVIATES) {
+        sim_json_open_object(json, "follow_up");
+        sim_json_put_number(json, "runs", finding->follow_up.runs);
+        sim_json_put_bool(json, "finished", finding->follow_up.is_over);
+        put_known(json, "harm", finding->follow_up.harm);
+        sim_json_close_object(json);
+    }
     sim_json_close_object(json);
 }
 
@@ -78,6 +87,13 @@ static void put_settings(struct sim_json_writer *json,
                          const struct test_verdict *verdict)
 {
     sim_json_put_text(json, "node", verdict->node);
+    implementation_put_substituted(json, &verdict->substituted);
+    sim_json_open_list(json, "set");
+    for (size_t i = 0; i < verdict->set.count; i++) {
+        sim_json_put_text(json, NULL, verdict->set.argv[i]);
+    }
+    sim_json_close_list(json);
+    scope_put(json, &verdict->scope);
     features_put(json, "lacks", verdict->lacks);
     sim_json_open_list(json, "unchecked");
     for (uint32_t i = 0; i < sim_property_count(); i++) {
@@ -117,7 +133,15 @@ char *test_verdict_json(const struct test_verdict *verdict)
                       : test_verdict_is_undecided(verdict) ? "undecided"
                                                            : "passed");
     sim_json_put_number(json, "exit_code", test_verdict_code(verdict));
-    sim_json_put_number(json, "runs", test_sum(verdict->runs));
+    sim_json_put_number(json, "runs", test_verdict_runs(verdict));
+    sim_json_open_object(json, "floor");
+    sim_json_put_number(json, "runs", test_sum(verdict->floor));
+    sim_json_put_number(json, "made", verdict->floor_made);
+    sim_json_close_object(json);
+    struct sim_text doubt = {0};
+    test_add_doubt(&doubt, verdict);
+    put_known(json, "reason", doubt.bytes);
+    free(doubt.bytes);
     sim_json_put_hash(json, "digest", verdict->digest);
     sim_json_put_bool(json, "cut_short", verdict->is_cut_short);
     put_settings(json, verdict);
@@ -189,6 +213,11 @@ static bool read_finding(struct test_verdict *verdict, const cJSON *item)
     example->saved = copy_of(item, "saved");
     example->shrunk = copy_of(item, "shrunk");
     example->page = copy_of(item, "page");
+    const cJSON *follow_up = json_member(item, "follow_up");
+    json_number(json_member(follow_up, "runs"), &finding.follow_up.runs);
+    finding.follow_up.is_over =
+        cJSON_IsTrue(json_member(follow_up, "finished"));
+    finding.follow_up.harm = copy_of(follow_up, "harm");
     test_verdict_add(verdict, finding);
     return true;
 }
@@ -229,6 +258,20 @@ static uint32_t read_properties(const cJSON *list)
     return properties;
 }
 
+/* A report of an earlier release lacks the later topics. */
+static bool read_topic(struct test_verdict *verdict, const cJSON *item)
+{
+    for (uint32_t topic = 0; topic < test_n_topics; topic++) {
+        if (strcmp(json_text_or_empty(item, "name"), test_topics[topic].name) ==
+            0) {
+            json_number(json_member(item, "floor"), &verdict->floor[topic]);
+            return json_number(json_member(item, "runs"),
+                               &verdict->runs[topic]);
+        }
+    }
+    return false;
+}
+
 static bool read_verdict(struct test_verdict *verdict, const cJSON *object)
 {
     const cJSON *topics = json_member(object, "topics");
@@ -241,15 +284,25 @@ static bool read_verdict(struct test_verdict *verdict, const cJSON *object)
     verdict->is_cut_short = cJSON_IsTrue(json_member(object, "cut_short"));
     json_number(json_member(object, "election_timeout_us"),
                 &verdict->election_timeout_us);
-    bool good = verdict->node != NULL && cJSON_IsArray(findings) &&
-                read_hash(object, "digest", &verdict->digest) &&
-                read_hash(object, "settings", &verdict->settings) &&
-                read_shards(verdict, json_member(object, "shards"));
-    for (uint32_t topic = 0; topic < test_n_topics && good; topic++) {
-        item = cJSON_GetArrayItem(topics, (int)topic);
-        good = strcmp(json_text_or_empty(item, "name"),
-                      test_topics[topic].name) == 0 &&
-               json_number(json_member(item, "runs"), &verdict->runs[topic]);
+    json_number(json_member(json_member(object, "floor"), "made"),
+                &verdict->floor_made);
+    verdict->scope = scope_read(object);
+    cJSON_ArrayForEach(item, json_member(object, "set"))
+    {
+        if (cJSON_IsString(item)) {
+            arguments_add(&verdict->set, "%s", item->valuestring);
+        }
+    }
+    bool good =
+        verdict->node != NULL && cJSON_IsArray(findings) &&
+        cJSON_GetArraySize(topics) > 0 &&
+        implementation_read_substituted(object, &verdict->substituted) &&
+        read_hash(object, "digest", &verdict->digest) &&
+        read_hash(object, "settings", &verdict->settings) &&
+        read_shards(verdict, json_member(object, "shards"));
+    cJSON_ArrayForEach(item, topics)
+    {
+        good = good && read_topic(verdict, item);
     }
     cJSON_ArrayForEach(item, findings)
     {

@@ -60,7 +60,10 @@ static void add_topic(struct sim_text *text, const struct test_verdict *verdict,
         counts->failed++;
     } else if (result == TEST_NOT_TESTED) {
         sim_text_put(text, "      <skipped message=\"");
-        test_add_reason(text, verdict, topic);
+        struct sim_text reason = {0};
+        test_add_reason(&reason, verdict, topic);
+        junit_add_escaped(text, reason.bytes, true);
+        free(reason.bytes);
         sim_text_put(text, "\"/>\n");
         counts->skipped++;
     } else if (result != TEST_PASSED) {
@@ -77,15 +80,18 @@ char *test_verdict_junit(const struct test_verdict *verdict,
     struct junit_counts counts = {.cases = test_n_topics};
     struct sim_text cases = {0};
     struct sim_text suites = {0};
+    junit_add_implementation(&cases, verdict->node, &verdict->substituted);
     for (uint32_t topic = 0; topic < test_n_topics; topic++) {
         add_topic(&cases, verdict, topic, program, &counts);
     }
     if (test_verdict_is_undecided(verdict)) { /* it must not look green */
         junit_begin_case(&cases, "test", "verdict");
-        sim_text_put(&cases,
-                     ">\n      <failure type=\"undecided\" message=\"no run "
-                     "ended, the test was cut short, or a shard is "
-                     "missing\"/>\n    </testcase>\n");
+        struct sim_text doubt = {0};
+        test_add_doubt(&doubt, verdict);
+        sim_text_put(&cases, ">\n      <failure type=\"undecided\" message=\"");
+        junit_add_escaped(&cases, doubt.bytes, true);
+        sim_text_put(&cases, "\"/>\n    </testcase>\n");
+        free(doubt.bytes);
         counts.cases++;
         counts.failed++;
     }

@@ -1,11 +1,15 @@
 command_sources += files(
+  'attacks.c',
   'cmd_test.c',
   'evidence.c',
+  'follow_up.c',
   'help.c',
   'json.c',
   'junit.c',
+  'probe.c',
   'screen.c',
   'search.c',
+  'stage.c',
   'topics.c',
   'verdict.c',
 )

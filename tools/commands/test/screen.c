@@ -5,16 +5,19 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/faults/asks.h"
 #include "sim/rules/rules.h"
 #include "tools/cli/github.h"
+#include "tools/cli/quoting.h"
 #include "tools/cli/terminal.h"
 #include "tools/commands/test/verdict.h"
 #include "tools/report/features.h"
+#include "tools/report/implementation.h"
 #include "tools/report/report.h"
 #include "tools/run/request.h"
 
 #define INDENT 4u
-#define NAME_WIDTH 17
+#define NAME_WIDTH 18
 #define RESULT_WIDTH 12
 
 static const struct {
@@ -39,10 +42,11 @@ static void add_count(struct sim_text *text, uint64_t count, const char *noun)
                  count == 1 ? "" : "s");
 }
 
-static void print_paragraph(struct sim_text *text, FILE *out)
+/* Prints the text, unless it is empty, and empties it. */
+static void print_paragraph(struct sim_text *text, unsigned indent, FILE *out)
 {
-    if (text->bytes != NULL) {
-        terminal_wrap(out, text->bytes, INDENT, terminal_width(out));
+    if (text->size > 0) {
+        terminal_wrap(out, text->bytes, indent, terminal_width(out));
     }
     free(text->bytes);
     *text = (struct sim_text){0};
@@ -125,6 +129,27 @@ static void print_files(const struct test_verdict *verdict,
     print_command(verdict, example, program, "view", out);
 }
 
+static void add_follow_up(struct sim_text *text,
+                          const struct test_finding *finding)
+{
+    const struct test_follow_up *follow_up = &finding->follow_up;
+    if (finding->result != TEST_DEVIATES || finding->is_allowed) {
+        return;
+    }
+    if (follow_up->harm != NULL) {
+        sim_text_add(text,
+                     "An attack on the breach of %s did harm: it led to %s.",
+                     finding->id.rule, follow_up->harm);
+    } else if (follow_up->is_over) {
+        sim_text_put(text, "This was followed up with ");
+        add_count(text, follow_up->runs, "attack");
+        sim_text_put(text, ", and none of them did harm.");
+    } else {
+        sim_text_put(text, "The test ended before this was followed up, so it "
+                           "may do harm.");
+    }
+}
+
 void test_print_cause(const struct test_verdict *verdict,
                       const struct test_finding *cause, const char *program,
                       FILE *out)
@@ -145,10 +170,10 @@ void test_print_cause(const struct test_verdict *verdict,
         fputc('\n', out);
     }
     sim_text_put(&text, cause->example.text);
-    print_paragraph(&text, out);
+    print_paragraph(&text, INDENT, out);
     if (rule != NULL && !cause->is_allowed) {
         sim_text_add(&text, "The rule %s: %s", rule, text_of_rule(rule));
-        print_paragraph(&text, out);
+        print_paragraph(&text, INDENT, out);
     }
     for (size_t i = 0; i < verdict->n_findings; i++) {
         const struct test_finding *other = &verdict->findings[i];
@@ -160,7 +185,15 @@ void test_print_cause(const struct test_verdict *verdict,
             sim_text_put(&text, ")");
         }
     }
-    print_paragraph(&text, out);
+    print_paragraph(&text, INDENT, out);
+    for (size_t i = 0; i < verdict->n_findings; i++) {
+        const struct test_finding *other = &verdict->findings[i];
+        if (other == cause || (other->follow_up.harm != NULL &&
+                               test_cause_of(verdict, other) == cause)) {
+            add_follow_up(&text, other);
+            print_paragraph(&text, INDENT, out);
+        }
+    }
     print_files(verdict, cause, program, out);
 }
 
@@ -173,8 +206,14 @@ void test_add_reason(struct sim_text *text, const struct test_verdict *verdict,
     if (lacks != 0) {
         sim_text_put(text, "the node does not declare ");
         features_add(text, lacks);
+    } else if (topic == TEST_FOLLOW_UP) {
+        sim_text_put(text, "no attack was made");
+    } else if (test_sum(verdict->floor) == 0) {
+        sim_text_put(text, "the report has no run of it");
+    } else if (topic != TEST_SWARMS && verdict->floor[topic] == 0) {
+        sim_text_put(text, "the node does not run in a cluster of that size");
     } else if (verdict->shards > 1) {
-        sim_text_put(text, "left to other shards");
+        sim_text_put(text, "this shard made no run of it");
     } else {
         sim_text_put(text, "the test ended before any of its runs did");
     }
@@ -200,6 +239,14 @@ static void add_runs(struct sim_text *text, const struct test_verdict *verdict,
     }
 }
 
+/* The features that a node lacks take one line for all of their topics. */
+static bool is_listed(const struct test_verdict *verdict, uint32_t topic)
+{
+    return test_topic_result(verdict, topic) != TEST_NOT_TESTED ||
+           (topic != TEST_FOLLOW_UP &&
+            (test_topics[topic].needs & verdict->lacks) == 0);
+}
+
 static void print_topic(const struct test_verdict *verdict, uint32_t topic,
                         FILE *out)
 {
@@ -220,22 +267,51 @@ static void print_topic(const struct test_verdict *verdict, uint32_t topic,
 
 /* --- the whole ------------------------------------------------------------ */
 
-static void print_unchecked(const struct test_verdict *verdict, FILE *out)
+static void add_unchecked(struct sim_text *text,
+                          const struct test_verdict *verdict)
 {
     const char *before =
         "Not checked with this node ('raftsim run' says why): ";
-    struct sim_text text = {0};
     for (uint32_t i = 0; i < sim_property_count(); i++) {
         if ((verdict->unchecked >> i & 1) != 0) {
-            sim_text_add(&text, "%s%s", before,
+            sim_text_add(text, "%s%s", before,
                          sim_property_name((enum sim_property)i));
             before = ", ";
         }
     }
-    if (text.bytes != NULL) {
-        terminal_wrap(out, text.bytes, 0, terminal_width(out));
+}
+
+static void add_changes(struct sim_text *text,
+                        const struct test_verdict *verdict)
+{
+    for (size_t i = 0; i < verdict->set.count; i++) {
+        sim_text_put(text,
+                     i == 0 ? "All scenarios were changed by --set" : " --set");
+        quoting_add(text, verdict->set.argv[i]);
     }
-    free(text.bytes);
+}
+
+/* Prints what the runs leave open, however many they are. */
+static void print_scope(const struct test_verdict *verdict, FILE *out)
+{
+    struct sim_text text = {0};
+    scope_add_missing(&text, &verdict->scope,
+                      verdict->lacks & ~(uint32_t)SIM_FEATURE_FILES);
+    print_paragraph(&text, 0, out);
+    scope_add_untested(&text, &verdict->scope);
+    print_paragraph(&text, 0, out);
+    add_unchecked(&text, verdict);
+    print_paragraph(&text, 0, out);
+    scope_add_rules_off(&text, &verdict->scope);
+    print_paragraph(&text, 0, out);
+    add_changes(&text, verdict);
+    print_paragraph(&text, 0, out);
+    if (verdict->election_timeout_us > 0) {
+        fprintf(out,
+                "The node keeps its own election timeout, about %s; all times "
+                "were scaled to it.\n",
+                sim_duration(verdict->election_timeout_us).text);
+    }
 }
 
 static void print_shards(const struct test_verdict *verdict, FILE *out)
@@ -250,7 +326,51 @@ static void print_shards(const struct test_verdict *verdict, FILE *out)
             before = ", ";
         }
     }
-    fprintf(out, " of %" PRIu32 " only.\n", verdict->shards);
+    fprintf(out, " of %" PRIu32 " only.%s\n", verdict->shards,
+            verdict->is_missing_shards
+                ? ""
+                : " 'raftsim merge' gives the verdict of all.");
+}
+
+void test_add_doubt(struct sim_text *text, const struct test_verdict *verdict)
+{
+    uint64_t floor = test_sum(verdict->floor);
+    switch (test_verdict_doubt(verdict)) {
+    case TEST_NO_DOUBT:
+        break;
+    case TEST_CUT_SHORT:
+        sim_text_put(text, "The test was cut short. Run it again.");
+        break;
+    case TEST_SHARDS_MISSING:
+        sim_text_put(text, "A pass needs all shards. Give 'raftsim merge' the "
+                           "report of each.");
+        break;
+    case TEST_WITHOUT_FLOOR:
+        sim_text_put(text,
+                     "This test was made by an earlier raftsim, which did "
+                     "not have the floor that a pass needs. Run it again.");
+        break;
+    case TEST_FLOOR_UNFINISHED:
+        sim_text_add(text, "A pass needs a floor of %" PRIu64 " runs", floor);
+        if (verdict->shards > 1) {
+            sim_text_add(text, ", %" PRIu64 " of them here",
+                         test_floor_due(verdict));
+        }
+        sim_text_add(text,
+                     ", but the budget ended after %" PRIu64
+                     ". Leave out --time, and give --runs %" PRIu64
+                     " or more, or neither option.",
+                     verdict->floor_made, floor);
+        break;
+    case TEST_FOLLOW_UP_UNFINISHED:
+        sim_text_put(text, "A rule about safety was broken, and the time ended "
+                           "before that was followed up. Leave out --time.");
+        break;
+    case TEST_EMPTY_SHARD:
+        sim_text_put(text, "This shard made no run. Use fewer shards, or a "
+                           "larger budget.");
+        break;
+    }
 }
 
 static void add_remark(struct sim_text *text, size_t count, const char *noun,
@@ -277,7 +397,7 @@ static void print_end(const struct test_verdict *verdict, FILE *out)
     }
     for (uint32_t topic = 0; topic < test_n_topics; topic++) {
         unreached += verdict->runs[topic] == 0 && verdict->shards == 1 &&
-                     (test_topics[topic].needs & verdict->lacks) == 0;
+                     verdict->floor[topic] > 0;
     }
     sim_text_put(&text, ": ");
     if (failures > 0) {
@@ -287,20 +407,26 @@ static void print_end(const struct test_verdict *verdict, FILE *out)
     } else if (test_verdict_is_undecided(verdict)) {
         terminal_print(out, TERMINAL_CAUTION, "UNDECIDED");
     } else {
-        terminal_print(out, TERMINAL_GOOD, "PASSED");
+        terminal_print(out, TERMINAL_GOOD,
+                       verdict->shards > 1 ? "SHARD PASSED" : "PASSED");
     }
-    add_count(&text, test_sum(verdict->runs), "run");
+    add_count(&text, test_verdict_runs(verdict), "run");
     add_remark(&text, deviations, "deviation", "from the paper");
     add_remark(&text, allowed, "check", "waived by --allow");
     add_remark(&text, unreached, "topic", "not reached");
-    fprintf(out, "%s%s\n", text.bytes,
+    fprintf(out, "%s%s", text.bytes,
             verdict->is_cut_short ? "; the test was cut short" : "");
+    implementation_end_line(verdict->node, &verdict->substituted, out);
     free(text.bytes);
 }
 
 void test_print(const struct test_verdict *verdict, const char *program,
                 FILE *out)
 {
+    struct sim_text doubt = {0};
+    fputs("raftsim test", out);
+    implementation_end_line(verdict->node, &verdict->substituted, out);
+    fputc('\n', out);
     for (size_t i = 0; i < verdict->n_findings; i++) {
         const struct test_finding *finding = &verdict->findings[i];
         if (test_cause_of(verdict, finding) == finding) {
@@ -309,20 +435,15 @@ void test_print(const struct test_verdict *verdict, const char *program,
         }
     }
     for (uint32_t topic = 0; topic < test_n_topics; topic++) {
-        if (!test_topics[topic].is_special ||
-            (test_topics[topic].needs & verdict->lacks) == 0) {
+        if (is_listed(verdict, topic)) {
             print_topic(verdict, topic, out);
         }
     }
     fputc('\n', out);
-    if (verdict->election_timeout_us > 0) {
-        fprintf(out,
-                "The node keeps its own election timeout, about %s; all times "
-                "were scaled to it.\n",
-                sim_duration(verdict->election_timeout_us).text);
-    }
-    print_unchecked(verdict, out);
+    print_scope(verdict, out);
     print_shards(verdict, out);
+    test_add_doubt(&doubt, verdict);
+    print_paragraph(&doubt, 0, out);
     print_end(verdict, out);
 }
 

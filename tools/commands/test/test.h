@@ -1,5 +1,5 @@
-/* `raftsim test` while it runs: it searches for failures, and then prepares the
- * evidence of each cause. */
+/* `raftsim test` while it runs: it searches for failures, follows up on broken
+ * rules, and then prepares the evidence of each cause. */
 #ifndef TOOLS_TEST_H
 #define TOOLS_TEST_H
 
@@ -21,26 +21,38 @@ struct test {
 
     const char *program; /* as this command was called */
     const struct sim_node_type *type;
-    char *folder; /* of the shipped scenarios */
+    bool has_budget; /* --time or --runs was given */
+    char *folder;    /* of the shipped scenarios */
+    char *scratch;   /* a folder for the scenarios of attacks; or NULL */
+    struct arguments scratch_files;
     struct progress progress;
     struct progress_bar bar; /* started with the test */
     enum driver_end end;
-    char *unfinished; /* the command for a topic's run that the time ended */
+    uint64_t n_dealt; /* runs that were divided among the shards so far */
     struct test_verdict verdict;
 };
 
 /* --- search.c ------------------------------------------------------------- */
 
-/* Finds out the node's timeouts, and runs the topics and the swarms. */
+/* Runs the probe, the floor, more of the topics, and the swarms. */
 void test_search(struct test *test);
 
-/* The item that runs a scenario of the plan, by its place and name, without its
- * seeds. The path is to be freed. */
-struct plan_item test_item(const struct test *test, uint64_t place,
-                           const char *name);
+/* Returns whether the node has what the scenario at this place needs. */
+bool test_can_run(const struct test *test, uint64_t place);
 
-/* By the wall clock: what is left of its time; UINT64_MAX without a limit. */
-uint64_t test_left_us(const struct test *test);
+/* --- probe.c -------------------------------------------------------------- */
+
+/* Returns the node's own election timeout; 0 if it follows the one that it is
+ * given, or if that cannot be found out. Every machine finds the same. */
+uint64_t test_find_timeout_us(struct test *test);
+
+/* --- follow_up.c ---------------------------------------------------------- */
+
+/* Attacks the node for each deviation that was not followed up yet. */
+void test_follow_up(struct test *test);
+
+/* Removes the scenarios that this has written. */
+void test_remove_scratch(struct test *test);
 
 /* --- evidence.c ----------------------------------------------------------- */
 

@@ -5,15 +5,34 @@
 #include "sim/faults/asks.h"
 
 #define MEMBERS SIM_FEATURE_MEMBERS
+#define ON(nodes) .min_nodes = (nodes), .max_nodes = (nodes)
 
 const struct test_topic test_topics[] = {
-    {.name = "elections"},
+    {.name = "minority-down",
+     .scenarios = {{.name = "followers-down"}, {.name = "leader-down"}}},
+    {.name = "minority-cut-off",
+     .scenarios = {{.name = "followers-cut-off"}, {.name = "leader-cut-off"}}},
+    {.name = "minority-slow",
+     .scenarios = {{.name = "followers-slow"}, {.name = "leader-slow"}}},
+    {.name = "catch-up",
+     .scenarios = {{.name = "catch-up"},
+                   {.name = "minority-changes"},
+                   {.name = "slow-install",
+                    .needs = SIM_FEATURE_SNAPSHOTS | SIM_FEATURE_PRE_VOTE |
+                             SIM_FEATURE_CHECK_QUORUM}}},
+    {.name = "elections",
+     .scenarios = {{.name = "elections"}, {.name = "second-vote", ON(5)}}},
     {.name = "replication"},
     {.name = "partitions"},
-    {.name = "figure-8"},
+    {.name = "figure-8",
+     .scenarios = {{.name = "figure-8"}, {.name = "figure-8-on-five", ON(5)}}},
     {.name = "crashes"},
     {.name = "disks"},
     {.name = "determinism", .twice = true},
+    {.name = "single-node",
+     .scenarios = {{.name = "single-node", ON(1)}},
+     .note = "This run has one node. A program that is not meant to run alone "
+             "declares min_nodes."},
     {.name = "pre-vote",
      .needs = SIM_FEATURE_PRE_VOTE,
      .owns = {"settings_obeyed.pre_vote_ignored",
@@ -39,7 +58,10 @@ const struct test_topic test_topics[] = {
      .needs = MEMBERS,
      .owns = {"progress.change_does_not_work", "one_change_at_a_time",
               "configuration_matches_log"}},
-    {.name = "joint-consensus", .needs = MEMBERS | SIM_FEATURE_JOINT},
+    {.name = "joint-consensus",
+     .needs = MEMBERS | SIM_FEATURE_JOINT,
+     .scenarios = {{.name = "joint-consensus"},
+                   {.name = "joint-minority", .min_nodes = 4}}},
     {.name = "witnesses", .needs = MEMBERS | SIM_FEATURE_WITNESSES},
     {.name = "priorities",
      .needs = MEMBERS | SIM_FEATURE_PRIORITIES,
@@ -48,8 +70,8 @@ const struct test_topic test_topics[] = {
     {.name = "little-memory", .needs = SIM_FEATURE_FAILED_ALLOCATIONS},
     {.name = "unsynced",
      .needs = SIM_FEATURE_FILES,
-     .is_special = true,
      .note = "In this run, a crash lost what was written without fsync."},
+    {.name = "follow-up"},
     {.name = "swarms"},
 };
 
@@ -57,6 +79,37 @@ const uint32_t test_n_topics = sizeof test_topics / sizeof *test_topics;
 
 _Static_assert(sizeof test_topics / sizeof *test_topics <= TEST_MAX_TOPICS,
                "too many topics");
+
+uint64_t test_first_place(uint32_t topic)
+{
+    return (uint64_t)topic * TEST_MAX_SCENARIOS;
+}
+
+uint32_t test_topic_at(uint64_t place)
+{
+    return place < test_first_place(TEST_SWARMS)
+               ? (uint32_t)(place / TEST_MAX_SCENARIOS)
+               : TEST_SWARMS;
+}
+
+struct test_scenario test_scenario_at(uint64_t place)
+{
+    const struct test_topic *topic = &test_topics[test_topic_at(place)];
+    uint64_t number = place % TEST_MAX_SCENARIOS;
+    struct test_scenario scenario = topic->scenarios[number];
+    if (number == 0 && scenario.name == NULL) {
+        scenario.name = topic->name;
+    }
+    scenario.needs |= topic->needs;
+    return scenario;
+}
+
+uint32_t test_floor_seeds(const struct test_scenario *scenario)
+{
+    bool is_fixed =
+        scenario->min_nodes > 0 && scenario->min_nodes == scenario->max_nodes;
+    return is_fixed ? 1 : 3;
+}
 
 /* A swarm that draws much gains from more seeds, and a script little. A defect
  * of leases takes hundreds of seeds to cause a stale read. */

@@ -1,5 +1,5 @@
-/* The plan of `raftsim test`, as data: its topics from easy to hard, and then
- * the swarms. */
+/* The plan of `raftsim test`, as data: its topics with their scenarios, the
+ * floor that a pass needs, and the shares of the swarms. */
 #ifndef TOOLS_TEST_TOPICS_H
 #define TOOLS_TEST_TOPICS_H
 
@@ -8,29 +8,53 @@
 
 #define TEST_MAX_TOPICS 32u
 #define TEST_MAX_OWNED 4u
+#define TEST_MAX_SCENARIOS 3u /* of one topic */
 
-/* Each topic runs the seeds from 1 to this, if the budget allows. The first
- * three draw 3, 4 and 5 nodes, unless the scenario is a script. */
+/* Each scenario runs the seeds from 1 to this, if the budget allows. */
 #define TEST_TOPIC_SEEDS 50u
 
-/* The scenario of a topic is the shipped test/NAME.json. The last topic has
- * none: it stands for all swarms. */
+/* The shipped scenario test/NAME.json. The floor has its seeds 1 to 3, which
+ * draw 3, 4 and 5 nodes, or seed 1 alone if it has a fixed size. */
+struct test_scenario {
+    const char *name;
+    uint32_t needs;     /* SIM_FEATURE_..., beyond those of its topic */
+    uint32_t min_nodes; /* that it can do with; 0: any number */
+    uint32_t max_nodes; /* likewise; equal to min_nodes for a fixed size */
+};
+
 struct test_topic {
     const char *name;
     uint32_t needs; /* SIM_FEATURE_... */
+    /* Without any, it has the one of its name; see test_scenario_at(). */
+    struct test_scenario scenarios[TEST_MAX_SCENARIOS];
     /* Checks and properties that are about its feature alone. Other topics use
      * that too, in their audit or by default, and are not blamed for these. */
     const char *owns[TEST_MAX_OWNED];
-    bool twice; /* each run is double-checked */
-    bool
-        is_special; /* its line is printed only for nodes that have its needs */
+    bool twice;       /* each run is double-checked */
     const char *note; /* for a failure that it finds; or NULL */
 };
 
+/* The last two topics have no scenarios of their own: the attacks that follow
+ * up on broken rules (follow_up.c), and the swarms. */
 extern const struct test_topic test_topics[];
 extern const uint32_t test_n_topics;
 
-/* How many seeds a swarm runs at each of its turns. */
+#define TEST_FOLLOW_UP (test_n_topics - 2)
+#define TEST_SWARMS (test_n_topics - 1)
+
+/* A place orders the scenarios of the plan. Each topic has TEST_MAX_SCENARIOS
+ * of them, and the swarms have all further ones. */
+uint64_t test_first_place(uint32_t topic);
+uint32_t test_topic_at(uint64_t place);
+
+/* Returns the scenario at a place before the follow-up's, with the needs of its
+ * topic. Its name is NULL if the place is empty. */
+struct test_scenario test_scenario_at(uint64_t place);
+
+/* Returns how many of its seeds belong to the floor. */
+uint32_t test_floor_seeds(const struct test_scenario *scenario);
+
+/* Returns how many seeds a swarm runs at each of its turns. */
 uint32_t test_swarm_share(const char *name);
 
 #endif

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "tools/report/implementation.h"
 
 const char *test_result_name(enum test_result result)
 {
@@ -61,6 +62,21 @@ static bool is_same_check(const struct failure *a, const struct failure *b)
     return failure_equal(a, b) && strcmp(a->check, b->check) == 0;
 }
 
+/* Joins what two shards did about the same deviation. Takes over `other`. */
+static void join_follow_ups(struct test_follow_up *follow_up,
+                            struct test_follow_up other)
+{
+    follow_up->runs += other.runs;
+    follow_up->is_over = follow_up->is_over || other.is_over;
+    if (other.harm != NULL &&
+        (follow_up->harm == NULL || strcmp(other.harm, follow_up->harm) < 0)) {
+        free(follow_up->harm);
+        follow_up->harm = other.harm;
+    } else {
+        free(other.harm);
+    }
+}
+
 void test_verdict_add(struct test_verdict *verdict, struct test_finding finding)
 {
     for (size_t i = 0; i < verdict->n_findings; i++) {
@@ -71,6 +87,7 @@ void test_verdict_add(struct test_verdict *verdict, struct test_finding finding)
         for (uint32_t topic = 0; topic < test_n_topics; topic++) {
             there->runs[topic] += finding.runs[topic];
         }
+        join_follow_ups(&there->follow_up, finding.follow_up);
         if (compare_examples(&finding.example, &there->example) < 0) {
             free_example(&there->example);
             there->example = finding.example;
@@ -109,7 +126,10 @@ void test_verdict_clear(struct test_verdict *verdict)
 {
     for (size_t i = 0; i < verdict->n_findings; i++) {
         free_example(&verdict->findings[i].example);
+        free(verdict->findings[i].follow_up.harm);
     }
+    arguments_free(&verdict->substituted);
+    arguments_free(&verdict->set);
     free(verdict->findings);
     free(verdict->present);
     free(verdict->node);
@@ -122,10 +142,16 @@ static const char *misfit(const struct test_verdict *verdict,
                           const struct test_verdict *other)
 {
     if (strcmp(verdict->node, other->node) != 0 ||
+        !implementation_is_same_substituted(&verdict->substituted,
+                                            &other->substituted) ||
         verdict->lacks != other->lacks ||
         verdict->election_timeout_us != other->election_timeout_us) {
         return "it tested another Raft implementation (--node) than the other "
                "reports";
+    }
+    if (memcmp(verdict->floor, other->floor, sizeof verdict->floor) != 0) {
+        return "its test had another floor than those of the other reports; "
+               "run all shards with the same raftsim";
     }
     if (verdict->settings != other->settings) {
         return "its test had other options (--runs, --start-from, --rules, "
@@ -159,6 +185,7 @@ bool test_verdict_merge(struct test_verdict *verdict,
     verdict->shards = is_whole ? 1 : verdict->shards;
     verdict->is_cut_short = verdict->is_cut_short || other->is_cut_short;
     verdict->digest += other->digest;
+    verdict->floor_made += other->floor_made;
     for (uint32_t topic = 0; topic < test_n_topics; topic++) {
         verdict->runs[topic] += other->runs[topic];
     }
@@ -212,7 +239,7 @@ static uint32_t blamed(const struct failure *failure, uint32_t topic)
         if (owns(&test_topics[owner], failure)) {
             bool is_about_it =
                 (test_topics[owner].needs & ~test_topics[topic].needs) == 0;
-            return is_about_it || topic == test_n_topics - 1 ? topic : owner;
+            return is_about_it || topic >= TEST_FOLLOW_UP ? topic : owner;
         }
     }
     return topic;
@@ -264,6 +291,33 @@ uint64_t test_sum(const uint64_t runs[TEST_MAX_TOPICS])
     return sum;
 }
 
+uint64_t test_verdict_runs(const struct test_verdict *verdict)
+{
+    return test_sum(verdict->runs) - verdict->runs[TEST_FOLLOW_UP];
+}
+
+uint64_t test_share(uint64_t runs, uint32_t shard, uint32_t shards)
+{
+    return runs / shards + (shard <= runs % shards ? 1 : 0);
+}
+
+uint64_t test_floor_due(const struct test_verdict *verdict)
+{
+    uint64_t due = 0;
+    for (uint32_t i = 0; i < verdict->shards; i++) {
+        if (verdict->present[i]) {
+            due += test_share(test_sum(verdict->floor), i + 1, verdict->shards);
+        }
+    }
+    return due;
+}
+
+bool test_awaits_follow_up(const struct test_finding *finding)
+{
+    return finding->result == TEST_DEVIATES && !finding->is_allowed &&
+           !finding->follow_up.is_over;
+}
+
 size_t test_verdict_failures(const struct test_verdict *verdict)
 {
     size_t count = 0;
@@ -275,12 +329,34 @@ size_t test_verdict_failures(const struct test_verdict *verdict)
     return count;
 }
 
-/* A shard may have no batch, and another have all. */
+enum test_doubt test_verdict_doubt(const struct test_verdict *verdict)
+{
+    if (test_verdict_failures(verdict) > 0) {
+        return TEST_NO_DOUBT;
+    }
+    if (verdict->is_cut_short) {
+        return TEST_CUT_SHORT;
+    }
+    if (verdict->is_missing_shards) {
+        return TEST_SHARDS_MISSING;
+    }
+    if (test_sum(verdict->floor) == 0) {
+        return TEST_WITHOUT_FLOOR;
+    }
+    if (verdict->floor_made < test_floor_due(verdict)) {
+        return TEST_FLOOR_UNFINISHED;
+    }
+    for (size_t i = 0; i < verdict->n_findings; i++) {
+        if (test_awaits_follow_up(&verdict->findings[i])) {
+            return TEST_FOLLOW_UP_UNFINISHED;
+        }
+    }
+    return test_verdict_runs(verdict) == 0 ? TEST_EMPTY_SHARD : TEST_NO_DOUBT;
+}
+
 bool test_verdict_is_undecided(const struct test_verdict *verdict)
 {
-    return test_verdict_failures(verdict) == 0 &&
-           (verdict->is_cut_short || verdict->is_missing_shards ||
-            (test_sum(verdict->runs) == 0 && verdict->shards == 1));
+    return test_verdict_doubt(verdict) != TEST_NO_DOUBT;
 }
 
 /* What is wrong with the Raft comes before what is wrong with its process. */

@@ -3,7 +3,10 @@
  * written is made from it.
  *
  * It depends neither on the order of the runs nor on time, so the same runs
- * give the same verdict, in one test or in shards that were merged. */
+ * give the same verdict, in one test or in shards that were merged.
+ *
+ * A pass needs the whole floor (topics.h), and a follow-up of each deviation.
+ */
 #ifndef TOOLS_TEST_VERDICT_H
 #define TOOLS_TEST_VERDICT_H
 
@@ -11,7 +14,8 @@
 
 #include "tools/commands/sweep/files.h"
 #include "tools/commands/test/topics.h"
-#include "tools/failure/failure.h"
+#include "tools/jobs/outcome.h"
+#include "tools/report/scope.h"
 
 /* From harmless to worst. */
 enum test_result {
@@ -36,6 +40,16 @@ struct test_example {
     char *text;                  /* one sentence */
     char *rule;                  /* whose breach led there */
     char *saved, *shrunk, *page; /* paths */
+    /* These are in no report. */
+    const char *file; /* the scenario, if an attack made it; not owned */
+    struct outcome_breach breach;
+};
+
+/* The attacks on a deviation (attacks.h). */
+struct test_follow_up {
+    uint64_t runs;
+    bool is_over; /* all were made, or one did harm */
+    char *harm;   /* the check that this one failed; owned, or NULL */
 };
 
 struct test_finding {
@@ -44,11 +58,15 @@ struct test_finding {
     bool is_allowed;
     uint64_t runs[TEST_MAX_TOPICS];
     struct test_example example;
+    struct test_follow_up follow_up;
 };
 
 /* All zero is an empty one. */
 struct test_verdict {
     char *node;
+    struct arguments substituted; /* libraries: see implementation.h */
+    struct arguments set;         /* the words of --set */
+    struct scope scope;
     uint32_t lacks;     /* SIM_FEATURE_... that topics need */
     uint32_t unchecked; /* a bit for each property that the node hides */
     uint64_t election_timeout_us; /* that times were scaled to; 0: none */
@@ -57,8 +75,11 @@ struct test_verdict {
     uint32_t shards;   /* 1: it is whole */
     bool *present;     /* by shard, from 0 */
     bool is_missing_shards; /* they were to be there; in no file */
-    bool is_cut_short;      /* by an interrupt, an error, or the time */
+    bool is_cut_short;      /* by an interrupt or an error */
     uint64_t runs[TEST_MAX_TOPICS];
+    /* The runs of the floor, in all shards. A report of a6dace16 has none. */
+    uint64_t floor[TEST_MAX_TOPICS];
+    uint64_t floor_made;           /* in the shards that are present */
     uint64_t digest;               /* the sum of a hash of each run */
     struct test_finding *findings; /* worst first, after test_verdict_sort() */
     size_t n_findings, capacity;
@@ -108,10 +129,34 @@ enum test_result test_topic_result(const struct test_verdict *verdict,
 /* Of a number for each topic. */
 uint64_t test_sum(const uint64_t runs[TEST_MAX_TOPICS]);
 
+/* Returns how many runs were made, without those of follow-ups. */
+uint64_t test_verdict_runs(const struct test_verdict *verdict);
+
+/* Returns how many of the first `runs` runs of a test go to a shard, counted
+ * from 1. */
+uint64_t test_share(uint64_t runs, uint32_t shard, uint32_t shards);
+
+/* Returns how many runs of the floor belong to the shards that are present. */
+uint64_t test_floor_due(const struct test_verdict *verdict);
+
+/* Returns whether it is a deviation that is neither waived nor followed up. */
+bool test_awaits_follow_up(const struct test_finding *finding);
+
 /* How many causes there are for which the test fails. */
 size_t test_verdict_failures(const struct test_verdict *verdict);
 
-/* Nothing failed, but that says nothing: no run ended, or a part is missing. */
+/* Why a test in which nothing failed is no pass. */
+enum test_doubt {
+    TEST_NO_DOUBT, /* it has passed, or failed */
+    TEST_CUT_SHORT,
+    TEST_SHARDS_MISSING,
+    TEST_WITHOUT_FLOOR, /* the report is from before there was one */
+    TEST_FLOOR_UNFINISHED,
+    TEST_FOLLOW_UP_UNFINISHED,
+    TEST_EMPTY_SHARD,
+};
+
+enum test_doubt test_verdict_doubt(const struct test_verdict *verdict);
 bool test_verdict_is_undecided(const struct test_verdict *verdict);
 
 enum exit_code test_verdict_code(const struct test_verdict *verdict);
@@ -126,6 +171,9 @@ void test_print(const struct test_verdict *verdict, const char *program,
 void test_print_cause(const struct test_verdict *verdict,
                       const struct test_finding *cause, const char *program,
                       FILE *out);
+
+/* Says why the test is undecided, and what to do about it. */
+void test_add_doubt(struct sim_text *text, const struct test_verdict *verdict);
 
 /* Why a topic has no runs. */
 void test_add_reason(struct sim_text *text, const struct test_verdict *verdict,

@@ -1,0 +1,206 @@
+Fault tolerance: "despite_faults", and defects that lose nothing else. See sim/PROPERTIES.md.
+
+  $ python=$(python3 -c 'import sys; print(sys.executable)')
+  $ scenario() { echo '{"description": "For a test.",' "$1" '}'; }
+
+`change FILE SCRIPT` prints the file as sed changes it, and fails if that changes nothing. `toy SCRIPT`
+builds the toy Raft in that way.
+
+  $ change() { sed "$2" "$1" >changed && ! cmp -s "$1" changed && cat changed; }
+  $ toy() {
+  >   change ../tests/nodes/tick_raft.c "$1" >toy.c
+  >   cc -shared -fPIC -O1 -I../tests/.. -I../tests/nodes ../tests/nodes/tick_node.c toy.c -o toy.so
+  > }
+  $ needs_all='s/have > raft->settings.members \/ 2/have == raft->settings.members/'
+
+`found NODE` prints the first failure within the floor, which has at least 48 runs, and its topic.
+
+  $ found() {
+  >   raftsim test --node "$1" --runs 48 --stop-after 1 --no-shrink -j 1 -q 2>errors |
+  >     pick -o '^\[1\] [A-Z]+: [a-z_.]*|^[a-z-]+ [A-Z]+' | xargs
+  > }
+
+`lasting FAULT [KEYS [OPTION...]]` runs a cluster of three with this fault, and says whether it had to be tolerated.
+
+  $ lasting() {
+  >   scenario "${2:+$2,}"'"duration": "1s", "faults": [{"at": "500ms", '"$1"'}],
+  >     "expect": {"despite_faults": true, "keeps_promises": true}' >lasting.json
+  >   raftsim run lasting.json --seeds 1..5 "${@:3}" | pick -o 'no fault stayed|[0-9]+ of 5 runs as expected' | xargs
+  > }
+
+## An adapter that needs every node, to commit or to be elected
+
+  $ toy "$needs_all"; found ./toy.so
+  [1] STALLS: progress.minority_not_tolerated minority-down STALLS
+  [1]
+  $ toy 's/n > raft->settings.members \/ 2/n == raft->settings.members/'; found ./toy.so
+  [1] STALLS: progress.minority_not_tolerated minority-down STALLS
+  [1]
+
+## An adapter that needs one node too many on four nodes, or on five
+
+  $ for n in 4 5; do
+  >   toy "s/have > raft->settings.members \/ 2/& + (raft->settings.members == $n)/"; found ./toy.so
+  > done
+  [1] STALLS: progress.minority_not_tolerated minority-down STALLS
+  [1] STALLS: progress.minority_not_tolerated minority-down STALLS
+  [1]
+
+## An adapter that takes no command while any follower is far behind
+
+  $ toy 's/^    add_own(raft, data, size);/for (uint32_t id = 1; id <= raft->settings.members; id++) if (raft->n > raft->stored[id] + 100) return 0; &/'
+  $ found ./toy.so
+  [1] STALLS: progress.minority_not_tolerated minority-down STALLS
+  [1]
+
+## An adapter whose followers do not campaign once they have had a leader, unless they were restarted
+
+  $ toy 's/else if (raft->elapsed >= raft->patience)/else if (raft->elapsed >= raft->patience \&\& raft->leader == 0)/'
+  $ found ./toy.so
+  [1] STALLS: progress.minority_not_tolerated minority-down STALLS
+  [1]
+
+## A program that needs every node
+
+  $ change ../tools/nodes/template.py 's/stored\[len(stored) \/\/ 2\]/stored[-1]/' >mine.py; found "$python mine.py"
+  [1] STALLS: progress.minority_not_tolerated minority-down STALLS
+  [1]
+
+## A program that drops an answer which comes after the next heartbeat
+
+  $ slow
+  $ change ../tools/nodes/template.py 's/commit=self.commit)/commit=self.commit, sent=self.now)/
+  >   s/granted=granted, match=match)/granted=granted, match=match, sent=m["sent"])/
+  >   s/or m\["term"\] < self.term:/or m["term"] < self.term or self.now - m["sent"] > 50_000:/' >mine.py
+  $ found "$python mine.py"
+  [1] STALLS: progress.follower_left_behind minority-slow STALLS
+  [1]
+
+## A Raft in Python that needs every node, to commit or to be elected
+
+  $ slow; cp ../tests/python/threaded.py .
+  $ change ../tests/python/threaded_raft.py 's/if self.is_majority(1 + sum(\(.*\))):/if all(\1):/' >threaded_raft.py
+  $ found threaded.py
+  [1] STALLS: progress.minority_not_tolerated minority-down STALLS
+  [1]
+  $ change ../tests/python/threaded_raft.py 's/self.is_majority(len(self.votes))/len(self.votes) == len(self.addresses)/' >threaded_raft.py
+  $ found threaded.py
+  [1] STALLS: progress.minority_not_tolerated minority-down STALLS
+  [1]
+
+## A Raft in Go that needs every node
+
+  $ slow; command -v go >/dev/null || exit 80
+  $ cp -r ../tests/nodes/go/ mine
+  $ change ../tests/nodes/go/raft/raft.go 's/copies > s.servers\/2/copies == s.servers/' >mine/raft/raft.go; found mine/raft
+  [1] STALLS: progress.minority_not_tolerated minority-down STALLS
+  [1]
+
+## A lab that needs every node
+
+  $ slow; command -v go >/dev/null || exit 80
+  $ cp -r ../tests/nodes/lab/ mine
+  $ change ../tests/nodes/lab/raft/replication.go 's/enough := 2\*copies > len(r.peers)/enough := copies == len(r.peers)/' >mine/raft/replication.go
+  $ found ./mine
+  [1] STALLS: progress.minority_not_tolerated minority-down STALLS
+  [1]
+
+## The failure names the fault, and can be explained and shrunk
+
+  $ toy "$needs_all"
+  $ raftsim test --node ./toy.so --runs 1 -q >out
+  [1]
+  $ unwrap <out | pick -o 'The failure of a minority stops the majority|with node . down and a majority working, [^(]*committed'
+  The failure of a minority stops the majority
+  with node 2 down and a majority working, node 1 leads, but no new command was committed
+  $ raftsim run raftsim-failures/shrunk/*.json --node ./toy.so --json | members check
+  "check":"progress.minority_not_tolerated"
+  "check":"progress.minority_not_tolerated"
+  [1]
+
+## A majority has to work while a minority is down, paused, cut off or slow
+
+  $ lasting '"crash": "leader"'
+  5 of 5 runs as expected
+  $ lasting '"pause": "leader"'
+  5 of 5 runs as expected
+  $ lasting '"isolate": "leader"'
+  5 of 5 runs as expected
+  $ lasting '"link": {"from": "leader", "to": "rest", "both_ways": true, "delay": "30ms"}'
+  5 of 5 runs as expected
+  $ lasting '"disk": {"nodes": "a follower", "fsync": "400ms"}'
+  5 of 5 runs as expected
+  $ lasting '"cut": {"from": "leader", "to": "a follower"}'
+  5 of 5 runs as expected
+  $ toy "$needs_all"
+  $ for fault in crash pause isolate; do lasting "\"$fault\": \"a follower\"" '' --node ./toy.so; done
+  0 of 5 runs as expected
+  0 of 5 runs as expected
+  0 of 5 runs as expected
+  [1]
+
+## Faults heal where a correct Raft may fail
+
+Without a majority; a leader that is cut off but keeps its clients; a leader with a slow disk; a follower that
+campaigns for ever; messages that may be lost.
+
+  $ lasting '"crash": "majority"'
+  no fault stayed 5 of 5 runs as expected
+  $ lasting '"isolate": "leader"' '"raft": {"check_quorum": false}'
+  no fault stayed 5 of 5 runs as expected
+  $ lasting '"disk": {"nodes": "leader", "fsync": "400ms"}'
+  no fault stayed 5 of 5 runs as expected
+  $ lasting '"cut": {"from": "rest", "to": "a follower"}' '"raft": {"pre_vote": false}'
+  no fault stayed 5 of 5 runs as expected
+  $ lasting '"crash": "leader"' '"network": {"drop": "10%"}'
+  no fault stayed 5 of 5 runs as expected
+
+## A Raft with threads may give up calls to a distant node, but not to a near one
+
+  $ slow; cp ../tests/python/threaded.py .
+  $ far() {
+  >   scenario '"duration": "600ms", "network": {"delay": "1ms"}, "workload": {"rate": "20/s"}, "expect": {"despite_faults": true},
+  >     "faults": [{"at": "400ms", "link": {"from": "leader", "to": "rest", "both_ways": true, "delay": "'$1'"}}]' >far.json
+  >   raftsim run far.json --node threaded.py --json | pick -o 'no fault stayed|"verdict":"[a-z_]*"|"check":"[a-z_.]*"' | sort -u | xargs
+  > }
+  $ timeout() { change ../tests/python/threaded_raft.py "s/^CALL_TIMEOUT = .*/CALL_TIMEOUT = $1/" >threaded_raft.py; }
+  $ timeout 0.05; far 8ms; far 30ms
+  verdict:as_expected
+  verdict:as_expected no fault stayed
+
+## The end waits for a fault that waits for a leader
+
+  $ toy "$needs_all"
+  $ scenario '"duration": "10ms", "faults": [{"at": "0s", "crash": "minority without leader"}],
+  >   "expect": {"despite_faults": true}' >early.json
+  $ raftsim run early.json --node ./toy.so --json | members check | uniq
+  "check":"progress.minority_not_tolerated"
+  [1]
+
+## A follower that needs longer than the wait is no failure while it catches up
+
+  $ scenario '"duration": "3s", "raft": {"max_entries_per_message": 1, "max_inflight_messages": 1},
+  >   "faults": [{"at": "0s", "expire_timer": 1}, {"at": "100ms", "disk": {"nodes": 3, "fsync": "100ms"}}],
+  >   "expect": {"despite_faults": true, "progress_within": "2s"}' >behind.json
+  $ raftsim run behind.json | pick -o '^backlog|^AS EXPECTED'
+  backlog
+  AS EXPECTED
+
+## The audit does not rely on a node that is always slower than an election timeout
+
+  $ for slow in '"disk": {"by_node": [{"nodes": 3, "fsync": "400ms"}]}' \
+  >     '"nodes": 5, "disk": {"by_node": [{"nodes": [1, 2], "fsync": "1s"}]}' \
+  >     '"network": {"links": [{"from": 2, "to": "all", "both_ways": true, "delay": "200ms"}]}'; do
+  >   scenario "$slow"', "duration": "2s", "expect": {"keeps_promises": true}' >slow.json
+  >   raftsim run slow.json --seeds 1..10 | pick -o '^[0-9]+ of 10 runs as expected'
+  > done
+  10 of 10 runs as expected
+  10 of 10 runs as expected
+  10 of 10 runs as expected
+
+## It needs a wait for progress
+
+  $ scenario '"expect": {"despite_faults": true, "progress_within": "never"}' >never.json
+  $ raftsim check never.json 2>&1 | pick -o '/expect/despite_faults: .*'
+  /expect/despite_faults: progress is not checked in this run; leave out "progress_within": "never"
+  [2]
