@@ -44,6 +44,25 @@ static bool covers(const struct sim_checker *checker,
              checker->traits.hides_vote));
 }
 
+bool checker__is_vote_needed(const struct sim_checker *checker, uint32_t id,
+                             struct sim_hard_state vote)
+{
+    const struct checker_node *candidate = &checker->nodes[vote.vote];
+    const struct checker_election *election =
+        checker__election(checker, vote.term);
+    if (candidate->votes_term != vote.term || election == NULL ||
+        election->node != vote.vote || checker->members_at_commit ||
+        checker->traits.hides_vote) {
+        return false;
+    }
+    struct sim_set votes = checker__votes(checker, vote.vote, vote.term);
+    const struct sim_configuration *members =
+        sim_memberships_of(checker->memberships, election->elected_tip);
+    votes = sim_set_without(&votes, &candidate->withdrawn);
+    sim_set_remove(&votes, id);
+    return members != NULL && !sim_configuration_is_quorum(members, &votes);
+}
+
 /* Node `id` has forgotten the last vote that it showed, which may never have
  * left it. If the others are too few to explain the election, it has. */
 static void withdraw_vote(struct sim_checker *checker, uint32_t id)
@@ -51,22 +70,12 @@ static void withdraw_vote(struct sim_checker *checker, uint32_t id)
     struct checker_node *node = &checker->nodes[id];
     struct sim_hard_state vote = node->vote;
     struct checker_node *candidate = &checker->nodes[vote.vote];
-    const struct checker_election *election =
-        checker__election(checker, vote.term);
     node->vote = node->promised;
-    if (candidate->votes_term != vote.term) {
-        return;
+    node->is_vote_doubtful = false;
+    if (candidate->votes_term == vote.term) {
+        sim_set_add(&candidate->withdrawn, id);
     }
-    sim_set_add(&candidate->withdrawn, id);
-    if (election == NULL || election->node != vote.vote ||
-        checker->members_at_commit || checker->traits.hides_vote) {
-        return;
-    }
-    struct sim_set votes = checker__votes(checker, vote.vote, vote.term);
-    const struct sim_configuration *members =
-        sim_memberships_of(checker->memberships, election->elected_tip);
-    votes = sim_set_without(&votes, &candidate->withdrawn);
-    if (members != NULL && !sim_configuration_is_quorum(members, &votes)) {
+    if (checker__is_vote_needed(checker, id, vote)) {
         checker__promise(checker, id, vote.term, vote.vote);
     }
 }

@@ -20,6 +20,7 @@ struct sim_traits sim_traits_of(const struct sim_node_type *type)
         .appends_own_entries = true,
         .skips_empty_entries = true,
         .owns_storage = program->storage != SIM_STORAGE_LENT,
+        .carries_votes = true,
         .hides_vote = program->hides_vote,
         .hides_log = program->hides_log,
         .borrows_storage = program->storage == SIM_STORAGE_LENT,

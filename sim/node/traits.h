@@ -34,6 +34,11 @@ struct sim_traits {
      * what is in its memory. It is held to what it has promised, when it starts
      * again. It may ask for votes before it has stored its own. */
     bool owns_storage;
+    /* The variable that it shows as its vote may be left over from an older
+     * term. It votes for node 3 in term 1, still shows node 3 in term 2, and
+     * then votes for node 2. A vote for the same node as before counts as given
+     * only if a message or an election proves it. */
+    bool carries_votes;
     /* It does not show its vote, so a leader may have votes that were not seen.
      * Votes are concluded from messages, where these can be read. */
     bool hides_vote;

@@ -95,12 +95,50 @@ static bool forgets_vote_at_start(const struct rule_step *s)
            sim_show_hard_state(s->evidence, "its disk has", s->r->disk);
 }
 
+/* Tells whether the step proves that the node gave `vote`. */
+static bool proves_vote(const struct sim_recorder *rec, uint32_t record,
+                        struct sim_hard_state vote)
+{
+    const struct rec_record *r = rec__get(rec, record);
+    for (uint32_t i = rec__sent_from(rec, record);
+         i < rec->n_messages && rec->messages[i].made == record; i++) {
+        const struct rec_message *sent = &rec->messages[i];
+        if (sent->message.kind == SIM_MESSAGE_VOTE_RESPONSE &&
+            sent->message.granted && sent->message.term == vote.term &&
+            sent->to == vote.vote) {
+            return true;
+        }
+    }
+    return vote.vote == r->node &&
+           (rec__has_role(&r->view, SIM_CANDIDATE, vote.term) ||
+            rec__has_role(&r->view, SIM_LEADER, vote.term));
+}
+
+/* Tells whether the vote that the node showed before the step may be that of an
+ * older term, which it has not given again. */
+static bool may_be_left_over(const struct rule_step *s)
+{
+    struct sim_hard_state had = s->before->hard_state;
+    if (!s->machine->traits.carries_votes) {
+        return false;
+    }
+    for (uint32_t at = s->r->before;
+         at != REC_NONE && !proves_vote(s->rec, at, had);
+         at = rec__get(s->rec, at)->before) {
+        struct sim_hard_state shown = rec__get(s->rec, at)->view.hard_state;
+        if (shown.term < had.term && shown.vote != SIM_NONE) {
+            return shown.vote == had.vote;
+        }
+    }
+    return false;
+}
+
 static bool changes_vote(const struct rule_step *s)
 {
     struct sim_hard_state had = s->before->hard_state;
     struct sim_hard_state has = s->after->hard_state;
     return had.vote != has.vote && had.term == has.term &&
-           had.vote != SIM_NONE &&
+           had.vote != SIM_NONE && !may_be_left_over(s) &&
            rules__say(s->how, ", %s voted for %" PRIu32 " in this term",
                       has.vote == SIM_NONE ? "and forgets that it"
                                            : "though it had",
@@ -145,6 +183,8 @@ static bool votes_for_older_log(const struct rule_step *s)
     return rules__receives(s, SIM_MESSAGE_VOTE_REQUEST) &&
            (had.term != has.term || had.vote != has.vote) &&
            has.vote == s->input->from &&
+           (has.vote != had.vote || !s->machine->traits.carries_votes ||
+            proves_vote(s->rec, s->record, has)) &&
            sim_position_compare(s->input->message.place, s->before->last) < 0 &&
            sim_position_compare(s->input->message.place, s->after->last) < 0 &&
            rules__say(s->how, ", though its own log is more up-to-date") &&

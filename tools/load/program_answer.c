@@ -221,6 +221,25 @@ static void settle(struct program_node *node, enum sim_role *role,
     }
 }
 
+/* Returns the vote of a node that may campaign without noting its own vote. Its
+ * variable then still names the node that it voted for in an older term. */
+static uint32_t vote_of_campaign(const struct program_answer *answer,
+                                 enum sim_role role,
+                                 struct sim_hard_state state)
+{
+    const struct program_node *node = answer->node;
+    uint32_t self = node->options.id;
+    if (node->old_vote == SIM_NONE || node->old_vote == self) {
+        return state.vote;
+    }
+    uint32_t proven = vote_sent(answer, state.term);
+    if (role == SIM_LEADER || proven == self) {
+        return self;
+    }
+    return role == SIM_CANDIDATE && proven != state.vote ? SIM_NONE
+                                                         : state.vote;
+}
+
 static void take_state(const struct program_answer *answer)
 {
     struct program_node *node = answer->node;
@@ -243,6 +262,9 @@ static void take_state(const struct program_answer *answer)
             vote_sent(answer, state.term) == shown.vote) {
             state = shown;
         }
+        state.vote = vote_of_campaign(answer, role, state);
+    } else {
+        node->shown_vote = state.vote;
     }
     node->role = role;
     if (hides_vote && role == SIM_LEADER) {

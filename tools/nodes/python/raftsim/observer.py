@@ -42,7 +42,8 @@ class Observer:
         self.elements: list[Any] = []  # the Raft's own, of which `log` was made
         self.raw_role, self.raw_vote, self.raw_term = "follower", 0, 0
         self.stale_role = self.stale_vote = False
-        self.has_seen_command = self.has_campaigned = False
+        self.has_seen_command = self.is_numbering_checked = False
+        self.no_vote = "None"  # what state() returned as the vote in term 0
         # What the user's file has shown correctly in this life. See is_untried().
         self.shown: set[str] = set()
 
@@ -219,7 +220,7 @@ class Observer:
             return role, vote
         if self.stale_role:
             role = "follower"
-        if self.stale_vote:
+        if self.stale_vote and role != "candidate":  # raftsim sees to a candidate's
             vote = 0
         if term == self.term and self.vote:
             vote = self.vote
@@ -253,7 +254,8 @@ class Observer:
         may_compact = role == "leader" or commit > self.commit or not told
         self.read_log(self.elements_of(state[3]), may_compact, answer)
         if self.term <= 1 and self.node.first_start:
-            self.check_first(role, term, state[2], vote, commit)
+            self.check_first(term, commit)
+            self.check_numbering(role, term, state[2], vote, told)
         self.role, vote = self.hide_half_changes(role, term, vote, vote in told)
         self.vote = self.vote_given(self.role, term, vote)
         self.term, self.commit = term, min(commit, len(self.log))
@@ -266,17 +268,26 @@ class Observer:
         if self.commit > self.applied:
             answer["applied"] = self.applied = self.commit
 
-    def check_first(self, role: str, term: int, name: Any, vote: int,
-                    commit: int) -> None:
-        """Mistakes in numbering show before the first election is over."""
+    def check_first(self, term: int, commit: int) -> None:
+        """A mistake in counting entries shows before the first election."""
         if term == 0 and commit > 0 and not self.log and self.is_untried("state"):
             problems.mistake(f"state() says that {commit} entries are committed in an "
                              f"empty log. Subtract {commit} from its last value.")
-        if role != "candidate" or term != 1 or self.has_campaigned:
+
+    def check_numbering(self, role: str, term: int, name: Any, vote: int,
+                        told: set[int]) -> None:
+        """Checks that a node which begins term 1 votes for itself. One that has followed
+        or voted in that term may call itself a candidate before it raises the term."""
+        if term == 0:
+            self.no_vote = str(name)
+        if term != 1 or self.is_numbering_checked:
             return
+        begins = role == "candidate" != self.raw_role and self.raw_term == 0
+        has_voted = vote == self.node.me or told == {vote} and not begins
         # A later vote for another node is the Raft's own fault.
-        self.has_campaigned = vote == self.node.me or not scheduler.unfinished
-        if self.has_campaigned and vote != self.node.me and (vote or str(name) == "0"):
+        self.is_numbering_checked = has_voted or not scheduler.unfinished
+        if (role == "candidate" and not has_voted and not scheduler.unfinished
+                and str(name) != self.no_vote and (vote or str(name) == "0")):
             problems.mistake(
                 f"node {self.node.me} campaigns, and its vote in state() is "
                 f"{name!r:.80}. raftsim numbers nodes from 1. Define node_id(self, node) "
