@@ -102,6 +102,15 @@ The lines of causes, without the numbers that depend on the swarms.
   $ pick -o '<property name="[a-z]*" value="[^"]*"' <junit.xml
   <property name="implementation" value="--node ../build/tests/tick.so"
 
+## Runs in which no fault could stay are counted, and --set may name nodes
+
+  $ check --runs 4 --set network.drop=1% --set 'disk.by_node=[{nodes:3,fsync:1ms}]' --json 1.json | pick '^minority-down'
+  minority-down passed 2 runs (2 without a lasting fault)
+  [1]
+  $ raftsim merge 1.json | pick '^minority-down'
+  minority-down passed 2 runs (2 without a lasting fault)
+  [1]
+
 ## What a node lacks takes one line, and is no failure
 
   $ check --node $tick --runs 60 >out; sed -n '/^determinism/,/^$/p' out | squeeze

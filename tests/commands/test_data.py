@@ -131,7 +131,7 @@ class Consent(Folder):
             self.assertTrue(self.ran(), words)
         self.assertEqual(
             {path.name for path in self.work.iterdir()},
-            {"corpus", "page.html", "s.json", "saved"},
+            {"corpus", "s.json", "saved"},
         )
         self.names("sh -c 'touch marker; true'")
         self.assertEqual(self.raftsim(*READERS[0])[0], 2)

@@ -198,9 +198,11 @@ campaigns for ever; messages that may be lost.
   10 of 10 runs as expected
   10 of 10 runs as expected
 
-## It needs a wait for progress
+## Without a wait for progress, nothing is demanded
 
-  $ scenario '"expect": {"despite_faults": true, "progress_within": "never"}' >never.json
-  $ raftsim check never.json 2>&1 | pick -o '/expect/despite_faults: .*'
-  /expect/despite_faults: progress is not checked in this run; leave out "progress_within": "never"
-  [2]
+  $ scenario '"duration": "10ms", "faults": [{"at": "0s", "crash": "leader", "optional": true}],
+  >   "expect": {"despite_faults": true, "progress_within": "never"}' >never.json
+  $ raftsim run never.json | pick -o '^virtual time [0-9.]*|no fault stayed|^AS EXPECTED'
+  virtual time 0.010000
+  no fault stayed
+  AS EXPECTED

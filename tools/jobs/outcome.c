@@ -150,6 +150,8 @@ static enum outcome_line read_line(const cJSON *line, struct outcome *outcome,
     outcome->replay = read_replay(json_member(line, "replay"));
     read_figures(line, &outcome->figures);
     read_remarks(json_member(line, "remarks"), remarks);
+    outcome->is_excused =
+        sim_remarks_find(remarks, "/expect/despite_faults") != NULL;
     const cJSON *samples = json_member(line, "samples");
     if (samples != NULL) {
         outcome->samples = sim_calloc(1, sizeof *outcome->samples);

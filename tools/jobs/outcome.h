@@ -63,6 +63,7 @@ struct outcome {
     /* SIM_FEATURE_... that the node does not have, and that the scenario asks
      * for, or would make use of. */
     uint32_t lacks, is_without;
+    bool is_excused; /* it has "despite_faults", but no fault stayed */
     struct outcome_figures figures;
     struct outcome_replay replay;
     struct sim_samples *samples; /* owned; NULL: the line has none */

@@ -225,6 +225,10 @@ static void add_runs(struct sim_text *text, const struct test_verdict *verdict,
 {
     const char *before = ": ";
     add_count(text, verdict->runs[topic], "run");
+    if (verdict->excused[topic] > 0) {
+        sim_text_add(text, " (%" PRIu64 " without a lasting fault)",
+                     verdict->excused[topic]);
+    }
     for (size_t i = 0; i < verdict->n_findings; i++) {
         const struct test_finding *cause = &verdict->findings[i];
         uint64_t runs = test_cause_runs(verdict, cause, topic);

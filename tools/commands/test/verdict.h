@@ -77,6 +77,7 @@ struct test_verdict {
     bool is_missing_shards; /* they were to be there; in no file */
     bool is_cut_short;      /* by an interrupt or an error */
     uint64_t runs[TEST_MAX_TOPICS];
+    uint64_t excused[TEST_MAX_TOPICS]; /* those in which no fault could stay */
     /* The runs of the floor, in all shards. A report of a6dace16 has none. */
     uint64_t floor[TEST_MAX_TOPICS];
     uint64_t floor_made;           /* in the shards that are present */
