@@ -146,6 +146,15 @@ This Raft declares transfers, and refuses each.
   transfers STALLS 1 run: 17 of all topics with [1]
   [1]
 
+## Rules that only a run shows to be off are named too
+
+  $ for variant in '' opaque; do
+  >   check --node "$python ../tests/nodes/complete.py $variant" --runs 1 | unwrap | pick -o '[0-9]+ of [0-9]+ rules are off'
+  > done
+  13 of 56 rules are off
+  31 of 56 rules are off
+  [1]
+
 ## What a node hides is named
 
   $ check --node $variants/vote-not-saved-and-mute.so --runs 1 | unwrap | pick -o 'Not checked[^:]*:[a-z_, ]*'
@@ -318,7 +327,8 @@ Runs on 3 nodes have a waived crash, and the first on 4 does not end.
 
   $ DOES='case $input in *\"nodes\":4*) sleep 60 ;; *\"start\"*) ;; *) echo "{\"crashed\": \"Bad\"}" ;; esac' \
   >   check --node "$follower" -j 1 --time 3s --allow contract | unwrap |
-  >   pick -o 'A pass needs a floor of 48 runs|Leave out --time|PASSED|UNDECIDED'
+  >   pick -o 'declares stays_alive|A pass needs a floor of 48 runs|Leave out --time|PASSED|UNDECIDED'
+  declares stays_alive
   A pass needs a floor of 48 runs
   Leave out --time
   UNDECIDED

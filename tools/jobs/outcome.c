@@ -11,6 +11,7 @@
 #include "tools/report/features.h"
 #include "tools/report/remark_counts.h"
 #include "tools/report/samples_json.h"
+#include "tools/report/scope.h"
 
 /* So much of a worker's last line on standard error is quoted. */
 #define LAST_WORDS_SIZE 191
@@ -147,6 +148,7 @@ static enum outcome_line read_line(const cJSON *line, struct outcome *outcome,
     copy_text(line, "hash", outcome->hash, sizeof outcome->hash);
     outcome->lacks = features_read(json_member(line, "lacks"));
     outcome->is_without = features_read(json_member(line, "is_without"));
+    outcome->rules_off = scope_read(line).rules_off;
     outcome->replay = read_replay(json_member(line, "replay"));
     read_figures(line, &outcome->figures);
     read_remarks(json_member(line, "remarks"), remarks);

@@ -63,7 +63,9 @@ struct outcome {
     /* SIM_FEATURE_... that the node does not have, and that the scenario asks
      * for, or would make use of. */
     uint32_t lacks, is_without;
-    bool is_excused; /* it has "despite_faults", but no fault stayed */
+    uint32_t rules_off; /* SIM_OFF_...; perhaps only those that its type does
+                           not tell */
+    bool is_excused;    /* it has "despite_faults", but no fault stayed */
     struct outcome_figures figures;
     struct outcome_replay replay;
     struct sim_samples *samples; /* owned; NULL: the line has none */

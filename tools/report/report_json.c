@@ -174,12 +174,18 @@ static void put_properties(struct sim_json_writer *json,
     sim_json_close_list(json);
 }
 
+/* A brief report has only rules that the type of its node does not show to be
+ * off. */
 static void put_scope(struct sim_json_writer *json, const struct report *report)
 {
-    struct scope scope = scope_of_run(report->options->simulation.node_type,
-                                      &report->outcome->result);
-    scope_put_untested(json, &scope);
-    if (report->scenario->expect.keeps_rules) {
+    const struct sim_node_type *type = report->options->simulation.node_type;
+    struct scope scope = scope_of_run(type, &report->outcome->result);
+    bool is_brief = report->options->is_brief;
+    if (!is_brief) {
+        scope_put_untested(json, &scope);
+    }
+    if (report->scenario->expect.keeps_rules &&
+        (!is_brief || scope.rules_off != scope_of(type).rules_off)) {
         scope_put_rules_off(json, &scope);
     }
 }
@@ -369,8 +375,8 @@ void report_print_json(const struct report *report, FILE *out)
     }
     sim_json_put_bool(json, "checks", report->options->simulation.checks);
     put_properties(json, report, result);
+    put_scope(json, report);
     if (!report->options->is_brief) {
-        put_scope(json, report);
         put_situations(json, result);
         report_put_drawn(json, report->scenario);
     }

@@ -20,6 +20,7 @@
 #include "tools/jobs/plan_options.h"
 #include "tools/load/launch.h"
 #include "tools/load/node.h"
+#include "tools/load/program.h"
 #include "tools/process/jobs_option.h"
 #include "tools/report/implementation.h"
 
@@ -225,21 +226,32 @@ static void begin(struct test *test)
         .has_lines = true};
 }
 
-/* Says on stderr how much --time the floor needs, if that has ended it. */
-static void estimate_time(const struct test *test)
+/* Says on stderr what would let the floor fit into --time, if that has ended
+ * it.
+ */
+static void advise_on_time(const struct test *test)
 {
     const struct test_verdict *verdict = &test->verdict;
-    uint64_t made = verdict->floor_made;
-    if (test_verdict_doubt(verdict) != TEST_FLOOR_UNFINISHED || made == 0 ||
+    if (test_verdict_doubt(verdict) != TEST_FLOOR_UNFINISHED ||
         test_left_us(test) > 0) {
         return;
     }
-    /* Larger clusters come later, and take longer. */
-    uint64_t needs_us = 2 * (wall_clock_us() - test->bar.started_us) *
-                        test_floor_due(verdict) / made;
-    fprintf(stderr,
+    if (verdict->floor_made > 0) {
+        /* Larger clusters come later, and take longer. */
+        uint64_t needs_us = 2 * (wall_clock_us() - test->bar.started_us) *
+                            test_floor_due(verdict) / verdict->floor_made;
+        fprintf(
+            stderr,
             "raftsim: at this pace, --time %s should be enough for the floor\n",
             sim_duration((needs_us / 10000000 + 1) * 10000000).text);
+    }
+    if (program_is_type(test->type) && !program_stays_alive(test->type)) {
+        fputs("raftsim: the program is started anew for each node and restart; "
+              "if it declares stays_alive, it runs several times as fast "
+              "('raftsim "
+              "help protocol')\n",
+              stderr);
+    }
 }
 
 static enum exit_code go(struct test *test)
@@ -253,7 +265,7 @@ static enum exit_code go(struct test *test)
     if (!test->request.quiet) {
         progress_print_total(&test->progress, &test->bar, test->plan.n_workers);
     }
-    estimate_time(test);
+    advise_on_time(test);
     test_print(verdict, program, sweep_files_out(&test->files));
     good = test_publish(verdict, &test->files, program) && good;
     return runner_is_interrupted() ? EXIT_INTERRUPTED

@@ -86,6 +86,7 @@ void test_take_run(struct test *test, const struct test_source *source,
     struct test_verdict *verdict = &test->verdict;
     uint32_t topic = test_topic_at(source->place);
     verdict->runs[topic]++;
+    verdict->scope.rules_off |= outcome->rules_off;
     verdict->excused[topic] += outcome->is_excused && topic != TEST_FOLLOW_UP;
     verdict->digest +=
         topic != TEST_FOLLOW_UP ? hash_of(source->name, outcome) : 0;

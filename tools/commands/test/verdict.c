@@ -186,6 +186,7 @@ bool test_verdict_merge(struct test_verdict *verdict,
     verdict->is_cut_short = verdict->is_cut_short || other->is_cut_short;
     verdict->digest += other->digest;
     verdict->floor_made += other->floor_made;
+    verdict->scope.rules_off |= other->scope.rules_off;
     for (uint32_t topic = 0; topic < test_n_topics; topic++) {
         verdict->runs[topic] += other->runs[topic];
         verdict->excused[topic] += other->excused[topic];
