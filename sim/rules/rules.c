@@ -355,29 +355,53 @@ static bool counts(const struct sim_rule *rule, bool safety_only)
     return rule != NULL && (!safety_only || rule->kind == SIM_SAFETY);
 }
 
-struct sim_breach sim_rules_check_run(const struct sim_recorder *rec,
-                                      bool safety_only)
+/* Adds the breach, unless its rule has one. */
+static size_t add_breach(struct sim_breach *breaches, size_t count,
+                         struct sim_breach breach)
+{
+    for (size_t i = 0; i < count; i++) {
+        if (breaches[i].rule == breach.rule) {
+            return count;
+        }
+    }
+    breaches[count] = breach;
+    return count + 1;
+}
+
+size_t sim_rules_find_breaches(const struct sim_recorder *rec, bool safety_only,
+                               struct sim_breach *breaches, size_t room)
 {
     char buffer[HOW_SIZE];
     struct sieve sieve = {.how = sim_text_in(buffer, sizeof buffer)};
+    size_t count = 0;
     fill_sieve(&sieve);
-    for (uint32_t at = 0; at < rec->n_records; at++) {
+    for (uint32_t at = 0; at < rec->n_records && count < room; at++) {
         const struct sim_rule *rule =
             safety_only && record_passes(rec, at, &sieve)
                 ? NULL
                 : sim_rules_check_record(rec, at, NULL);
         if (counts(rule, safety_only)) {
-            return (struct sim_breach){rule, at, REC_NONE};
+            count = add_breach(breaches, count,
+                               (struct sim_breach){rule, at, REC_NONE});
         }
     }
-    for (uint32_t i = 0; i < rec->n_messages; i++) {
+    for (uint32_t i = 0; i < rec->n_messages && count < room; i++) {
         const struct sim_rule *rule =
             safety_only && message_passes(rec, i, &sieve)
                 ? NULL
                 : sim_rules_check_message(rec, i, NULL);
         if (counts(rule, safety_only)) {
-            return (struct sim_breach){rule, REC_NONE, i};
+            count = add_breach(breaches, count,
+                               (struct sim_breach){rule, REC_NONE, i});
         }
     }
-    return (struct sim_breach){NULL, REC_NONE, REC_NONE};
+    return count;
+}
+
+struct sim_breach sim_rules_check_run(const struct sim_recorder *rec,
+                                      bool safety_only)
+{
+    struct sim_breach first = {NULL, REC_NONE, REC_NONE};
+    sim_rules_find_breaches(rec, safety_only, &first, 1);
+    return first;
 }

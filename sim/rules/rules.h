@@ -97,6 +97,11 @@ struct sim_breach {
 struct sim_breach sim_rules_check_run(const struct sim_recorder *rec,
                                       bool safety_only);
 
+/* Finds the first breach of each rule in that order, up to `room` of them.
+ * Returns their number. */
+size_t sim_rules_find_breaches(const struct sim_recorder *rec, bool safety_only,
+                               struct sim_breach *breaches, size_t room);
+
 /* Whether a follower stored what a request carries exactly where that says, and
  * the leader has the same entries elsewhere. */
 bool rules__is_misplaced(const struct sim_recorder *rec,

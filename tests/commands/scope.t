@@ -106,3 +106,10 @@ that are off, and the features that the node lacks.
   $ raftsim run joint-needs-both --node mine.py --max-steps 10 | pick '^lacks'
   lacks members (required); joint (required), pre_vote (optional), check_quorum (optional), which a node of this kind cannot declare
   [1]
+
+## A program that shows neither its role nor its messages is refused
+
+  $ declaring '"opaque_messages": true, "shows": ["vote", "log"]'
+  $ raftsim run writes.json --node mine.py 2>&1 | pick -o '"opaque_messages" needs "role"'
+  "opaque_messages" needs "role"
+  [2]

@@ -104,11 +104,12 @@ The lines of causes, without the numbers that depend on the swarms.
 
 ## Runs in which no fault could stay are counted, and --set may name nodes
 
-  $ check --runs 4 --set network.drop=1% --set 'disk.by_node=[{nodes:3,fsync:1ms}]' --json 1.json | pick '^minority-down'
-  minority-down passed 2 runs (2 without a lasting fault)
+  $ check --runs 4 --set network.drop=1% --set 'disk.by_node=[{nodes:3,fsync:1ms}]' --json 1.json | pick '^minority-down|^UNDECIDED'
+  minority-down not tested no fault could stay in any of its 2 runs
+  UNDECIDED: 4 runs; fault tolerance was not tested
   [1]
   $ raftsim merge 1.json | pick '^minority-down'
-  minority-down passed 2 runs (2 without a lasting fault)
+  minority-down not tested no fault could stay in any of its 2 runs
   [1]
 
 ## What a node lacks takes one line, and is no failure
@@ -207,7 +208,7 @@ This one saves no vote while it is the only voter.
   $ alone >out; causes <out; unwrap <out | pick -o 'This was followed up with [^.]*'
   [1] deviates from the paper: majority_elects
   PASSED: 48 runs; 1 deviation from the paper
-  This was followed up with 2 attacks, and none of them did harm
+  This was followed up with 2 attacks, and none of them violated safety
   $ alone --rules | causes
   [1] deviates from the paper: majority_elects
   FAILED: 1 cause in 48 runs
@@ -223,7 +224,7 @@ This one saves no vote while it is the only voter.
   [2] deviates from the paper: one_vote
   follow-up UNSAFE
   FAILED: 1 cause in 2 runs
-  An attack on the breach of one_vote did harm
+  An attack on the runs that broke one_vote did harm
 
 ## An attack that begins at the breach is an ordinary failure
 
@@ -246,6 +247,19 @@ This one commits entries of older terms by counting. Its empty entry follows the
   [1]
   $ raftsim run raftsim-failures/shrunk/depose*.json --node $tick --json | members check verdict
   "verdict":"as_expected"
+
+## A harmless deviation does not hide a harmful one, also on three nodes only
+
+This one counts entries of older terms too. Long before, it clears its vote once its log ends in the current term.
+
+  $ slow; sed 's/if self.term_at(index) == self.term:  # 5.4.2/if True:/; s/"stays_alive": True/&, "max_nodes": 3/
+  >   s/^            self.apply(min(m\["commit"\], match))/&; self.vote *= self.term_at(len(self.log)) != self.term/' ../tools/nodes/template.py >both.py
+  $ check --node "$python both.py" --runs 40 --no-shrink --stop-after 1 | pick -o '^\[[^,]*|^follow-up [A-Z]*'
+  [1] UNSAFE: leader_completeness.new_leader_lacks_entry
+  [2] deviates from the paper: one_vote
+  [3] deviates from the paper: own_term_commits
+  follow-up UNSAFE
+  [1]
 
 ## A deviation that the time leaves without a follow-up is no pass
 
@@ -282,7 +296,7 @@ This one commits entries of older terms by counting. Its empty entry follows the
   1
   $ check --node ../build/tests/dies.so --runs 100 --allow died | causes
   [1] allowed: died
-  PASSED: 100 runs; 1 check waived by --allow
+  PASSED: 100 runs; 1 check waived by --allow, which ended 97 runs early
 
 ## A broken contract and a hang are broken too
 
@@ -302,7 +316,7 @@ This one commits entries of older terms by counting. Its empty entry follows the
   >   check --node "$follower" --runs 20 --no-shrink --allow contract.program_crashed | causes
   [1] BROKEN: contract.step_refused_input
   [2] allowed: contract.program_crashed: Bad
-  FAILED: 1 cause in 20 runs; 1 check waived by --allow
+  FAILED: 1 cause in 20 runs; 1 check waived by --allow, which ended 18 runs early
   [3]
 
 ## The time holds even if no run ends
@@ -362,10 +376,10 @@ That finds a stall which does not repeat.
   $ twice --allow exactly_once.logged_without_request | pick '^\[|^crashes|^PASSED'
   [1] allowed: exactly_once.logged_without_request, in 48 runs
   crashes allowed 3 runs: 3 with [1]
-  PASSED: 48 runs; 1 check waived by --allow
+  PASSED: 48 runs; 1 check waived by --allow, which ended 48 runs early
   $ ls
   $ twice --allow exactly_once --allow one_vote | tail -n 1
-  PASSED: 48 runs; 1 check waived by --allow
+  PASSED: 48 runs; 1 check waived by --allow, which ended 48 runs early
   $ twice --allow exactly_once.logged_different_request | tail -n 1
   FAILED: 1 cause in 48 runs
   [1]
@@ -410,7 +424,7 @@ That finds a stall which does not repeat.
   $ refused raftsim merge 1.json 1.json
   raftsim: 1.json: one of its shards is in another report too; give each shard once
   $ check --node $tick --runs 62 --shard 2/2 --json 2.json >/dev/null; refused raftsim merge 1.json 2.json
-  raftsim: 2.json: its test had other options (--runs, --start-from, --rules, --allow) than those of the other reports
+  raftsim: 2.json: its test had other options (--runs, --start-from, --set, --rules, --allow) than those of the other reports
   $ head -c 300 1.json >cut.json; refused raftsim merge cut.json
   raftsim: cut.json: a damaged report
   $ scenario >s.json; refused raftsim merge 1.json s.json

@@ -44,6 +44,24 @@ static void copy_text(const cJSON *object, const char *key, char *text,
     snprintf(text, room, "%s", json_text_or_empty(object, key));
 }
 
+static void read_breaches(const cJSON *list, struct outcome_failure *failure)
+{
+    const cJSON *item;
+    cJSON_ArrayForEach(item, list)
+    {
+        struct outcome_breach breach = {.node = SIM_NONE};
+        uint64_t node = SIM_NONE;
+        copy_text(item, "rule", breach.rule, sizeof breach.rule);
+        if (failure->n_breaches < SIM_MAX_BREACHES &&
+            json_number(json_member(item, "time_us"), &breach.time_us) &&
+            json_number(json_member(item, "node"), &node) &&
+            node <= SIM_MAX_NODES) {
+            breach.node = (uint32_t)node;
+            failure->breaches[failure->n_breaches++] = breach;
+        }
+    }
+}
+
 static bool read_failure(const cJSON *line, const char *verdict,
                          struct outcome_failure *failure)
 {
@@ -67,11 +85,7 @@ static bool read_failure(const cJSON *line, const char *verdict,
     const cJSON *unmet = json_member(line, "unmet");
     copy_text(cJSON_GetArrayItem(unmet, cJSON_GetArraySize(unmet) - 1), "text",
               failure->unmet, sizeof failure->unmet);
-    uint64_t node = SIM_NONE;
-    json_number(json_member(json_member(line, "breach"), "time_us"),
-                &failure->breach.time_us);
-    json_number(json_member(json_member(line, "breach"), "node"), &node);
-    failure->breach.node = node <= SIM_MAX_NODES ? (uint32_t)node : SIM_NONE;
+    read_breaches(json_member(line, "breaches"), failure);
     return failure->id.type != FAILURE_NONE && strlen(what) < FAILURE_WHAT_SIZE;
 }
 

@@ -15,8 +15,9 @@
 /* 16 digits. */
 #define OUTCOME_HASH_SIZE 17u
 
-/* When a rule was broken, and by which node; all zero: none was. */
+/* When a rule was first broken, and by which node. */
 struct outcome_breach {
+    char rule[FAILURE_WHAT_SIZE];
     uint64_t time_us;
     uint32_t node;
 };
@@ -33,7 +34,9 @@ struct outcome_failure {
                                             the rule if one was broken */
     char draws[DRAWS_SIZE];              /* as a request has them */
     char *last_steps; /* before a death, lines; NULL: nobody has asked */
-    struct outcome_breach breach;
+    struct outcome_breach
+        breaches[SIM_MAX_BREACHES]; /* see struct sim_result */
+    uint32_t n_breaches;
 };
 
 /* See struct sim_result; all zero after a death. */

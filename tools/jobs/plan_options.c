@@ -36,7 +36,8 @@ const struct option_row plan_rows[] = {
      .type = &shard_type,
      .preset = "1/1",
      .commands = "test sweep",
-     .help = "Run part I, from 1, of N: every Nth batch of seeds. The parts "
+     .help = "Run part I, from 1, of N: every Nth batch of a sweep's seeds, or "
+             "an even share of a test's runs. The parts "
              "run independently; 'raftsim merge' joins their reports."},
     {.name = "max-wall-time",
      .value = "TIME",

@@ -166,6 +166,11 @@ static void take_shown(struct program *program, struct sim_json *json,
         (program->type.features & SIM_FEATURE_MEMBERS) != 0) {
         sim_json_refuse(json, list, "the feature \"members\" needs \"role\"");
     }
+    if ((shows & SHOWS_ROLE) == 0 && program->traits.hides_messages) {
+        sim_json_refuse(
+            json, list,
+            "\"opaque_messages\" needs \"role\", or no leader could be seen");
+    }
     if (!program->traits.hides_log) {
         return;
     }

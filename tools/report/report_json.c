@@ -232,6 +232,20 @@ static void put_failure(struct sim_json_writer *json,
     sim_json_close_object(json);
 }
 
+static void put_breaches(struct sim_json_writer *json,
+                         const struct sim_result *result)
+{
+    sim_json_open_list(json, "breaches");
+    for (uint32_t i = 0; i < result->n_breaches; i++) {
+        sim_json_open_object(json, NULL);
+        sim_json_put_text(json, "rule", result->breaches[i].rule);
+        sim_json_put_number(json, "time_us", result->breaches[i].time_us);
+        sim_json_put_number(json, "node", result->breaches[i].node);
+        sim_json_close_object(json);
+    }
+    sim_json_close_list(json);
+}
+
 static void put_replay(struct sim_json_writer *json,
                        const struct replay *replay)
 {
@@ -315,10 +329,7 @@ static void put_end(struct sim_json_writer *json, const struct report *report)
     failure_of(&failure, result, report->differs);
     put_failure(json, &failure);
     if (result->rule != NULL) {
-        sim_json_open_object(json, "breach");
-        sim_json_put_number(json, "time_us", result->breach_us);
-        sim_json_put_number(json, "node", result->breach_node);
-        sim_json_close_object(json);
+        put_breaches(json, result);
     }
     if (report->kept != NULL) {
         sim_json_put_text(json, "kept", report->kept);

@@ -9,18 +9,22 @@
 #include "tools/cli/input.h"
 #include "tools/cli/json_tree.h"
 
+#define ABOUT_VOTES "one_vote", "no_vote_in_new_term", "term_never_falls"
+#define ABOUT_COMMITS                                                          \
+    "own_term_commits", "majority_commits", "vote_for_newer_log",              \
+        "commit_within_request", "acknowledges_match"
+
 const struct test_attack test_attacks[] = {
-    {"attacks/depose", .is_staged = false},
-    {"attacks/power-failure", .is_staged = false},
-    {"attacks/rival",
-     .rules = {"one_vote", "no_vote_in_new_term", "term_never_falls",
-               "higher_term_wins", "vote_for_newer_log", "heeds_leader"}},
-    {"second-vote", .is_staged = true,
-     .rules = {"one_vote", "no_vote_in_new_term", "term_never_falls",
-               "durable_first", "log_as_written"}},
-    {"figure-8-on-five", .is_staged = true,
-     .rules = {"own_term_commits", "majority_commits", "vote_for_newer_log",
-               "commit_within_request", "acknowledges_match"}},
+    {.name = "attacks/depose"},
+    {.name = "attacks/power-failure"},
+    {"attacks/rival", .rules = {ABOUT_VOTES, "higher_term_wins",
+                                "vote_for_newer_log", "heeds_leader"}},
+    {"second-vote", 5, {ABOUT_VOTES, "durable_first", "log_as_written"}},
+    {"attacks/second-vote-on-three",
+     3,
+     {ABOUT_VOTES, "durable_first", "log_as_written"}},
+    {"figure-8-on-five", 5, {ABOUT_COMMITS}},
+    {"figure-8", 3, {ABOUT_COMMITS}},
 };
 
 const size_t test_n_attacks = sizeof test_attacks / sizeof *test_attacks;
@@ -94,15 +98,15 @@ static char *print_if_valid(cJSON *tree, uint64_t seed, uint64_t duration_us)
 }
 
 char *test_attack_graft(const char *base, uint64_t seed,
-                        struct outcome_breach breach, const char *attack,
+                        const struct outcome_breach *breach, const char *attack,
                         uint32_t rival)
 {
     struct sim_scenario *scenario = parse(base, seed);
-    uint32_t rival_node = rival + 1 < breach.node ? rival + 1 : rival + 2;
+    uint32_t rival_node = rival + 1 < breach->node ? rival + 1 : rival + 2;
     if (scenario != NULL && scenario->nodes == 1 && rival == 0) {
         rival_node = 1;
     }
-    if (scenario == NULL || breach.node == SIM_NONE ||
+    if (scenario == NULL || breach->node == SIM_NONE ||
         rival_node > scenario->nodes) {
         sim_scenario_free(scenario);
         return NULL;
@@ -113,15 +117,15 @@ char *test_attack_graft(const char *base, uint64_t seed,
     faults = faults != NULL ? faults : cJSON_AddArrayToObject(tree, "faults");
     /* A breach after the duration has followed the healing at its end, which an
      * attack begins with as well. */
-    uint64_t from_us = breach.time_us < scenario->duration_us
-                           ? breach.time_us + 1
+    uint64_t from_us = breach->time_us < scenario->duration_us
+                           ? breach->time_us + 1
                            : scenario->duration_us;
     const cJSON *each;
     cJSON_ArrayForEach(each, json_member(plan, "faults"))
     {
         if (is_fair(each, scenario)) {
             cJSON *step = cJSON_Duplicate(each, true);
-            cast_nodes(step, breach.node, rival_node);
+            cast_nodes(step, breach->node, rival_node);
             set_text(step, "at",
                      sim_duration(from_us + duration_at(each, "at")).text);
             cJSON_AddItemToArray(faults, step);
@@ -130,8 +134,9 @@ char *test_attack_graft(const char *base, uint64_t seed,
     char *description = sim_format(
         "%s From %s on, node %u has the part of node 1 and node %u that of "
         "node 2 in this attack: %s",
-        scenario->description, sim_seconds(from_us).text, (unsigned)breach.node,
-        (unsigned)rival_node, json_text_or_empty(plan, "description"));
+        scenario->description, sim_seconds(from_us).text,
+        (unsigned)breach->node, (unsigned)rival_node,
+        json_text_or_empty(plan, "description"));
     set_text(tree, "description", description);
     /* It ends with the attack, unless its other times forbid that. */
     uint64_t end_us = from_us + duration_at(plan, "duration");

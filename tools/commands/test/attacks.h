@@ -22,7 +22,7 @@
 
 struct test_attack {
     const char *name;
-    bool is_staged; /* it is a scenario of a topic as well */
+    uint32_t stage_nodes; /* the least that a staged one needs; 0: not staged */
     /* Those that it is for. Without any, it is for every rule. */
     const char *rules[TEST_MAX_ATTACKED_RULES];
 };
@@ -38,7 +38,7 @@ bool test_attack_is_for(const struct test_attack *attack, const char *rule);
  * breach, from 0; a single node is its own rival. Returns NULL if there are not
  * so many, or if the attack does not fit into the scenario. */
 char *test_attack_graft(const char *base, uint64_t seed,
-                        struct outcome_breach breach, const char *attack,
+                        const struct outcome_breach *breach, const char *attack,
                         uint32_t rival);
 
 #endif

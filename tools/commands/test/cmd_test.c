@@ -300,7 +300,7 @@ static enum exit_code cmd_test(const struct command_line *line)
         code = go(test);
     }
     test_verdict_clear(&test->verdict);
-    test_remove_scratch(test);
+    test_end_follow_ups(test);
     free(test->folder);
     free(path);
     return code;

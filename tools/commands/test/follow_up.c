@@ -10,28 +10,126 @@
 #include "sim/base/memory.h"
 #include "tools/commands/test/attacks.h"
 #include "tools/commands/test/stage.h"
+#include "tools/load/program.h"
 
 /* So many nodes get the part of the rival, at most. */
 #define MAX_RIVALS 4u
 
 #define STAGED_SEEDS 3u
 
+/* So many runs that broke a rule are attacked, each of another scenario. The
+ * runs of programs take too long for more than the first. */
+#define MAX_LEADS 8u
+
 /* A run that broke the rule. */
 struct lead {
-    struct test_source source;
-    uint64_t seed;
+    uint64_t place, seed;
+    char name[64]; /* of its scenario */
     struct outcome_breach breach;
+};
+
+/* A rule that runs have broken. Only the first that a run breaks makes a
+ * finding, but it must not hide a later one that does harm. */
+struct test_suspicion {
+    char
+        finding[FAILURE_WHAT_SIZE]; /* the rule of the one that speaks for it */
+    struct lead leads[MAX_LEADS];
+    uint32_t n_leads;
+    bool is_over;
 };
 
 struct pursuit {
     struct test_stage stage;
-    struct failure deviation;
+    const char *rule;
     uint64_t n_runs;
     bool has_harmed;
     struct failure harm;
-    bool has_lead;
-    struct lead lead; /* the first staged attack that broke the rule again */
+    /* The first run of each staged attack that broke the rule again. */
+    struct lead staged[MAX_LEADS];
+    uint32_t n_staged;
 };
+
+/* --- leads ---------------------------------------------------------------- */
+
+/* Adds the run, unless there is no room or its scenario has a lead. */
+static void add_lead(struct lead *leads, uint32_t *count, uint32_t room,
+                     const struct test_source *source, uint64_t seed,
+                     const struct outcome_breach *breach)
+{
+    struct lead lead = {source->place, seed, .breach = *breach};
+    bool is_new = snprintf(lead.name, sizeof lead.name, "%s", source->name) <
+                  (int)sizeof lead.name;
+    for (uint32_t i = 0; i < *count; i++) {
+        is_new = is_new && strcmp(leads[i].name, lead.name) != 0;
+    }
+    if (is_new && *count < room) {
+        leads[(*count)++] = lead;
+    }
+}
+
+/* Returns NULL if no run has broken this rule first. */
+static struct test_finding *finding_of(const struct test *test,
+                                       const char *rule)
+{
+    for (size_t i = 0; i < test->verdict.n_findings; i++) {
+        struct test_finding *finding = &test->verdict.findings[i];
+        if (finding->result == TEST_DEVIATES &&
+            strcmp(finding->id.rule, rule) == 0) {
+            return finding;
+        }
+    }
+    return NULL;
+}
+
+/* Returns whether --allow waives the rule. */
+static bool is_waived(const struct test *test, const char *rule)
+{
+    const struct arguments *allow = &test->request.allow;
+    for (size_t i = 0; i < allow->count; i++) {
+        if (strcmp(allow->argv[i], rule) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A rule has a second suspicion if it has been behind another one first. */
+static struct test_suspicion *suspicion_of(struct test *test, const char *rule,
+                                           const char *first_rule)
+{
+    for (size_t i = 0; i < test->n_suspicions; i++) {
+        struct test_suspicion *each = &test->suspicions[i];
+        if (strcmp(each->leads[0].breach.rule, rule) == 0 &&
+            (strcmp(rule, first_rule) != 0 ||
+             strcmp(each->finding, rule) == 0)) {
+            return each;
+        }
+    }
+    test->suspicions =
+        sim_grow(test->suspicions, &test->suspicions_capacity,
+                 test->n_suspicions + 1, sizeof *test->suspicions);
+    struct test_suspicion *suspicion = &test->suspicions[test->n_suspicions++];
+    *suspicion = (struct test_suspicion){.n_leads = 0};
+    memcpy(suspicion->finding, first_rule, sizeof suspicion->finding);
+    finding_of(test, first_rule)->follow_up.is_over = false;
+    return suspicion;
+}
+
+void test_note_breaches(struct test *test, const struct test_source *source,
+                        const struct outcome *outcome)
+{
+    const struct outcome_failure *failure = outcome->failure;
+    for (uint32_t i = 0; i < failure->n_breaches; i++) {
+        const struct outcome_breach *breach = &failure->breaches[i];
+        if (!is_waived(test, breach->rule)) {
+            struct test_suspicion *suspicion =
+                suspicion_of(test, breach->rule, failure->id.rule);
+            add_lead(suspicion->leads, &suspicion->n_leads,
+                     program_is_type(test->type) ? 1 : MAX_LEADS, source,
+                     outcome->seed, breach);
+        }
+    }
+}
 
 /* --- files ---------------------------------------------------------------- */
 
@@ -43,8 +141,10 @@ static bool make_scratch(struct test *test)
                    parent != NULL && *parent != '\0' ? parent : "/tmp");
     test->scratch = mkdtemp(path);
     if (test->scratch == NULL) {
-        fprintf(stderr, "raftsim: cannot make the folder %s: %s\n", path,
-                strerror(errno));
+        fprintf(stderr,
+                "raftsim: cannot make the folder %s: %s; set TMPDIR to a "
+                "folder that can be written\n",
+                path, strerror(errno));
         free(path);
     }
     return test->scratch != NULL;
@@ -72,7 +172,7 @@ static const char *write_scratch(struct test *test, const char *name,
     return path;
 }
 
-void test_remove_scratch(struct test *test)
+void test_end_follow_ups(struct test *test)
 {
     for (size_t i = 0; i < test->scratch_files.count; i++) {
         unlink(test->scratch_files.argv[i]);
@@ -82,7 +182,7 @@ void test_remove_scratch(struct test *test)
     }
     arguments_free(&test->scratch_files);
     free(test->scratch);
-    test->scratch = NULL;
+    free(test->suspicions);
 }
 
 /* Returns the text of a scenario as the test runs it, to be freed; NULL after
@@ -112,7 +212,7 @@ static bool add_grafts_of(struct pursuit *pursuit, const struct lead *lead,
     bool good = plan != NULL;
     for (uint32_t rival = 0; good && rival < MAX_RIVALS; rival++) {
         char *text =
-            test_attack_graft(base, lead->seed, lead->breach, plan, rival);
+            test_attack_graft(base, lead->seed, &lead->breach, plan, rival);
         source.file =
             text != NULL ? write_scratch(test, attack->name, text) : NULL;
         good = text == NULL || source.file != NULL;
@@ -130,12 +230,13 @@ static bool add_grafts_of(struct pursuit *pursuit, const struct lead *lead,
 static void add_grafts(struct pursuit *pursuit, const struct lead *lead)
 {
     struct test *test = pursuit->stage.test;
-    char *base = read_adapted(test, &lead->source, true);
+    const struct test_source source = {lead->place, .name = lead->name};
+    char *base = read_adapted(test, &source, true);
     bool good = base != NULL;
     for (size_t i = 0; good && i < test_n_attacks; i++) {
         const struct test_attack *attack = &test_attacks[i];
-        if (!attack->is_staged &&
-            test_attack_is_for(attack, pursuit->deviation.rule)) {
+        if (attack->stage_nodes == 0 &&
+            test_attack_is_for(attack, pursuit->rule)) {
             good = add_grafts_of(pursuit, lead, base, attack);
         }
     }
@@ -143,24 +244,14 @@ static void add_grafts(struct pursuit *pursuit, const struct lead *lead)
     free(base);
 }
 
-static bool can_stage(const struct test *test, const struct test_attack *attack)
-{
-    for (uint64_t place = 0; place < test_first_place(TEST_FOLLOW_UP);
-         place++) {
-        if (test_can_run(test, place) &&
-            strcmp(test_scenario_at(place).name, attack->name) == 0) {
-            return true;
-        }
-    }
-    return false;
-}
-
 static void add_staged(struct pursuit *pursuit)
 {
+    uint64_t max_nodes = program_limits(pursuit->stage.test->type).max_nodes;
     for (size_t i = 0; i < test_n_attacks; i++) {
         const struct test_attack *attack = &test_attacks[i];
-        if (attack->is_staged && can_stage(pursuit->stage.test, attack) &&
-            test_attack_is_for(attack, pursuit->deviation.rule)) {
+        if (attack->stage_nodes > 0 &&
+            (max_nodes == 0 || attack->stage_nodes <= max_nodes) &&
+            test_attack_is_for(attack, pursuit->rule)) {
             const struct test_source source = {test_first_place(TEST_FOLLOW_UP),
                                                .name = attack->name};
             test_stage_add(&pursuit->stage, source, 1, STAGED_SEEDS);
@@ -174,73 +265,76 @@ static bool take_attack(struct test_stage *self,
                         const struct outcome *outcome)
 {
     struct pursuit *pursuit = (struct pursuit *)self;
+    const struct outcome_failure *failure = outcome->failure;
     struct outcome counted = *outcome;
-    enum test_result result = outcome->failure != NULL
-                                  ? test_result_of(&outcome->failure->id)
-                                  : TEST_PASSED;
-    if (result == TEST_DEVIATES) {
-        if (source->file == NULL && !pursuit->has_lead &&
-            failure_equal(&outcome->failure->id, &pursuit->deviation)) {
-            pursuit->has_lead = true;
-            pursuit->lead =
-                (struct lead){*source, outcome->seed, outcome->failure->breach};
+    enum test_result result =
+        failure != NULL ? test_result_of(&failure->id) : TEST_PASSED;
+    for (uint32_t i = 0; result == TEST_DEVIATES && i < failure->n_breaches;
+         i++) {
+        if (source->file == NULL &&
+            strcmp(failure->breaches[i].rule, pursuit->rule) == 0) {
+            add_lead(pursuit->staged, &pursuit->n_staged, MAX_LEADS, source,
+                     outcome->seed, &failure->breaches[i]);
         }
-        counted.failure = NULL;
     }
-    if (result == TEST_UNSAFE && !pursuit->has_harmed) {
+    if (result == TEST_UNSAFE) {
         pursuit->has_harmed = true;
-        pursuit->harm = outcome->failure->id;
+        pursuit->harm = failure->id;
     }
+    counted.failure = result == TEST_DEVIATES ? NULL : outcome->failure;
     pursuit->n_runs++;
     test_take_run(self->test, source, &counted);
     return !pursuit->has_harmed;
 }
 
-/* Attacks from a lead, or on new clusters if it is NULL. Returns whether all of
- * these runs were made, or one did harm. */
+/* Attacks from the leads, or on new clusters if `leads` is NULL. Returns
+ * whether all of these runs were made, or one did harm. */
 static bool attack(struct test *test, struct pursuit *pursuit,
-                   const struct lead *lead)
+                   const struct lead *leads, uint32_t count)
 {
     if (pursuit->has_harmed) {
         return true;
     }
     pursuit->stage = test_stage_new(test, true);
     pursuit->stage.take = take_attack;
-    if (lead != NULL) {
-        add_grafts(pursuit, lead);
-    } else {
+    /* A lead may be a long run of a swarm. */
+    pursuit->stage.plan.silence_us = test->plan.silence_us;
+    if (leads == NULL) {
         add_staged(pursuit);
+    }
+    for (uint32_t i = 0; i < count; i++) {
+        add_grafts(pursuit, &leads[i]);
     }
     return test_stage_run(&pursuit->stage) || pursuit->has_harmed;
 }
 
-/* Attacks add findings, and so may move them: one is known by its number. */
-static void pursue(struct test *test, size_t number)
+static void pursue(struct test *test, struct test_suspicion *suspicion)
 {
-    struct test_finding *finding = &test->verdict.findings[number];
-    const struct test_example *example = &finding->example;
-    const struct lead lead = {{example->place, .name = example->scenario},
-                              example->seed,
-                              example->breach};
-    struct pursuit pursuit = {.deviation = finding->id};
-    bool is_over = attack(test, &pursuit, &lead) &&
-                   attack(test, &pursuit, NULL) &&
-                   (!pursuit.has_lead || attack(test, &pursuit, &pursuit.lead));
+    struct pursuit pursuit = {.rule = suspicion->leads[0].breach.rule};
+    suspicion->is_over =
+        attack(test, &pursuit, suspicion->leads, suspicion->n_leads) &&
+        attack(test, &pursuit, NULL, 0) &&
+        attack(test, &pursuit, pursuit.staged, pursuit.n_staged);
     struct test_follow_up *follow_up =
-        &test->verdict.findings[number].follow_up;
+        &finding_of(test, suspicion->finding)->follow_up;
     follow_up->runs += pursuit.n_runs;
-    follow_up->is_over = is_over;
-    if (pursuit.has_harmed) {
+    if (pursuit.has_harmed && follow_up->harm == NULL) {
         follow_up->harm = sim_strdup(failure_check_name(&pursuit.harm));
     }
 }
 
 void test_follow_up(struct test *test)
 {
-    for (size_t i = 0; i < test->verdict.n_findings && test->end == DRIVER_DONE;
-         i++) {
-        if (test_awaits_follow_up(&test->verdict.findings[i])) {
-            pursue(test, i);
+    for (size_t i = 0; i < test->n_suspicions; i++) {
+        if (!test->suspicions[i].is_over && test->end == DRIVER_DONE) {
+            pursue(test, &test->suspicions[i]);
+        }
+        finding_of(test, test->suspicions[i].finding)->follow_up.is_over = true;
+    }
+    for (size_t i = 0; i < test->n_suspicions; i++) {
+        if (!test->suspicions[i].is_over) {
+            finding_of(test, test->suspicions[i].finding)->follow_up.is_over =
+                false;
         }
     }
 }

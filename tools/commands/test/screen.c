@@ -137,13 +137,13 @@ static void add_follow_up(struct sim_text *text,
         return;
     }
     if (follow_up->harm != NULL) {
-        sim_text_add(text,
-                     "An attack on the breach of %s did harm: it led to %s.",
-                     finding->id.rule, follow_up->harm);
+        sim_text_add(
+            text, "An attack on the runs that broke %s did harm: it led to %s.",
+            finding->id.rule, follow_up->harm);
     } else if (follow_up->is_over) {
         sim_text_put(text, "This was followed up with ");
         add_count(text, follow_up->runs, "attack");
-        sim_text_put(text, ", and none of them did harm.");
+        sim_text_put(text, ", and none of them violated safety.");
     } else {
         sim_text_put(text, "The test ended before this was followed up, so it "
                            "may do harm.");
@@ -206,6 +206,9 @@ void test_add_reason(struct sim_text *text, const struct test_verdict *verdict,
     if (lacks != 0) {
         sim_text_put(text, "the node does not declare ");
         features_add(text, lacks);
+    } else if (verdict->runs[topic] > 0) {
+        sim_text_put(text, "no fault could stay in any of its ");
+        add_count(text, verdict->runs[topic], "run");
     } else if (topic == TEST_FOLLOW_UP) {
         sim_text_put(text, "no attack was made");
     } else if (test_sum(verdict->floor) == 0) {
@@ -219,12 +222,31 @@ void test_add_reason(struct sim_text *text, const struct test_verdict *verdict,
     }
 }
 
+/* Returns the runs of a topic's floor for a node that supports every size. */
+static uint64_t whole_floor(const struct test_verdict *verdict, uint32_t topic)
+{
+    uint64_t runs = 0;
+    for (uint32_t i = 0; topic < TEST_FOLLOW_UP && i < TEST_MAX_SCENARIOS;
+         i++) {
+        struct test_scenario scenario =
+            test_scenario_at(test_first_place(topic) + i);
+        if (scenario.name != NULL && (scenario.needs & verdict->lacks) == 0) {
+            runs += test_floor_seeds(&scenario);
+        }
+    }
+    return runs;
+}
+
 /* "50 runs: 12 with [1], 1 with [3]" */
 static void add_runs(struct sim_text *text, const struct test_verdict *verdict,
                      uint32_t topic)
 {
     const char *before = ": ";
     add_count(text, verdict->runs[topic], "run");
+    if (verdict->floor[topic] < whole_floor(verdict, topic) &&
+        verdict->floor[topic] > 0) {
+        sim_text_put(text, " (without a scenario that needs more nodes)");
+    }
     if (verdict->excused[topic] > 0) {
         sim_text_add(text, " (%" PRIu64 " without a lasting fault)",
                      verdict->excused[topic]);
@@ -391,10 +413,14 @@ static void print_end(const struct test_verdict *verdict, FILE *out)
     size_t deviations = 0;
     size_t allowed = 0;
     size_t unreached = 0;
+    uint64_t cut_runs = 0; /* by a check that was waived */
     struct sim_text text = {0};
     for (size_t i = 0; i < verdict->n_findings; i++) {
         const struct test_finding *finding = &verdict->findings[i];
         allowed += finding->is_allowed ? 1 : 0;
+        cut_runs += finding->is_allowed && finding->result != TEST_DEVIATES
+                        ? test_sum(finding->runs)
+                        : 0;
         deviations += !finding->is_allowed &&
                       !test_finding_fails(verdict, finding) &&
                       test_cause_of(verdict, finding) == finding;
@@ -417,7 +443,16 @@ static void print_end(const struct test_verdict *verdict, FILE *out)
     add_count(&text, test_verdict_runs(verdict), "run");
     add_remark(&text, deviations, "deviation", "from the paper");
     add_remark(&text, allowed, "check", "waived by --allow");
+    if (cut_runs > 0) {
+        sim_text_put(&text, ", which ended ");
+        add_count(&text, cut_runs, "run");
+        sim_text_put(&text, " early");
+    }
     add_remark(&text, unreached, "topic", "not reached");
+    if (verdict->runs[TEST_MINORITY_DOWN] > 0 && verdict->shards == 1 &&
+        test_topic_result(verdict, TEST_MINORITY_DOWN) == TEST_NOT_TESTED) {
+        sim_text_put(&text, "; fault tolerance was not tested");
+    }
     fprintf(out, "%s%s", text.bytes,
             verdict->is_cut_short ? "; the test was cut short" : "");
     implementation_end_line(verdict->node, &verdict->substituted, out);

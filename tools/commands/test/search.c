@@ -47,7 +47,8 @@ static void deal(struct test_stage *stage, struct test_source source,
 
 /* --- the topics ----------------------------------------------------------- */
 
-bool test_can_run(const struct test *test, uint64_t place)
+/* Returns whether the node has what the scenario at this place needs. */
+static bool can_run(const struct test *test, uint64_t place)
 {
     struct test_scenario scenario = test_scenario_at(place);
     struct program_limits limits = program_limits(test->type);
@@ -66,9 +67,9 @@ static uint64_t most_seeds(const struct test *test, uint64_t place,
                            bool of_floor)
 {
     struct test_scenario scenario = test_scenario_at(place);
-    return !test_can_run(test, place) ? 0
-           : of_floor                 ? test_floor_seeds(&scenario)
-                                      : TEST_TOPIC_SEEDS;
+    return !can_run(test, place) ? 0
+           : of_floor            ? test_floor_seeds(&scenario)
+                                 : TEST_TOPIC_SEEDS;
 }
 
 /* Adds up to `runs` further seeds to the stage, one for each scenario in turn.

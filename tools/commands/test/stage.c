@@ -104,8 +104,7 @@ void test_take_run(struct test *test, const struct test_source *source,
                     .scenario = sim_strdup(source->name),
                     .text = sentence_of(outcome),
                     .rule = id->rule[0] != '\0' ? sim_strdup(id->rule) : NULL,
-                    .file = source->file,
-                    .breach = outcome->failure->breach}};
+                    .file = source->file}};
     if (id->type == FAILURE_VIOLATION) {
         finding.example.headline = sim_strdup(outcome->failure->headline);
     }
@@ -118,6 +117,9 @@ void test_take_run(struct test *test, const struct test_source *source,
     finding.runs[topic] = 1;
     test->progress.n_failed += test_finding_fails(verdict, &finding) ? 1 : 0;
     test_verdict_add(verdict, finding);
+    if (finding.result == TEST_DEVIATES) {
+        test_note_breaches(test, source, outcome);
+    }
 }
 
 static bool has_enough(const struct test *test)

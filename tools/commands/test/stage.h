@@ -53,6 +53,11 @@ struct plan_item test_item(const struct test *test,
 void test_take_run(struct test *test, const struct test_source *source,
                    const struct outcome *outcome);
 
+/* Notes the rules that a run has broken, for test_follow_up(). Its failure is a
+ * deviation, and is in the verdict. */
+void test_note_breaches(struct test *test, const struct test_source *source,
+                        const struct outcome *outcome);
+
 /* Returns what is left of the test's time by the wall clock; UINT64_MAX without
  * a limit. */
 uint64_t test_left_us(const struct test *test);

@@ -25,6 +25,8 @@ struct test {
     char *folder;    /* of the shipped scenarios */
     char *scratch;   /* a folder for the scenarios of attacks; or NULL */
     struct arguments scratch_files;
+    struct test_suspicion *suspicions; /* see follow_up.c */
+    size_t n_suspicions, suspicions_capacity;
     struct progress progress;
     struct progress_bar bar; /* started with the test */
     enum driver_end end;
@@ -37,9 +39,6 @@ struct test {
 /* Runs the probe, the floor, more of the topics, and the swarms. */
 void test_search(struct test *test);
 
-/* Returns whether the node has what the scenario at this place needs. */
-bool test_can_run(const struct test *test, uint64_t place);
-
 /* --- probe.c -------------------------------------------------------------- */
 
 /* Returns the node's own election timeout; 0 if it follows the one that it is
@@ -48,11 +47,11 @@ uint64_t test_find_timeout_us(struct test *test);
 
 /* --- follow_up.c ---------------------------------------------------------- */
 
-/* Attacks the node for each deviation that was not followed up yet. */
+/* Attacks the node for each broken rule that was not followed up yet. */
 void test_follow_up(struct test *test);
 
-/* Removes the scenarios that this has written. */
-void test_remove_scratch(struct test *test);
+/* Frees what this has kept, and removes the scenarios that it has written. */
+void test_end_follow_ups(struct test *test);
 
 /* --- evidence.c ----------------------------------------------------------- */
 

@@ -39,6 +39,7 @@ struct test_topic {
 extern const struct test_topic test_topics[];
 extern const uint32_t test_n_topics;
 
+#define TEST_MINORITY_DOWN 0u
 #define TEST_FOLLOW_UP (test_n_topics - 2)
 #define TEST_SWARMS (test_n_topics - 1)
 

@@ -154,7 +154,8 @@ static const char *misfit(const struct test_verdict *verdict,
                "run all shards with the same raftsim";
     }
     if (verdict->settings != other->settings) {
-        return "its test had other options (--runs, --start-from, --rules, "
+        return "its test had other options (--runs, --start-from, --set, "
+               "--rules, "
                "--allow) than those of the other reports";
     }
     if (verdict->shards != other->shards) {
@@ -272,8 +273,9 @@ uint64_t test_cause_runs(const struct test_verdict *verdict,
 enum test_result test_topic_result(const struct test_verdict *verdict,
                                    uint32_t topic)
 {
-    enum test_result worst =
-        verdict->runs[topic] > 0 ? TEST_PASSED : TEST_NOT_TESTED;
+    enum test_result worst = verdict->runs[topic] > verdict->excused[topic]
+                                 ? TEST_PASSED
+                                 : TEST_NOT_TESTED;
     for (size_t i = 0; i < verdict->n_findings; i++) {
         const struct test_finding *finding = &verdict->findings[i];
         enum test_result own =

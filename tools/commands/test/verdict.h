@@ -3,7 +3,8 @@
  * written is made from it.
  *
  * It depends neither on the order of the runs nor on time, so the same runs
- * give the same verdict, in one test or in shards that were merged.
+ * give the same verdict, in one test or in shards that were merged. Only the
+ * attacks differ, because each shard makes its own.
  *
  * A pass needs the whole floor (topics.h), and a follow-up of each deviation.
  */
@@ -14,7 +15,7 @@
 
 #include "tools/commands/sweep/files.h"
 #include "tools/commands/test/topics.h"
-#include "tools/jobs/outcome.h"
+#include "tools/failure/failure.h"
 #include "tools/report/scope.h"
 
 /* From harmless to worst. */
@@ -40,9 +41,8 @@ struct test_example {
     char *text;                  /* one sentence */
     char *rule;                  /* whose breach led there */
     char *saved, *shrunk, *page; /* paths */
-    /* These are in no report. */
-    const char *file; /* the scenario, if an attack made it; not owned */
-    struct outcome_breach breach;
+    /* The scenario, if an attack made it. It is not owned, and in no report. */
+    const char *file;
 };
 
 /* The attacks on a deviation (attacks.h). */
