@@ -19,12 +19,16 @@ const struct test_attack test_attacks[] = {
     {.name = "attacks/power-failure"},
     {"attacks/rival", .rules = {ABOUT_VOTES, "higher_term_wins",
                                 "vote_for_newer_log", "heeds_leader"}},
-    {"second-vote", 5, {ABOUT_VOTES, "durable_first", "log_as_written"}},
-    {"attacks/second-vote-on-three",
+    {"second-vote", 5,
+     .rules = {ABOUT_VOTES, "durable_first", "log_as_written"}},
+    {"attacks/second-vote-on-three", 3,
+     .rules = {ABOUT_VOTES, "durable_first", "log_as_written"}},
+    {"attacks/second-vote-after-snapshot",
      3,
-     {ABOUT_VOTES, "durable_first", "log_as_written"}},
-    {"figure-8-on-five", 5, {ABOUT_COMMITS}},
-    {"figure-8", 3, {ABOUT_COMMITS}},
+     SIM_FEATURE_SNAPSHOTS,
+     {ABOUT_VOTES}},
+    {"figure-8-on-five", 5, .rules = {ABOUT_COMMITS}},
+    {"figure-8", 3, .rules = {ABOUT_COMMITS}},
 };
 
 const size_t test_n_attacks = sizeof test_attacks / sizeof *test_attacks;

@@ -23,6 +23,7 @@
 struct test_attack {
     const char *name;
     uint32_t stage_nodes; /* the least that a staged one needs; 0: not staged */
+    uint32_t needs;       /* SIM_FEATURE_..., of a staged one */
     /* Those that it is for. Without any, it is for every rule. */
     const char *rules[TEST_MAX_ATTACKED_RULES];
 };

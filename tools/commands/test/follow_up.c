@@ -250,6 +250,7 @@ static void add_staged(struct pursuit *pursuit)
     for (size_t i = 0; i < test_n_attacks; i++) {
         const struct test_attack *attack = &test_attacks[i];
         if (attack->stage_nodes > 0 &&
+            (attack->needs & ~pursuit->stage.test->type->features) == 0 &&
             (max_nodes == 0 || attack->stage_nodes <= max_nodes) &&
             test_attack_is_for(attack, pursuit->rule)) {
             const struct test_source source = {test_first_place(TEST_FOLLOW_UP),
