@@ -26,7 +26,7 @@ RUNS = (
 
 
 def printed(raftsim: str, *arguments: str, scenario: str = "") -> set[str]:
-    """The labels of the figures, and the words before the properties."""
+    """The labels of the figures, the words before the properties, and the paragraphs below."""
     summary = subprocess.run(
         [raftsim, "run", *arguments],
         input=scenario,
@@ -36,6 +36,7 @@ def printed(raftsim: str, *arguments: str, scenario: str = "") -> set[str]:
     ).stdout
     figures, _, properties = summary.partition("\n  property ")
     labels = re.findall(r"^  (\w+(?: \w+)?) {2,}\S", figures, re.M)
+    labels += re.findall(r"Not tested|rules are off", properties)
     return {*labels, *re.findall(r"^    (\w+|\?) {2,}[A-Z]", properties, re.M)}
 
 
@@ -49,7 +50,7 @@ def explained() -> set[str]:
 
 def main() -> int:
     raftsim, tick = sys.argv[1:]
-    lines = printed(raftsim, "scenarios/leader-crash.json", "--node", tick)
+    lines = printed(raftsim, "scenarios/leader-crash.json", "--node", tick, "--rules")
     for run in RUNS:
         lines |= printed(raftsim, *run)
     for seed in range(1, 6):  # not each has a backlog at its end
