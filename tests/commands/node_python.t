@@ -40,7 +40,7 @@ The distribution's Python starts several times as fast as one behind a script of
 ## The standard library works, repeats, and leaves real files alone
 
   $ checks python3 $all
-  files holds machine holds clocks holds busy_loops holds chance holds threads holds tcp holds udp holds addresses holds http holds asyncio holds recovery holds AS EXPECTED (--node 'python3 ../tests/python/standard_library.py files machine clocks busy_loops chance threads tcp udp addresses http asyncio')
+  files holds machine holds clocks holds busy_loops holds chance holds threads holds tcp holds udp holds addresses holds http holds asyncio holds recovery holds AS EXPECTED
   $ cat real; ls
   kept
   bad.json

@@ -26,7 +26,7 @@ RUNS = (
 
 
 def printed(raftsim: str, *arguments: str, scenario: str = "") -> set[str]:
-    """The labels of the figures, the words before the properties, and the paragraphs below."""
+    """The labels of the figures, and the words before and below the properties."""
     summary = subprocess.run(
         [raftsim, "run", *arguments],
         input=scenario,
