@@ -16,9 +16,9 @@ A Raft with the interface of the MIT 6.5840 labs: tools/nodes/go/LAB.md.
 ## A correct Raft passes from its folder, which stays as it is
 
   $ copy 'my lab'
-  $ raftsim test --node 'my lab' --runs 50 --rules -j 1 -q 2>found | pick '^(snapshots|PASSED|FAILED|UNDECIDED)'
+  $ raftsim test --node 'my lab' --runs 53 --rules -j 1 -q 2>found | pick '^(snapshots|PASSED|FAILED|UNDECIDED)'
   snapshots passed 3 runs
-  PASSED: 50 runs (--node 'my lab')
+  PASSED: 53 runs (--node 'my lab')
   $ sed -n '/^  /p' found
     log            durable.Tail
     entry-term     Epoch

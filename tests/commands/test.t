@@ -22,13 +22,13 @@ The lines of causes, without the numbers that depend on the swarms.
   $ raftsim test -q --runs 120
   raftsim test (raftsim's built-in library)
   
-  minority-down     passed      6 runs
+  minority-down     passed      7 runs
   minority-cut-off  passed      6 runs
   minority-slow     passed      6 runs
   catch-up          passed      9 runs
   elections         passed      4 runs
   replication       passed      3 runs
-  partitions        passed      3 runs
+  partitions        passed      5 runs
   figure-8          passed      4 runs
   crashes           passed      3 runs
   disks             passed      3 runs
@@ -40,14 +40,14 @@ The lines of causes, without the numbers that depend on the swarms.
   sessions          passed      3 runs
   reads             passed      3 runs
   leases            passed      3 runs
-  transfers         passed      3 runs
+  transfers         passed      4 runs
   members           passed      3 runs
   joint-consensus   passed      6 runs
   witnesses         passed      3 runs
   priorities        passed      3 runs
   back-pressure     passed      3 runs
   little-memory     passed      3 runs
-  swarms            passed      27 runs
+  swarms            passed      23 runs
   
   PASSED: 120 runs (raftsim's built-in library)
   $ ls
@@ -59,57 +59,61 @@ The lines of causes, without the numbers that depend on the swarms.
   >   [ "$sizes" = 'nodes:3 nodes:4 nodes:5' ] || echo "${topic##*/} $sizes"
   > done
   figure-8-on-five.json nodes:5
+  followers-down-long.json nodes:3
   joint-minority.json nodes:4 nodes:5
+  leads-again.json nodes:5
+  long-logs.json nodes:3
   probe.json nodes:5
   second-vote.json nodes:5
   single-node.json nodes:1
+  transfer-to-absent.json nodes:3
   $ slow; raftsim run ../scenarios/test ../scenarios/test/attacks --seeds 1..15 --strict -q
   * runs as expected (*) (glob)
 
 ## The manual counts the runs of the floor
 
   $ for node in $tick builtin; do raftsim test --node $node --runs 1 --json - 2>/dev/null | pick -o '"floor":\{[^}]*'; done
-  "floor":{"runs":48,"made":1
-  "floor":{"runs":93,"made":1
+  "floor":{"runs":51,"made":1
+  "floor":{"runs":97,"made":1
   [1]
   $ unwrap <../tools/README.md | pick -o 'That is [0-9]+ runs for a Raft without features, and [0-9]+'
-  That is 48 runs for a Raft without features, and 93
+  That is 51 runs for a Raft without features, and 97
 
 ## A budget that ends before the floor is no pass, and its advice works
 
-  $ check --node $tick --runs 47 --junit junit.xml >out
+  $ check --node $tick --runs 50 --junit junit.xml >out
   [1]
   $ tail -n 3 out | unwrap; pick -o '<failure type="[a-z]+" message="A pass needs' <junit.xml
-  A pass needs a floor of 48 runs, but the budget ended after 47. Leave out --time, and give --runs 48 or more, or neither option. UNDECIDED: 47 runs
+  A pass needs a floor of 51 runs, but the budget ended after 50. Leave out --time, and give --runs 51 or more, or neither option. UNDECIDED: 50 runs
   <failure type="undecided" message="A pass needs
   $ check --node $tick $(unwrap <out | pick -o -e '--runs [0-9]+') | tail -n 1
-  PASSED: 48 runs
+  PASSED: 51 runs
 
 ## The floor has only the sizes of cluster that a program supports
 
   $ sed 's/"stays_alive": True/&, "min_nodes": 3, "max_nodes": 3/' ../tools/nodes/template.py >three.py
   $ check --node "$python three.py" --runs 1 | pick -o '^single-node.*|floor of [0-9]+ runs'
   single-node not tested the node does not run in a cluster of that size
-  floor of 45 runs
+  floor of 47 runs
   [1]
 
 ## The first and the last line name the implementation
 
-  $ raftsim test -q --node $tick --runs 48 --set network.duplicate=1% --junit junit.xml | pick 'tick.so|--set'
+  $ raftsim test -q --node $tick --runs 51 --set network.duplicate=1% --junit junit.xml | pick 'tick.so|--set'
   raftsim test (--node ../build/tests/tick.so)
   All scenarios were changed by --set network.duplicate=1%
-  PASSED: 48 runs (--node ../build/tests/tick.so)
+  PASSED: 51 runs (--node ../build/tests/tick.so)
   $ pick -o '<property name="[a-z]*" value="[^"]*"' <junit.xml
   <property name="implementation" value="--node ../build/tests/tick.so"
 
 ## Runs in which no fault could stay are counted, and --set may name nodes
 
   $ check --runs 4 --set network.drop=1% --set 'disk.by_node=[{nodes:3,fsync:1ms}]' --json 1.json | pick '^minority-down|^UNDECIDED'
-  minority-down not tested no fault could stay in any of its 2 runs
+  minority-down not tested no fault could stay in any of its 3 runs
   UNDECIDED: 4 runs; fault tolerance was not tested
   [1]
   $ raftsim merge 1.json | pick '^minority-down'
-  minority-down not tested no fault could stay in any of its 2 runs
+  minority-down not tested no fault could stay in any of its 3 runs
   [1]
 
 ## What a node lacks takes one line, and is no failure
@@ -117,7 +121,7 @@ The lines of causes, without the numbers that depend on the swarms.
   $ check --node $tick --runs 60 >out; sed -n '/^determinism/,/^$/p' out | squeeze
   determinism passed 3 runs
   single-node passed 1 run
-  swarms passed 12 runs
+  swarms passed 9 runs
   
   $ unwrap <out | pick -o 'The node does not declare [^.]*|Not tested: [^.]*|[0-9]+ of [0-9]+ rules are off|PASSED.*'
   The node does not declare snapshots, members, witnesses, transfer, reads, sessions, pre_vote, check_quorum, leases, priorities, joint, back_pressure, failed_allocations
@@ -141,10 +145,10 @@ This Raft declares transfers, and refuses each.
   >   -e 's/case SIM_INPUT_PROPOSAL:/case SIM_INPUT_TRANSFER: sim_answers_reject(\&self->answers, input->transfer.tag, SIM_LATER, 0); break; &/' \
   >   ../tests/nodes/tick_node.c >node.c
   $ cc -shared -fPIC -O1 -I../tests/.. -I../tests/nodes node.c ../tests/nodes/tick_raft.c -o no-transfer.so
-  $ check --node ./no-transfer.so --runs 20 --no-shrink | pick '^\[|^(elections|transfers)'
-  [1] STALLS: progress.transfer_does_not_work, in 17 runs
+  $ check --node ./no-transfer.so --runs 24 --no-shrink | pick '^\[|^(elections|transfers)'
+  [1] STALLS: progress.transfer_does_not_work, in 20 runs
   elections passed 2 runs
-  transfers STALLS 1 run: 17 of all topics with [1]
+  transfers STALLS 2 runs: 20 of all topics with [1]
   [1]
 
 ## Rules that only a run shows to be off are named too
@@ -172,7 +176,7 @@ This Raft declares transfers, and refuses each.
   shrunk raftsim-failures/shrunk/followers-down-1.json
   explain raftsim explain raftsim-failures/shrunk/followers-down-1.json --node ../build/tests/variants/logged-twice.so
   view raftsim view raftsim-failures/shrunk/followers-down-1.json --node ../build/tests/variants/logged-twice.so
-  minority-down UNSAFE 2 runs: 2 with [1]
+  minority-down UNSAFE 3 runs: 3 with [1]
   FAILED: 1 cause in 8 runs
   $ eval "$(sed -n 's/^ *explain  //p' out)" | pick 'The rule$'
   The rule
@@ -182,10 +186,10 @@ This Raft declares transfers, and refuses each.
 
 ## A Raft stalls, and one defect does not hide another
 
-  $ check --node $variants/leader-ignores-higher-terms.so --runs 60 --no-shrink | causes
+  $ check --node $variants/leader-ignores-higher-terms.so --runs 80 --no-shrink | causes
   [1] STALLS: progress.not_recovered_in_time
   [2] deviates from the paper: higher_term_wins
-  FAILED: 1 cause in 60 runs; 1 deviation from the paper
+  FAILED: 1 cause in 80 runs; 1 deviation from the paper
   [1]
 
 ## Checks that fail for the same broken rule are one cause
@@ -204,14 +208,14 @@ This one votes for any log.
 
 This one saves no vote while it is the only voter.
 
-  $ alone() { check --node $variants/alone-without-a-vote.so --runs 48 --no-shrink "$@"; }
+  $ alone() { check --node $variants/alone-without-a-vote.so --runs 51 --no-shrink "$@"; }
   $ alone >out; causes <out; unwrap <out | pick -o 'This was followed up with [^.]*'
   [1] deviates from the paper: majority_elects
-  PASSED: 48 runs; 1 deviation from the paper
+  PASSED: 51 runs; 1 deviation from the paper
   This was followed up with 2 attacks, and none of them violated safety
   $ alone --rules | causes
   [1] deviates from the paper: majority_elects
-  FAILED: 1 cause in 48 runs
+  FAILED: 1 cause in 51 runs
   [1]
 
 ## A forgotten vote is followed up, even if the budget is small
@@ -232,7 +236,7 @@ This one commits entries of older terms by counting. Its empty entry follows the
 
   $ mkdir tmp; export TMPDIR=$PWD/tmp
   $ toy 's/index > raft->committed && term_at(raft, index) == raft->term;/index > raft->committed;/'
-  $ check --node ./toy.so --runs 48 >out
+  $ check --node ./toy.so --runs 51 >out
   [1]
   $ pick -o '^\[[^,]*|^The rule [a-z_]*|^saved raftsim-failures/[a-z]*|^follow-up [A-Z]*' <out; ls tmp
   [1] UNSAFE: leader_completeness.new_leader_lacks_entry
@@ -254,17 +258,39 @@ This one counts entries of older terms too. Long before, it clears its vote once
 
   $ slow; sed 's/if self.term_at(index) == self.term:  # 5.4.2/if True:/; s/"stays_alive": True/&, "max_nodes": 3/
   >   s/^            self.apply(min(m\["commit"\], match))/&; self.vote *= self.term_at(len(self.log)) != self.term/' ../tools/nodes/template.py >both.py
-  $ check --node "$python both.py" --runs 40 --no-shrink --stop-after 1 | pick -o '^\[[^,]*|^follow-up [A-Z]*'
+  $ check --node "$python both.py" --runs 48 --no-shrink --stop-after 1 | pick -o '^\[[^,]*|^follow-up [A-Z]*'
   [1] UNSAFE: leader_completeness.new_leader_lacks_entry
   [2] deviates from the paper: one_vote
   [3] deviates from the paper: own_term_commits
   follow-up UNSAFE
   [1]
 
+## A read that an earlier round confirms is followed up
+
+  $ slow; sed 's/round <= sure/& + 1/; s/read\[1\] > sure/& + 1/' ../tests/nodes/complete.py >early.py
+  $ check --node "$python early.py" --runs 1 --no-shrink | pick -o '^\[[^,]*|^follow-up [A-Z]*'
+  [1] UNSAFE: linearizability.no_valid_order
+  [2] deviates from the paper: read_confirmed
+  follow-up UNSAFE
+  [1]
+
+## The floor has a leader that is elected again
+
+One counts answers of its earlier term, and one keeps what it knew of its followers then.
+
+  $ for defect in 's/TICK_LEADER && m->term == raft->term/TICK_LEADER/' '/raft->stored\[id\] = 0;/d'; do
+  >   toy "$defect"; check --node ./toy.so --runs 51 --no-shrink | pick -o '^\[1\][^,]*|^partitions [A-Z]*'
+  > done
+  [1] UNSAFE: committed_on_quorum.committed_by_minority
+  partitions UNSAFE
+  [1] UNSAFE: committed_on_quorum.committed_by_minority
+  partitions UNSAFE
+  [1]
+
 ## A deviation that the time leaves without a follow-up is no pass
 
-  $ check --node $tick --runs 48 --json whole.json | tail -n 1
-  PASSED: 48 runs
+  $ check --node $tick --runs 51 --json whole.json | tail -n 1
+  PASSED: 51 runs
   $ sed 's/"findings":\[/&{"what":"expectation","kind":"\/expect\/keeps_rules","rule":"one_vote","text":"x","scenario":"x","place":0,"steps":1,"seed":"1"}/' \
   >   whole.json >open.json
   $ raftsim merge open.json | unwrap | pick -o 'The test ended before this[^.]*|A rule about[^.]*|UNDECIDED'
@@ -289,7 +315,7 @@ This one counts entries of older terms too. Long before, it clears its vote once
   [1] BROKEN: died, in 6 runs
   The node died: killed by SIGABRT.
   saved raftsim-failures/followers-down-1.json
-  minority-slow BROKEN 2 runs: 2 with [1]
+  minority-slow BROKEN 1 run: 1 with [1]
   FAILED: 1 cause in 6 runs
   [3]
   $ pick -c '"last_steps": \[$' <raftsim-failures/*.json
@@ -313,10 +339,10 @@ This one counts entries of older terms too. Long before, it clears its vote once
 ## A waived crash does not waive an invalid answer
 
   $ DOES='case $input in *\"nodes\":4*) echo nonsense ;; *\"start\"*) ;; *) echo "{\"crashed\": \"Bad\"}" ;; esac' \
-  >   check --node "$follower" --runs 20 --no-shrink --allow contract.program_crashed | causes
+  >   check --node "$follower" --runs 24 --no-shrink --allow contract.program_crashed | causes
   [1] BROKEN: contract.step_refused_input
   [2] allowed: contract.program_crashed: Bad
-  FAILED: 1 cause in 20 runs; 1 check waived by --allow, which ended 18 runs early
+  FAILED: 1 cause in 24 runs; 1 check waived by --allow, which ended 21 runs early
   [3]
 
 ## The time holds even if no run ends
@@ -341,9 +367,9 @@ Runs on 3 nodes have a waived crash, and the first on 4 does not end.
 
   $ DOES='case $input in *\"nodes\":4*) sleep 60 ;; *\"start\"*) ;; *) echo "{\"crashed\": \"Bad\"}" ;; esac' \
   >   check --node "$follower" -j 1 --time 3s --allow contract | unwrap |
-  >   pick -o 'declares stays_alive|A pass needs a floor of 48 runs|Leave out --time|PASSED|UNDECIDED'
+  >   pick -o 'declares stays_alive|A pass needs a floor of 51 runs|Leave out --time|PASSED|UNDECIDED'
   declares stays_alive
-  A pass needs a floor of 48 runs
+  A pass needs a floor of 51 runs
   Leave out --time
   UNDECIDED
   [1]
@@ -365,23 +391,23 @@ That finds a stall which does not repeat.
 ## A run that is not reproducible is found
 
   $ ln -s ../scenarios raftsim-scenarios; cp ../build/tests/raftsim-unrepeatable .
-  $ ./raftsim-unrepeatable test -q --runs 20 | pick '^\[|^determinism'
+  $ ./raftsim-unrepeatable test -q --runs 24 | pick '^\[|^determinism'
   [1] BROKEN: not_repeatable, in 1 run
   determinism BROKEN 1 run: 1 with [1]
   [3]
 
 ## --allow waives a check or its property, visibly
 
-  $ twice() { check --node $variants/logged-twice.so --runs 48 --no-shrink "$@"; }
+  $ twice() { check --node $variants/logged-twice.so --runs 51 --no-shrink "$@"; }
   $ twice --allow exactly_once.logged_without_request | pick '^\[|^crashes|^PASSED'
-  [1] allowed: exactly_once.logged_without_request, in 48 runs
+  [1] allowed: exactly_once.logged_without_request, in 51 runs
   crashes allowed 3 runs: 3 with [1]
-  PASSED: 48 runs; 1 check waived by --allow, which ended 48 runs early
+  PASSED: 51 runs; 1 check waived by --allow, which ended 51 runs early
   $ ls
   $ twice --allow exactly_once --allow one_vote | tail -n 1
-  PASSED: 48 runs; 1 check waived by --allow, which ended 48 runs early
+  PASSED: 51 runs; 1 check waived by --allow, which ended 51 runs early
   $ twice --allow exactly_once.logged_different_request | tail -n 1
-  FAILED: 1 cause in 48 runs
+  FAILED: 1 cause in 51 runs
   [1]
   $ refused raftsim test --allow exactly_one
   raftsim: --allow 'exactly_one': no such check; did you mean 'exactly_once'?
@@ -410,10 +436,10 @@ That finds a stall which does not repeat.
 ## Shards that are missing or do not fit are not a verdict
 
   $ for i in 1 2; do check --node $tick --runs 61 --shard $i/2 --json $i.json; done | pick '^(single-node|This|SHARD|PASSED)'
-  single-node not tested this shard made no run of it
+  single-node passed 1 run
   This covers shard 1 of 2 only. 'raftsim merge' gives the verdict of all.
   SHARD PASSED: 31 runs
-  single-node passed 1 run
+  single-node not tested this shard made no run of it
   This covers shard 2 of 2 only. 'raftsim merge' gives the verdict of all.
   SHARD PASSED: 30 runs
   $ raftsim merge 1.json | tail -n 3
@@ -439,9 +465,9 @@ That finds a stall which does not repeat.
   PASSED: 200 runs (raftsim's built-in library)
   $ check --runs 200 --json one.json >/dev/null; cmp one.json all.json
   $ check --runs 60 --shard 2/2 | tail -n 3 | unwrap
-  A pass needs a floor of 93 runs, 46 of them here, but the budget ended after 30. Leave out --time, and give --runs 93 or more, or neither option. UNDECIDED: 30 runs
+  A pass needs a floor of 97 runs, 48 of them here, but the budget ended after 30. Leave out --time, and give --runs 97 or more, or neither option. UNDECIDED: 30 runs
   [1]
-  $ check --node $tick --runs 48 --shard 50/50 | tail -n 2
+  $ check --node $tick --runs 51 --shard 60/60 | tail -n 2
   This shard made no run. Use fewer shards, or a larger budget.
   UNDECIDED: 0 runs
   [1]

@@ -13,10 +13,10 @@ builds the toy Raft in that way.
   > }
   $ needs_all='s/have > raft->settings.members \/ 2/have == raft->settings.members/'
 
-`found NODE` prints the first failure within the floor, which has at least 48 runs, and its topic.
+`found NODE` prints the first failure within the floor, which has at least 51 runs, and its topic.
 
   $ found() {
-  >   raftsim test --node "$1" --runs 48 --stop-after 1 --no-shrink -j 1 -q 2>errors |
+  >   raftsim test --node "$1" --runs 51 --stop-after 1 --no-shrink -j 1 -q 2>errors |
   >     pick -o '^\[1\] [A-Z]+: [a-z_.]*|^[a-z-]+ [A-Z]+' | xargs
   > }
 
@@ -48,7 +48,7 @@ builds the toy Raft in that way.
 
 ## An adapter that takes no command while any follower is far behind
 
-  $ toy 's/^    add_own(raft, data, size);/for (uint32_t id = 1; id <= raft->settings.members; id++) if (raft->n > raft->stored[id] + 100) return 0; &/'
+  $ toy 's/^    add_own(raft, data, size);/for (uint32_t id = 1; id <= raft->settings.members; id++) if (raft->n > raft->stored[id] + 1000) return 0; &/'
   $ found ./toy.so
   [1] STALLS: progress.minority_not_tolerated minority-down STALLS
   [1]
@@ -75,6 +75,20 @@ builds the toy Raft in that way.
   $ found "$python mine.py"
   [1] STALLS: progress.follower_left_behind minority-slow STALLS
   [1]
+
+## A program that never gives up a transfer to a node that is down
+
+  $ slow; change ../tests/nodes/complete.py 's/self.heir = self.heir if .*/pass/' >mine.py
+  $ raftsim run test/transfer-to-absent --portable --node "$python mine.py" --json | members check | uniq
+  "check":"progress.minority_not_tolerated"
+  [1]
+
+## A correct Raft whose calls time out after a thirtieth of its election timeout gets its first leader
+
+  $ slow; cp ../tests/python/threaded.py .
+  $ change ../tests/python/threaded_raft.py 's/^CALL_TIMEOUT = .*/CALL_TIMEOUT = 0.05/' >threaded_raft.py
+  $ raftsim run test/followers-down --seed 2 --portable --node threaded.py | pick -o '^AS EXPECTED|no fault stayed|^FAILED'
+  AS EXPECTED
 
 ## A Raft in Python that needs every node, to commit or to be elected
 

@@ -43,7 +43,7 @@ static const struct help_line description[] = {
 static const struct help_line examples[] = {
     {NULL, "Test a Raft in Python:"},
     {"raftsim help template > my_raft.py", NULL},
-    {"raftsim test --node 'python3 my_raft.py' --runs 50", NULL},
+    {"raftsim test --node 'python3 my_raft.py' --runs 60", NULL},
     {NULL, "Run a shipped scenario with seed 7:"},
     {"raftsim run leader-crash --seed 7", NULL},
     {NULL, "Run ten thousand seeds on all processors:"},

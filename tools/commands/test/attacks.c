@@ -27,6 +27,11 @@ const struct test_attack test_attacks[] = {
      3,
      SIM_FEATURE_SNAPSHOTS,
      {ABOUT_VOTES}},
+    {"attacks/stale-read",
+     3,
+     SIM_FEATURE_READS,
+     {"read_confirmed", "follower_asks", "read_after_own_entry",
+      "read_of_applied"}},
     {"figure-8-on-five", 5, .rules = {ABOUT_COMMITS}},
     {"figure-8", 3, .rules = {ABOUT_COMMITS}},
 };

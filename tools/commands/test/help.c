@@ -68,7 +68,7 @@ static const struct help_line exit_status[] = {
 static const struct help_line examples[] = {
     {NULL, "Test a Raft in Python:"},
     {"raftsim help template > my_raft.py", NULL},
-    {"raftsim test --node 'python3 my_raft.py' --runs 50", NULL},
+    {"raftsim test --node 'python3 my_raft.py' --runs 60", NULL},
     {NULL, "Make the same runs on any machine, in two shards:"},
     {"raftsim test --runs 200 --shard 1/2 --json 1.json", NULL},
     {"raftsim test --runs 200 --shard 2/2 --json 2.json", NULL},

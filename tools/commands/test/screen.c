@@ -217,6 +217,8 @@ void test_add_reason(struct sim_text *text, const struct test_verdict *verdict,
         sim_text_put(text, "the node does not run in a cluster of that size");
     } else if (verdict->shards > 1) {
         sim_text_put(text, "this shard made no run of it");
+    } else if (topic == TEST_SWARMS) {
+        sim_text_put(text, "no budget was left for them");
     } else {
         sim_text_put(text, "the test ended before any of its runs did");
     }
@@ -245,7 +247,7 @@ static void add_runs(struct sim_text *text, const struct test_verdict *verdict,
     add_count(text, verdict->runs[topic], "run");
     if (verdict->floor[topic] < whole_floor(verdict, topic) &&
         verdict->floor[topic] > 0) {
-        sim_text_put(text, " (without a scenario that needs more nodes)");
+        sim_text_put(text, " (without a scenario for another size of cluster)");
     }
     if (verdict->excused[topic] > 0) {
         sim_text_add(text, " (%" PRIu64 " without a lasting fault)",
