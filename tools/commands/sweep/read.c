@@ -178,7 +178,8 @@ static bool read_remarks(struct sweep_scenario *scenario, const cJSON *list)
     cJSON_ArrayForEach(item, list)
     {
         enum sim_remark_kind kind;
-        uint64_t seeds = 0, first = 0;
+        uint64_t seeds = 0;
+        uint64_t first = 0;
         const char *id = json_text(item, "id");
         const char *pointer = json_text(item, "pointer");
         const char *text = json_text(item, "text");
@@ -224,7 +225,8 @@ static bool read_scenario(struct sweep_scenario *scenario, const cJSON *item,
 
 static bool read_shards(struct sweep_report *report, const cJSON *object)
 {
-    uint64_t shards = 0, shard = 0;
+    uint64_t shards = 0;
+    uint64_t shard = 0;
     const cJSON *present = json_member(object, "present");
     const cJSON *item;
     if (!json_number(json_member(object, "of"), &shards) || shards < 1 ||
