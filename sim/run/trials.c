@@ -490,6 +490,7 @@ static enum trial_state measure_healed(struct sim_audit *audit)
 static void restart_all(struct sim_audit *audit)
 {
     struct sim_cluster *cluster = audit->cluster;
+    uint32_t n_refused = cluster->n_refused;
     for (uint32_t node = 1; node <= cluster->n && audit->healed_us > 0;
          node++) {
         /* A stop that was called off may have left other settings. */
@@ -497,6 +498,10 @@ static void restart_all(struct sim_audit *audit)
         if (sim_cluster_stop(cluster, node)) {
             sim_cluster_start(cluster, node);
         }
+    }
+    /* A start has found a corrupted disk, and fewer members may be quicker. */
+    if (cluster->n_refused > n_refused) {
+        audit->healed_us = 0;
     }
     if (audit->healed_us > 0 && sim_cluster_runs(cluster, audit->paced_by)) {
         sim_cluster_expire_timer(cluster, audit->paced_by);

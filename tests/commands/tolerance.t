@@ -212,6 +212,16 @@ campaigns for ever; messages that may be lost.
   10 of 10 runs as expected
   10 of 10 runs as expected
 
+## The audit does not compare the pace with that of a cluster which has lost a member
+
+The restart of all nodes finds the learner's disk corrupted. Before, each burst had waited for that learner.
+
+  $ scenario '"nodes": 2, "members": [1, {"node": 2, "as": "learner"}], "duration": "1s", "workload": {"rate": "10/s"},
+  >   "raft": {"max_entries_per_message": 1, "max_inflight_messages": 1},
+  >   "faults": [{"at": "800ms", "corrupt": 2}], "expect": {"keeps_promises": true}' >corrupt.json
+  $ raftsim run corrupt.json --seeds 1..5 | pick -o '^[0-9]+ of 5 runs as expected'
+  5 of 5 runs as expected
+
 ## Without a wait for progress, nothing is demanded
 
   $ scenario '"duration": "10ms", "faults": [{"at": "0s", "crash": "leader", "optional": true}],
