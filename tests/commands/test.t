@@ -299,6 +299,23 @@ One counts answers of its earlier term, and one keeps what it knew of its follow
   UNDECIDED
   [1]
 
+## One shard's follow-up does not stand in for another's, and a waived rule does not excuse it
+
+A run may break a second rule behind the first, and only its own shard knows of that.
+
+  $ for i in 1 2; do check --node $tick --runs 51 --shard $i/2 --json $i.json >/dev/null; done
+  $ deviates() {
+  >   sed 's/"findings":\[/&{"what":"expectation","kind":"\/expect\/keeps_rules","rule":"one_vote","text":"x","scenario":"x","place":0,"steps":1,"seed":"1","allowed":'$2',"follow_up":{"finished":'$3'}}/' $1.json
+  > }
+  $ for flags in 'false true' 'false false' 'true false'; do
+  >   deviates 1 ${flags% *} true >a.json; deviates 2 $flags >b.json
+  >   raftsim merge a.json b.json | pick -o '^(PASSED|UNDECIDED)'
+  > done
+  PASSED
+  UNDECIDED
+  UNDECIDED
+  [1]
+
 ## A program with timeouts of its own passes, in scaled scenarios
 
   $ sed 's/randint(least, most)/randint(20_000_000, 40_000_000)/; s/self.start\["heartbeat_interval_us"\]/5_000_000/' \

@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include "sim/base/memory.h"
+#include "tools/cli/atomic_file.h"
 #include "tools/commands/test/attacks.h"
 #include "tools/commands/test/stage.h"
 #include "tools/load/program.h"
@@ -31,8 +32,9 @@ struct lead {
 /* A rule that runs have broken. Only the first that a run breaks makes a
  * finding, but it must not hide a later one that does harm. */
 struct test_suspicion {
-    char
-        finding[FAILURE_WHAT_SIZE]; /* the rule of the one that speaks for it */
+    /* The rule that its first run broke first. That finding reports the
+     * attacks. */
+    char finding[FAILURE_WHAT_SIZE];
     struct lead leads[MAX_LEADS];
     uint32_t n_leads;
     bool is_over;
@@ -93,7 +95,9 @@ static bool is_waived(const struct test *test, const char *rule)
     return false;
 }
 
-/* A rule has a second suspicion if it has been behind another one first. */
+/* Returns the suspicion about a rule, which it adds if there is none. A rule
+ * that was only seen behind another gets a second one when it makes a finding
+ * itself. */
 static struct test_suspicion *suspicion_of(struct test *test, const char *rule,
                                            const char *first_rule)
 {
@@ -162,14 +166,7 @@ static const char *write_scratch(struct test *test, const char *name,
     arguments_add(files, "%s/%s-%zu.json", test->scratch,
                   strrchr(name, '/') + 1, files->count + 1);
     const char *path = files->argv[files->count - 1];
-    FILE *file = fopen(path, "w");
-    bool good = file != NULL && fputs(text, file) >= 0;
-    if (file == NULL || fclose(file) != 0 || !good) {
-        fprintf(stderr, "raftsim: cannot write %s: %s\n", path,
-                strerror(errno));
-        return NULL;
-    }
-    return path;
+    return atomic_file_write(path, text, strlen(text)) ? path : NULL;
 }
 
 void test_end_follow_ups(struct test *test)

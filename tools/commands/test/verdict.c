@@ -67,7 +67,7 @@ static void join_follow_ups(struct test_follow_up *follow_up,
                             struct test_follow_up other)
 {
     follow_up->runs += other.runs;
-    follow_up->is_over = follow_up->is_over || other.is_over;
+    follow_up->is_over = follow_up->is_over && other.is_over;
     if (other.harm != NULL &&
         (follow_up->harm == NULL || strcmp(other.harm, follow_up->harm) < 0)) {
         free(follow_up->harm);
@@ -318,8 +318,7 @@ uint64_t test_floor_due(const struct test_verdict *verdict)
 
 bool test_awaits_follow_up(const struct test_finding *finding)
 {
-    return finding->result == TEST_DEVIATES && !finding->is_allowed &&
-           !finding->follow_up.is_over;
+    return finding->result == TEST_DEVIATES && !finding->follow_up.is_over;
 }
 
 size_t test_verdict_failures(const struct test_verdict *verdict)

@@ -140,7 +140,8 @@ uint64_t test_share(uint64_t runs, uint32_t shard, uint32_t shards);
 /* Returns how many runs of the floor belong to the shards that are present. */
 uint64_t test_floor_due(const struct test_verdict *verdict);
 
-/* Returns whether it is a deviation that is neither waived nor followed up. */
+/* Returns whether it is a deviation with attacks still to be made. One that is
+ * waived has them if its runs broke another rule as well. */
 bool test_awaits_follow_up(const struct test_finding *finding);
 
 /* How many causes there are for which the test fails. */
