@@ -155,7 +155,8 @@ static const struct sim_key top_keys[] = {
      .drawn = true, .text = "The number of nodes."},
     {"duration", &duration, AT(duration_us), .min = 1, .usual = 10 * SCENARIO_S,
      .text = "How long clients and faults go on, in virtual time. At its end "
-             "`expect` is checked; then all faults heal, and the run waits for "
+             "`expect` is checked; then all faults heal, unless it has "
+             "`despite_faults`, and the run waits for "
              "[progress](../sim/PROPERTIES.md#progress)."},
     {"raft", &scenario__raft, .drawn = true,
      .text = "The [settings of the nodes](#raft)."},
