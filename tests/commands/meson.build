@@ -3,12 +3,20 @@ command_needs = [raftsim, unrepeatable, tick, tick_without_no_op, strange,
   libraft.found() ? libraft_node : [],
   etcd_missing == '' ? [etcd_library, etcd_node] : []]
 
-test('transcripts', cram, args: [transcripts, meson.current_source_dir()],
+test('transcripts', cram, args: [transcripts, '--quick', meson.current_source_dir()],
   depends: command_needs,
   env: transcript_environment,
   priority: 10,
   suite: ['commands', 'counts'],
   timeout: 3600,
+)
+
+test('transcripts_long', cram,
+  args: [transcripts, '--only', '(long)', meson.current_source_dir()],
+  depends: command_needs,
+  env: transcript_environment,
+  suite: ['commands_long', 'long', 'counts'],
+  timeout: 0,
 )
 
 # The correct Raft with threads passes five seeds of each topic, and the swarms.

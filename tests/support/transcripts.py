@@ -3,13 +3,15 @@
 
 The format is cram's. A line "## TITLE" begins a case, which runs in a shell and an
 empty folder of its own, after the commands that stand above the first title. A case
-that ends with `exit 80` is left out. tests/README.md tells what a case finds there.
+that ends with `exit 80` is left out, and one whose title ends in "(long)" is left out
+with --quick. tests/README.md tells what a case finds there.
 """
 
 import argparse
 import difflib
 import os
 import re
+import resource
 import sys
 import tempfile
 from concurrent.futures import ProcessPoolExecutor
@@ -21,6 +23,7 @@ from cram._diff import esc, glob, regex
 
 TOP = Path(__file__).resolve().parents[2]
 TITLE = b"## "
+LONG = b" (long)\n"
 INDENT = b"  "
 COMMAND = (b"  $ ", b"  > ")
 LAST = [b"  $ echo finished\n", b"  finished\n"]
@@ -132,6 +135,14 @@ def run(case: Case, build: Path) -> Outcome | None:
     return Outcome(lines[1:], True)
 
 
+def run_timed(case: Case, build: Path) -> tuple[Outcome | None, float]:
+    """Runs the case, and also returns the seconds of processor time that it took."""
+    before = resource.getrusage(resource.RUSAGE_CHILDREN)
+    outcome = run(case, build)
+    after = resource.getrusage(resource.RUSAGE_CHILDREN)
+    return outcome, after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime
+
+
 def doubts(case: Case, outcome: Outcome) -> str:
     """The changes that a new wording does not explain."""
     found = set()
@@ -170,6 +181,8 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--update", action="store_true", help="write the new output")
     parser.add_argument("--only", default="", help="cases with this in their title")
+    parser.add_argument("--quick", action="store_true", help="leave out long cases")
+    parser.add_argument("--times", action="store_true", help="print processor times")
     parser.add_argument("build", type=Path, help="the build folder")
     parser.add_argument("paths", type=Path, nargs="+", help="NAME.t, or a folder")
     options = parser.parse_args()
@@ -179,11 +192,14 @@ def main() -> int:
         for file in (sorted(path.rglob("*.t")) if path.is_dir() else [path])
         for case in read_cases(file)
         if options.only.encode() in case.lines[0]
+        and not (options.quick and case.lines[0].endswith(LONG))
     ]
     tested = passing = 0
     with ProcessPoolExecutor() as pool:
-        outcomes = pool.map(run, cases, [options.build.resolve()] * len(cases))
-        for case, outcome in zip(cases, outcomes):
+        outcomes = pool.map(run_timed, cases, [options.build.resolve()] * len(cases))
+        for case, (outcome, took_s) in zip(cases, outcomes):
+            if options.times:
+                print(f"{took_s:6.1f} s  {case.name()}", flush=True)
             if outcome is None:
                 print(f"[SKIP] {case.name()}")
                 continue
