@@ -1,7 +1,7 @@
 /* The scenario format as data: each key is one row, and the rows form a tree.
  *
  * The reader walks the rows, so a plain key needs no code of its own. The JSON
- * Schema, `raftsim help scenario` and the tables of scenarios/FORMAT.md are
+ * Schema, `raftsim help scenario` and the tables of tools/manual/format.md are
  * made from them too. Not installed.
  */
 #ifndef SIM_SCENARIO_KEYS_H
@@ -63,7 +63,7 @@ struct sim_array {
  * then gets the whole object.
  *
  * Texts are sentences in Markdown, with `code` and with links as seen from
- * scenarios/FORMAT.md. */
+ * tools/manual/format.md. */
 struct sim_key {
     const char *name;
     const struct sim_key_type *type;

@@ -157,7 +157,7 @@ static const struct sim_key top_keys[] = {
      .text = "How long clients and faults go on, in virtual time. At its end "
              "`expect` is checked; then all faults heal, unless it has "
              "`despite_faults`, and the run waits for "
-             "[progress](../sim/PROPERTIES.md#progress)."},
+             "[progress](checks.md#progress)."},
     {"raft", &scenario__raft, .drawn = true,
      .text = "The [settings of the nodes](#raft)."},
     {"members", &scenario__members, .drawn = true,

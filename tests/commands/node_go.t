@@ -1,4 +1,4 @@
-Rafts in Go, which 'raftsim build-go' and --node FOLDER build. See tools/nodes/go/README.md.
+Rafts in Go, which 'raftsim build-go' and --node FOLDER build. See tools/manual/go.md.
 
   $ command -v go >/dev/null || exit 80
   $ rafts=../tests/nodes/go

@@ -1,4 +1,4 @@
-A Raft with the interface of the MIT 6.5840 labs: tools/nodes/go/LAB.md.
+A Raft with the interface of the MIT 6.5840 labs: tools/manual/mit-lab.md.
 
   $ command -v go >/dev/null || exit 80
   $ slow

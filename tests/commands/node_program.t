@@ -45,7 +45,7 @@ This is the template, but a follower always replaces what it has.
 
 Inputs and answers take turns there.
 
-  $ sed -n '/^```json/,/^```/{/^{/p;}' ../tools/nodes/PROTOCOL.md >all
+  $ sed -n '/^```json/,/^```/{/^{/p;}' ../tools/manual/protocol.md >all
   $ sed -n 'n;p' all >answers
   $ sed -n 'p;n' all | python3 $template | diff answers - && wc -l <answers
   2

@@ -1,4 +1,4 @@
-Fault tolerance: "despite_faults", and defects that lose nothing else. See sim/PROPERTIES.md.
+Fault tolerance: "despite_faults", and defects that lose nothing else. See tools/manual/checks.md.
 
   $ python=$(python3 -c 'import sys; print(sys.executable)')
   $ scenario() { echo '{"description": "For a test.",' "$1" '}'; }

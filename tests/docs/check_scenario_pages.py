@@ -4,12 +4,12 @@
     check_scenario_pages.py RAFTSIM
 
 - Each key of the JSON Schema occurs in `raftsim help scenario` and in
-  scenarios/FORMAT.md: neither leaves out a table.
+  tools/manual/format.md: neither leaves out a table.
 - Each key of the schema has one description. Editors show the first they find, and look
   below "$ref" and "anyOf" before they look beside it.
-- Each JSON example in scenarios/*.md runs as it expects. It is a whole scenario, or some
-  keys of one.
-- scenarios/README.md lists each scenario of the folder once.
+- Each JSON example in format.md and scenarios.md runs as it expects. It is a whole
+  scenario, or some keys of one.
+- tools/manual/scenarios.md lists each scenario of the folder once.
 
 Exits with 1 if anything is wrong. The working folder is the top of the tree.
 """
@@ -25,7 +25,8 @@ from pages import examples
 
 SCENARIOS = pathlib.Path("scenarios")
 SCHEMA = SCENARIOS / "schema" / "scenario.schema.json"
-FORMAT = SCENARIOS / "FORMAT.md"
+FORMAT = pathlib.Path("tools/manual/format.md")
+GUIDE = pathlib.Path("tools/manual/scenarios.md")
 
 
 def keys_of(schema: object) -> set[str]:
@@ -103,7 +104,7 @@ def check_keys(raftsim: str) -> int:
 
 def check_examples(raftsim: str) -> int:
     count = bad = 0
-    for page in sorted(SCENARIOS.glob("*.md")):
+    for page in GUIDE, FORMAT:
         for example in examples(page.read_text(encoding="utf-8")):
             if example.language != "json":
                 continue
@@ -127,14 +128,14 @@ def check_examples(raftsim: str) -> int:
 
 
 def check_list() -> int:
-    """The table links to each file: [first-election](first-election.json)."""
-    text = (SCENARIOS / "README.md").read_text(encoding="utf-8")
-    listed = re.findall(r"\[([\w-]+)\]\(\1\.json\)", text)
+    """The table links to each file: [wan](../../scenarios/wan.json)."""
+    text = GUIDE.read_text(encoding="utf-8")
+    listed = re.findall(r"\[([\w-]+)\]\(\.\./\.\./scenarios/\1\.json\)", text)
     bad = 0
     names = sorted(path.stem for path in SCENARIOS.glob("*.json"))
     for name in names:
         if listed.count(name) != 1:
-            print(f"scenarios/README.md lists {name} {listed.count(name)} times")
+            print(f"{GUIDE} lists {name} {listed.count(name)} times")
             bad += 1
     print(f"{len(names)} scenarios, {bad} of them not listed once")
     return bad

@@ -1,4 +1,4 @@
-/* tick_raft as a node: the adapter that tools/nodes/ADAPTERS.md explains. It
+/* tick_raft as a node: the adapter that tools/manual/adapters.md explains. It
  * needs sim/node.h, sim/answers.h, and nothing to link with. */
 #include <inttypes.h>
 #include <stdio.h>

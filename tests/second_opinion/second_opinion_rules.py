@@ -1,4 +1,4 @@
-"""What must hold, property by property, in the words of sim/PROPERTIES.md.
+"""What must hold, property by property, in the words of tools/manual/checks.md.
 
 Nothing is ever forgotten: leaders of all terms, all that was committed and by
 whom, all states of the map.

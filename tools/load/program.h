@@ -1,6 +1,6 @@
 /* Nodes that are programs: each life of a node has a process, which gets a line
  * of JSON for each input and prints a line for each answer. The page
- * tools/nodes/PROTOCOL.md has the protocol. */
+ * tools/manual/protocol.md has the protocol. */
 #ifndef TOOLS_PROGRAM_H
 #define TOOLS_PROGRAM_H
 

@@ -66,7 +66,7 @@ run_command('ln', '-sfn', meson.current_source_dir() / 'go',
   meson.current_build_dir() / 'go', check: true)
 install_subdir('go',
   install_dir: node_directory,
-  exclude_files: ['README.md', 'LAB.md'],
+  exclude_files: ['README.md'],
   install_tag: 'runtime',
 )
 foreach kit : ['go.kit', 'hashicorp.kit']

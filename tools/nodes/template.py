@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """A Raft node for raftsim: elections and replication (paper, section 5).
 
-A process is one node at a time. PROTOCOL.md describes the lines that it reads and prints.
+A process is one node at a time. 'raftsim help protocol' describes its input and output.
 """
 import json
 import random

@@ -79,7 +79,7 @@ static const struct help_line description[] = {
     {"func init() { raftsim.Run(raftsim.Options{}, start) }", NULL},
     {"func start(n *raftsim.Node) raftsim.Raft { ... }", NULL},
     {NULL, "The guide has a whole example and the library's interface, in "
-           "tools/nodes/go/README.md under " RAFTSIM_GUIDES "."},
+           "tools/manual/go.md under " RAFTSIM_GUIDES "."},
     {0},
 };
 

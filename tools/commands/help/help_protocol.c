@@ -1,5 +1,5 @@
 /* The page about the lines that programs read and print. Its tables are also
- * those of tools/nodes/PROTOCOL.md. */
+ * those of tools/manual/protocol.md. */
 #include <string.h>
 
 #include "tools/cli/help.h"
@@ -9,7 +9,7 @@ static const struct help_line description[] = {
     {NULL,
      "A node that is a program reads one line of JSON for each input, and "
      "answers each with one line. It prints anything else to standard "
-     "error. tools/nodes/PROTOCOL.md has the details; 'raftsim help "
+     "error. tools/manual/protocol.md has the details; 'raftsim help "
      "template' prints an example."},
     {NULL, "raftsim first asks the program what it declares, with a start that "
            "has no key life. It may answer {\"declare\": {...}}. If it answers "

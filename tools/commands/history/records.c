@@ -1,4 +1,5 @@
-/* The calls and answers in a trace of raftsim, as tests/TRACE.md describes it.
+/* The calls and answers in a trace of raftsim, as tools/manual/output.md
+ * describes it.
  */
 #include "tools/commands/history/formats.h"
 

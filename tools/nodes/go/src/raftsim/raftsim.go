@@ -1,6 +1,6 @@
 // Package raftsim runs a Raft with goroutines, timers, sockets and files as a
 // node of the simulator raftsim. It exists only in programs that are built with
-// "raftsim build-go". The manual is tools/nodes/go/README.md.
+// "raftsim build-go". The manual is tools/manual/go.md.
 //
 // A process is one life of one node. It has one thread, and goroutines switch
 // only where they block or lock, so nothing in this package is locked.
