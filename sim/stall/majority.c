@@ -2,7 +2,7 @@
  * the members in its own log, and a node with other members and a newer log
  * refuses to follow it.
  *
- * This says what Raft cannot do without. sim/run/majority.h is stricter,
+ * This says what Raft cannot do without. sim/liveness/majority.h is stricter,
  * because it says when Raft has to work. */
 #include "sim/stall/internal.h"
 

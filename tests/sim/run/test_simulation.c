@@ -7,7 +7,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/run/judge.h"
-#include "sim/run/progress.h"
+#include "sim/liveness/progress.h"
 #include "tests/support/ruler_node.h"
 #include "tests/support/sim_harness.h"
 

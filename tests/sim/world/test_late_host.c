@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "raft/message.h"
-#include "sim/run/majority.h"
+#include "sim/liveness/majority.h"
 #include "sim/world/host.h"
 #include "tests/support/sim_harness.h"
 

@@ -1,4 +1,4 @@
-#include "sim/run/progress.h"
+#include "sim/liveness/progress.h"
 
 #include <inttypes.h>
 

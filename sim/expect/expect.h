@@ -5,8 +5,8 @@
  * of the run where a stretch begins or ends, and when a leader appears, and it
  * keeps what it needs; between those moments it costs one comparison.
  *
- * What was missed is awaited until the run is over, so that its text can say when
- * it came after all: "; node 3 became leader at 2.31 s, 0.31 s too late".
+ * What was missed is awaited until the run is over, so that its text can say
+ * when it came after all: "; node 3 became leader at 2.31 s, 0.31 s too late".
  *
  * A stretch that the run did not reach to its end is unmet. One without an end
  * lasts to the end of the run.
@@ -14,10 +14,10 @@
 #ifndef SIM_EXPECT_H
 #define SIM_EXPECT_H
 
+#include "sim/check/checker.h"
 #include "sim/clients/clients.h"
 #include "sim/model/log_tree.h"
 #include "sim/scenario/scenario.h"
-#include "sim/simulation.h"
 #include "sim/stall/stall.h"
 
 /* The state of the run between two events. */
@@ -39,6 +39,16 @@ struct sim_expect_sample {
     uint64_t refused_starts; /* nodes that will not start any more */
     uint64_t answers;        /* operations of clients, answered so far */
 };
+
+/* An expectation that was not met. */
+struct sim_expect_miss {
+    char pointer[64];  /* into the scenario: "/expect/commits_at_least" */
+    char text[320];    /* "expected at least 100 commits, saw 3" */
+    bool is_cut_short; /* the run ended before the time window did */
+    struct sim_question question; /* its time may end after the run */
+};
+
+#define SIM_EXPECT_MAX_MISSES 16u
 
 struct sim_expect_tracker;
 
@@ -65,31 +75,26 @@ uint64_t sim_expect_next_us(const struct sim_expect_tracker *tracker);
 void sim_expect_advance(struct sim_expect_tracker *tracker, uint64_t now_us,
                         const struct sim_expect_sample *sample);
 
-/* The scenario's duration is over: judges what lasts until then. `heals`: faults
- * end now, before the run goes on. Otherwise sim_expect_finish() does it. */
+/* The scenario's duration is over: judges what lasts until then. `heals`:
+ * faults end now, before the run goes on. Otherwise sim_expect_finish() does
+ * it. */
 void sim_expect_end(struct sim_expect_tracker *tracker, uint64_t now_us,
                     const struct sim_expect_sample *sample, bool heals);
 
-/* The run ended at `now_us`: appends what was not met to `unmet`, which has
- * room for SIM_MAX_UNMET and holds `*n_unmet`; what does not fit is left out.
- * `violation` is the one found, or NULL. A violation that is not expected is no
- * unmet expectation: it speaks for itself. One that is expected ends the run;
- * the stretches that it cuts short are not judged. Call once. */
-void sim_expect_finish(struct sim_expect_tracker *tracker, uint64_t now_us,
-                       const struct sim_expect_sample *sample,
-                       const struct sim_violation *violation,
-                       struct sim_unmet *unmet, uint32_t *n_unmet);
+/* Ends the run at `now_us`, writes the first misses to `misses`, and returns
+ * their number. `violation` is the one found, or NULL. An unexpected violation
+ * is not a miss, because it is reported anyway. An expected one ends the run,
+ * and the windows that it cuts short are not checked. Call it once. */
+uint32_t
+sim_expect_finish(struct sim_expect_tracker *tracker, uint64_t now_us,
+                  const struct sim_expect_sample *sample,
+                  const struct sim_violation *violation,
+                  struct sim_expect_miss misses[SIM_EXPECT_MAX_MISSES]);
 
 /* Clients stop at `now_us`: a wait that was too long for a time window, and
  * still goes on, is judged as a whole. */
 void sim_expect_follow_waits(struct sim_expect_tracker *tracker,
                              uint64_t now_us);
-
-/* What sim_expect_finish() appended as this number, as data. The time in
- * question may end after the run. */
-enum sim_unmet_kind sim_expect_missed(const struct sim_expect_tracker *tracker,
-                                      uint32_t number,
-                                      struct sim_question *question);
 
 /* Adds the expectations that something older than their time fulfilled. */
 void sim_expect_remark(const struct sim_expect_tracker *tracker,

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "sim/base/text.h"
-#include "sim/run/expect_internal.h"
+#include "sim/expect/internal.h"
 
 void sim_expect_watch(struct sim_expect_tracker *tracker,
                       const struct sim_scenario *scenario,
@@ -68,7 +68,7 @@ void sim_expect_follow_waits(struct sim_expect_tracker *tracker,
                              uint64_t now_us)
 {
     for (uint32_t i = 0; i < tracker->n_missed; i++) {
-        if (tracker->missed[i].question.wait != NULL) {
+        if (tracker->missed[i].miss.question.wait != NULL) {
             sim_clients_longest_wait(tracker->clients,
                                      tracker->missed[i].watched, now_us);
         }
@@ -78,8 +78,8 @@ void sim_expect_follow_waits(struct sim_expect_tracker *tracker,
 void expect__tell_wait(struct missed *missed)
 {
     char wait[SIM_WAIT_TEXT_SIZE];
-    size_t used = strlen(missed->unmet.text);
-    struct sim_text rest = sim_text_in(missed->unmet.text + used,
-                                       sizeof missed->unmet.text - used);
-    sim_text_put(&rest, sim_wait_describe(missed->question.wait, wait));
+    size_t used = strlen(missed->miss.text);
+    struct sim_text rest =
+        sim_text_in(missed->miss.text + used, sizeof missed->miss.text - used);
+    sim_text_put(&rest, sim_wait_describe(missed->miss.question.wait, wait));
 }

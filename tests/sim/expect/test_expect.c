@@ -1,5 +1,5 @@
 /* Expectations: which stretch of time sees what, and what is said of it. */
-#include "sim/run/expect.h"
+#include "sim/expect/expect.h"
 
 #include <criterion/criterion.h>
 #include <inttypes.h>
@@ -35,7 +35,7 @@ static struct sim_expect expect_of(struct sim_expect_window *during,
 }
 
 /* "pointer: text", a line each. */
-static const char *lines_of(const struct sim_unmet *unmet, uint32_t n_unmet,
+static const char *lines_of(const struct sim_expect_miss *unmet, uint32_t n_unmet,
                             char *text, size_t size)
 {
     size_t used = 0;
@@ -53,10 +53,10 @@ static void expect_end(struct sim_expect_tracker *tracker, uint64_t now_us,
                        const struct sim_violation *violation,
                        const char *expected)
 {
-    struct sim_unmet unmet[SIM_MAX_UNMET];
-    uint32_t n_unmet = 0;
+    struct sim_expect_miss unmet[SIM_EXPECT_MAX_MISSES];
     char text[4096];
-    sim_expect_finish(tracker, now_us, sample, violation, unmet, &n_unmet);
+    uint32_t n_unmet =
+        sim_expect_finish(tracker, now_us, sample, violation, unmet);
     cr_assert_str_eq(lines_of(unmet, n_unmet, text, sizeof text), expected,
                      "got\n%sexpected\n%s", text, expected);
     sim_expect_free(tracker);
@@ -705,29 +705,20 @@ Test(expect, what_heals_is_told_and_who_led_before)
 
 Test(expect, what_does_not_fit_is_left_out)
 {
-    struct sim_expect_window during[SIM_MAX_UNMET + 4];
-    for (uint32_t i = 0; i < SIM_MAX_UNMET + 4; i++) {
+    struct sim_expect_window during[SIM_EXPECT_MAX_MISSES + 4];
+    for (uint32_t i = 0; i < SIM_EXPECT_MAX_MISSES + 4; i++) {
         during[i] = window_of(0, 1 * S);
         during[i].commits_at_least = i + 1;
     }
-    struct sim_expect expect = expect_of(during, SIM_MAX_UNMET + 4);
+    struct sim_expect expect = expect_of(during, SIM_EXPECT_MAX_MISSES + 4);
     struct sim_expect_sample sample = {0};
-    struct sim_unmet unmet[SIM_MAX_UNMET];
-    for (uint32_t taken = 0; taken <= SIM_MAX_UNMET; taken++) {
-        struct sim_expect_tracker *tracker = sim_expect_new(&expect, NULL);
-        uint32_t n_unmet = taken;
-        memset(unmet, 0, sizeof unmet);
-        sim_expect_finish(tracker, 1 * S, &sample, NULL, unmet, &n_unmet);
-        cr_assert_eq(n_unmet, SIM_MAX_UNMET);
-        for (uint32_t i = 0; i < SIM_MAX_UNMET; i++) {
-            cr_assert_eq(unmet[i].pointer[0] != '\0', i >= taken);
-        }
-        if (taken < SIM_MAX_UNMET) {
-            cr_assert_str_eq(unmet[taken].pointer,
-                             "/expect/during/0/commits_at_least");
-        }
-        sim_expect_free(tracker);
-    }
+    struct sim_expect_miss unmet[SIM_EXPECT_MAX_MISSES];
+    struct sim_expect_tracker *tracker = sim_expect_new(&expect, NULL);
+    cr_assert_eq(sim_expect_finish(tracker, 1 * S, &sample, NULL, unmet),
+                 SIM_EXPECT_MAX_MISSES);
+    cr_assert_str_eq(unmet[0].pointer, "/expect/during/0/commits_at_least");
+    cr_assert_str_eq(unmet[15].pointer, "/expect/during/15/commits_at_least");
+    sim_expect_free(tracker);
 }
 
 /* --- against a naive model ----------------------------------------------- */
@@ -775,7 +766,7 @@ static void look(struct naive *naive, const struct sim_expect_window *window,
     naive->leader_seen |= leader != SIM_NONE; /* no event within, one before */
 }
 
-static uint32_t count_key(const struct sim_unmet *unmet, uint32_t n_unmet,
+static uint32_t count_key(const struct sim_expect_miss *unmet, uint32_t n_unmet,
                           uint32_t window, const char *key)
 {
     char pointer[64];
@@ -806,7 +797,7 @@ static void draw_events(struct sim_prng *prng, struct event *events)
 }
 
 static void play(struct sim_expect_tracker *tracker, const struct event *events,
-                 uint64_t end_us, bool every_time, struct sim_unmet *unmet,
+                 uint64_t end_us, bool every_time, struct sim_expect_miss *unmet,
                  uint32_t *n_unmet)
 {
     struct sim_expect_sample sample = {.leader = SIM_NONE};
@@ -824,7 +815,7 @@ static void play(struct sim_expect_tracker *tracker, const struct event *events,
             sim_expect_advance(tracker, now_us, &sample);
         }
     }
-    sim_expect_finish(tracker, end_us, &sample, NULL, unmet, n_unmet);
+    *n_unmet = sim_expect_finish(tracker, end_us, &sample, NULL, unmet);
     sim_expect_free(tracker);
 }
 
@@ -847,7 +838,7 @@ Test(expect, sees_what_counting_event_by_event_sees)
             during[w].leader_within_us = sim_prng_below(&prng, 20);
         }
         struct sim_expect expect = expect_of(during, N_WINDOWS);
-        struct sim_unmet unmet[SIM_MAX_UNMET];
+        struct sim_expect_miss unmet[SIM_EXPECT_MAX_MISSES];
         uint32_t n_unmet = 0;
         play(sim_expect_new(&expect, NULL), events, 100, seed % 2 == 0, unmet,
              &n_unmet);

@@ -1,4 +1,4 @@
-#include "sim/run/last_requests.h"
+#include "sim/liveness/last_requests.h"
 #include "sim/base/text.h"
 
 #include <inttypes.h>

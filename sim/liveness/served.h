@@ -15,7 +15,7 @@
 #include "sim/clients/clients.h"
 #include "sim/faults/faults.h"
 #include "sim/faults/operator.h"
-#include "sim/run/majority.h"
+#include "sim/liveness/majority.h"
 #include "sim/stall/stall.h"
 
 /* What begins the time anew when it changes. */

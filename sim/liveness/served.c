@@ -1,4 +1,4 @@
-#include "sim/run/served.h"
+#include "sim/liveness/served.h"
 
 #include <inttypes.h>
 #include <stdio.h>

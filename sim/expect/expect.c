@@ -1,8 +1,6 @@
-#undef NDEBUG
 #include "sim/base/text.h"
-#include "sim/run/expect_internal.h"
+#include "sim/expect/internal.h"
 
-#include <assert.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -259,16 +257,15 @@ static void judge_cut_short(struct sim_expect_tracker *tracker, uint64_t now_us)
         }
     }
     for (uint32_t i = first; i < tracker->n_missed; i++) {
-        tracker->missed[i].kind = SIM_UNMET_CUT_SHORT;
+        tracker->missed[i].miss.is_cut_short = true;
     }
 }
 
-void sim_expect_finish(struct sim_expect_tracker *tracker, uint64_t now_us,
-                       const struct sim_expect_sample *sample,
-                       const struct sim_violation *violation,
-                       struct sim_unmet *unmet, uint32_t *n_unmet)
+uint32_t sim_expect_finish(struct sim_expect_tracker *tracker, uint64_t now_us,
+                           const struct sim_expect_sample *sample,
+                           const struct sim_violation *violation,
+                           struct sim_expect_miss misses[SIM_EXPECT_MAX_MISSES])
 {
-    assert(*n_unmet <= SIM_MAX_UNMET);
     sim_expect_advance(tracker, now_us, sample);
     if (!tracker->ended) {
         sim_expect_end(tracker, now_us, sample, false);
@@ -278,24 +275,16 @@ void sim_expect_finish(struct sim_expect_tracker *tracker, uint64_t now_us,
         tracker->n_missed = tracker->n_before;
     }
     judge_violation(tracker, violation);
-    for (uint32_t i = 0; i < tracker->n_missed && *n_unmet < SIM_MAX_UNMET;
-         i++) {
+    for (uint32_t i = 0; i < tracker->n_missed; i++) {
         struct missed *missed = &tracker->missed[i];
-        expect__tell(&missed->late, missed->unmet.text,
-                     sizeof missed->unmet.text);
-        if (missed->question.wait != NULL) {
+        expect__tell(&missed->late, missed->miss.text,
+                     sizeof missed->miss.text);
+        if (missed->miss.question.wait != NULL) {
             expect__tell_wait(missed);
         }
-        unmet[(*n_unmet)++] = missed->unmet;
+        misses[i] = missed->miss;
     }
-}
-
-enum sim_unmet_kind sim_expect_missed(const struct sim_expect_tracker *tracker,
-                                      uint32_t number,
-                                      struct sim_question *question)
-{
-    *question = tracker->missed[number].question;
-    return tracker->missed[number].kind;
+    return tracker->n_missed;
 }
 
 /* Returns the first fault of the script, if none comes before `elected_us` and

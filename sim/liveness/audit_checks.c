@@ -1,4 +1,4 @@
-#include "sim/run/trials.h"
+#include "sim/liveness/audit_checks.h"
 
 #include "sim/check/settings.h"
 #include "sim/clients/probe.h"
@@ -81,15 +81,15 @@ static bool is_settled(const struct sim_audit *audit, bool as_applied)
 
 /* A command of a former leader waits for an entry at its index, which may never
  * come. One of an older term waits for one of the leader's (paper, 5.4.2). */
-static enum trial_state all_are_answered(struct sim_audit *audit)
+static enum liveness_state all_are_answered(struct sim_audit *audit)
 {
     const struct sim_machine *machine = machine_of(audit);
     bool commands_wait =
         audit->node == audit->cluster->leader && machine->commands_count > 0 &&
         machine->view.last.term == machine->view.hard_state.term &&
         machine->last_applied < machine->view.last.index;
-    return machine->reads_count == 0 && !commands_wait ? TRIAL_PASSED
-                                                       : TRIAL_WAITS;
+    return machine->reads_count == 0 && !commands_wait ? CHECK_PASSED
+                                                       : CHECK_WAITS;
 }
 
 static void begin_last_requests(struct sim_audit *audit)
@@ -97,11 +97,11 @@ static void begin_last_requests(struct sim_audit *audit)
     sim_last_requests_begin(&audit->last_requests);
 }
 
-static enum trial_state last_requests_are_answered(struct sim_audit *audit)
+static enum liveness_state last_requests_are_answered(struct sim_audit *audit)
 {
     sim_last_requests_look(&audit->last_requests);
     audit->elections = audit->cluster->elections;
-    return audit->last_requests.go_on ? TRIAL_WAITS : TRIAL_PASSED;
+    return audit->last_requests.go_on ? CHECK_WAITS : CHECK_PASSED;
 }
 
 /* --- single requests, without a retry ------------------------------------- */
@@ -142,13 +142,13 @@ static void read_by_lease(struct sim_audit *audit)
     ask(audit, SIM_PROBE_READ_LEASE);
 }
 
-static enum trial_state is_served(struct sim_audit *audit)
+static enum liveness_state is_served(struct sim_audit *audit)
 {
     if (!sim_clients_probe_done(audit->clients)) {
-        return TRIAL_WAITS;
+        return CHECK_WAITS;
     }
-    return sim_clients_probe_was_refused(audit->clients) ? TRIAL_AGAIN
-                                                         : TRIAL_PASSED;
+    return sim_clients_probe_was_refused(audit->clients) ? CHECK_AGAIN
+                                                         : CHECK_PASSED;
 }
 
 static bool has_reads(struct sim_audit *audit)
@@ -158,14 +158,14 @@ static bool has_reads(struct sim_audit *audit)
 
 /* A follower may send its clients to the leader, but not keep them waiting for
  * nothing. */
-static enum trial_state read_is_served(struct sim_audit *audit)
+static enum liveness_state read_is_served(struct sim_audit *audit)
 {
-    enum trial_state state = is_served(audit);
+    enum liveness_state state = is_served(audit);
     audit->was_taken = audit->was_taken || machine_of(audit)->reads_count > 0;
     bool may_refuse = !audit->was_taken &&
                       audit->node != audit->cluster->leader &&
                       !promises(audit, SIM_PROMISES_FOLLOWER_READS);
-    return state == TRIAL_AGAIN && may_refuse ? TRIAL_PASSED : state;
+    return state == CHECK_AGAIN && may_refuse ? CHECK_PASSED : state;
 }
 
 /* --- no request waits for a timer ----------------------------------------- */
@@ -192,13 +192,13 @@ static bool can_read_quickly(struct sim_audit *audit)
     return has_reads(audit) && can_be_quick(audit);
 }
 
-static enum trial_state is_served_quickly(struct sim_audit *audit)
+static enum liveness_state is_served_quickly(struct sim_audit *audit)
 {
-    enum trial_state state = is_served(audit);
+    enum liveness_state state = is_served(audit);
     uint64_t rounds = audit->node == audit->cluster->leader ? 1 : 2;
     bool is_quick =
         audit->cluster->now_us - audit->attempt_us <= rounds * quick_us(audit);
-    return state == TRIAL_PASSED && !is_quick ? TRIAL_AGAIN : state;
+    return state == CHECK_PASSED && !is_quick ? CHECK_AGAIN : state;
 }
 
 static bool serves_reads(const struct sim_audit *audit, uint32_t node)
@@ -230,11 +230,11 @@ static bool has_takeover(struct sim_audit *audit)
     return promises(audit, SIM_PROMISES_TAKEOVER);
 }
 
-static enum trial_state has_given_way(struct sim_audit *audit)
+static enum liveness_state has_given_way(struct sim_audit *audit)
 {
     uint32_t leader = audit->cluster->leader;
-    return leader == SIM_NONE || is_outranked(audit, leader) ? TRIAL_WAITS
-                                                             : TRIAL_PASSED;
+    return leader == SIM_NONE || is_outranked(audit, leader) ? CHECK_WAITS
+                                                             : CHECK_PASSED;
 }
 
 static bool can_transfer(struct sim_audit *audit)
@@ -272,16 +272,16 @@ static void transfer_to_any(struct sim_audit *audit)
     transfer(audit, SIM_NONE);
 }
 
-static enum trial_state is_transferred(struct sim_audit *audit)
+static enum liveness_state is_transferred(struct sim_audit *audit)
 {
     uint32_t leader = audit->cluster->leader;
     if (leader != SIM_NONE &&
         (audit->mark == SIM_NONE ? leader != audit->node
                                  : leader == audit->mark)) {
-        return TRIAL_PASSED;
+        return CHECK_PASSED;
     }
-    return audit->cluster->now_us >= transfer_ends_us(audit) ? TRIAL_AGAIN
-                                                             : TRIAL_WAITS;
+    return audit->cluster->now_us >= transfer_ends_us(audit) ? CHECK_AGAIN
+                                                             : CHECK_WAITS;
 }
 
 /* A transfer may have ended the leases of a term, so the leader has to be new.
@@ -299,20 +299,20 @@ static bool can_hold_lease(struct sim_audit *audit)
            !is_outranked(audit, leader);
 }
 
-static enum trial_state is_served_by_lease(struct sim_audit *audit)
+static enum liveness_state is_served_by_lease(struct sim_audit *audit)
 {
-    enum trial_state state = is_served(audit);
+    enum liveness_state state = is_served(audit);
     bool by_lease = count_leased(audit->cluster) > audit->mark;
-    return state == TRIAL_PASSED && !by_lease ? TRIAL_AGAIN : state;
+    return state == CHECK_PASSED && !by_lease ? CHECK_AGAIN : state;
 }
 
 /* The first lease may never be renewed. */
-static enum trial_state is_served_by_later_lease(struct sim_audit *audit)
+static enum liveness_state is_served_by_later_lease(struct sim_audit *audit)
 {
-    enum trial_state state = is_served_by_lease(audit);
+    enum liveness_state state = is_served_by_lease(audit);
     bool is_later = audit->attempt_us - audit->began_us >
                     options_of(audit)->election_timeout_min_us;
-    return state == TRIAL_PASSED && !is_later ? TRIAL_AGAIN : state;
+    return state == CHECK_PASSED && !is_later ? CHECK_AGAIN : state;
 }
 
 static void write_before_read(struct sim_audit *audit)
@@ -323,21 +323,21 @@ static void write_before_read(struct sim_audit *audit)
 
 /* A follower needs what the leader has only just committed, and no heartbeat
  * goes out for a read by lease. */
-static enum trial_state reads_what_was_written(struct sim_audit *audit)
+static enum liveness_state reads_what_was_written(struct sim_audit *audit)
 {
     uint64_t now_us = audit->cluster->now_us;
     if (audit->read_us != SIM_NEVER) {
-        enum trial_state state = is_served_by_lease(audit);
+        enum liveness_state state = is_served_by_lease(audit);
         bool is_quick = now_us - audit->read_us <= 2 * quick_us(audit);
-        return state == TRIAL_PASSED && !is_quick ? TRIAL_AGAIN : state;
+        return state == CHECK_PASSED && !is_quick ? CHECK_AGAIN : state;
     }
-    enum trial_state state = is_served(audit);
-    if (state != TRIAL_PASSED) {
+    enum liveness_state state = is_served(audit);
+    if (state != CHECK_PASSED) {
         return state;
     }
     audit->read_us = now_us;
     read_by_lease(audit);
-    return TRIAL_WAITS;
+    return CHECK_WAITS;
 }
 
 /* --- members: a voter becomes a learner, leaves, and comes back ----------- */
@@ -420,25 +420,25 @@ static void add_subject(struct sim_audit *audit)
 
 /* An election may undo a change that was not committed; then it is asked for
  * again. */
-static enum trial_state is_changed(struct sim_audit *audit)
+static enum liveness_state is_changed(struct sim_audit *audit)
 {
     enum sim_wish_state state = sim_operator_state(audit->op, audit->mark);
     if (state == SIM_WISH_UNDER_WAY) {
-        return TRIAL_WAITS;
+        return CHECK_WAITS;
     }
     if (state != SIM_WISH_TRUE ||
         audit->cluster->elections != audit->attempt_elections) {
-        return TRIAL_AGAIN;
+        return CHECK_AGAIN;
     }
-    return is_settled(audit, false) ? TRIAL_PASSED : TRIAL_WAITS;
+    return is_settled(audit, false) ? CHECK_PASSED : CHECK_WAITS;
 }
 
 /* A Raft may have no learners, and new voters are learners first. */
-static enum trial_state is_changed_or_refused(struct sim_audit *audit)
+static enum liveness_state is_changed_or_refused(struct sim_audit *audit)
 {
     bool is_refused = sim_operator_count(audit->op).refused > audit->refusals;
     return is_refused && !promises(audit, SIM_PROMISES_CATCH_UP)
-               ? TRIAL_PASSED
+               ? CHECK_PASSED
                : is_changed(audit);
 }
 
@@ -470,21 +470,21 @@ static bool knows_leaders(struct sim_audit *audit)
 }
 
 /* What links and disks explain needs no comparison. */
-static enum trial_state measure_healed(struct sim_audit *audit)
+static enum liveness_state measure_healed(struct sim_audit *audit)
 {
     uint64_t took_us = burst_us(audit);
     if (took_us == 0) {
-        return TRIAL_WAITS;
+        return CHECK_WAITS;
     }
     if (took_us <= 2 * quick_us(audit)) {
         audit->healed_us = 0;
-        return TRIAL_PASSED;
+        return CHECK_PASSED;
     }
     if (audit->healed_us == 0 || took_us < audit->healed_us) {
         audit->healed_us = took_us;
         audit->paced_by = audit->node;
     }
-    return TRIAL_AGAIN;
+    return CHECK_AGAIN;
 }
 
 static void restart_all(struct sim_audit *audit)
@@ -514,75 +514,76 @@ static bool was_slow(struct sim_audit *audit)
 }
 
 /* The first burst meets a leader that has only just begun. */
-static enum trial_state measure_fresh(struct sim_audit *audit)
+static enum liveness_state measure_fresh(struct sim_audit *audit)
 {
     uint64_t took_us = burst_us(audit);
     if (took_us == 0) {
-        return TRIAL_WAITS;
+        return CHECK_WAITS;
     }
     bool is_alike = audit->attempts > 1 && 2 * took_us >= audit->healed_us;
-    return is_alike || audit->node != audit->paced_by ? TRIAL_PASSED
-                                                      : TRIAL_AGAIN;
+    return is_alike || audit->node != audit->paced_by ? CHECK_PASSED
+                                                      : CHECK_AGAIN;
 }
 
 /* -------------------------------------------------------------------------- */
 
-const struct trial audit__trials[] = {
+const struct liveness_check audit__checks[] = {
     {"answer all requests that it had taken", .is_for = is_member,
-     .state = all_are_answered, .check = SIM_CHECK_REQUEST_NOT_ANSWERED,
+     .state = all_are_answered, .violation = SIM_CHECK_REQUEST_NOT_ANSWERED,
      .outlasts_leader = true},
     {.attempt = begin_last_requests,
      .state = last_requests_are_answered,
      .outlasts_leader = true,
      .in_every_run = true},
     {"commit a single command", .applies = knows_leaders, .attempt = write_once,
-     .state = is_served, .check = SIM_CHECK_REQUEST_NOT_ANSWERED,
+     .state = is_served, .violation = SIM_CHECK_REQUEST_NOT_ANSWERED,
      .topic = SIM_TOPIC_FEW_COMMITS},
     {"serve a read", .is_for = has_state, .applies = has_reads,
      .attempt = read_once, .state = read_is_served,
-     .check = SIM_CHECK_READS_DO_NOT_WORK},
+     .violation = SIM_CHECK_READS_DO_NOT_WORK},
     {"commit a command without waiting for a timer", .applies = can_be_quick,
      .attempt = write_once, .state = is_served_quickly,
-     .check = SIM_CHECK_WAITS_FOR_TIMER, .max_attempts = QUICK_ATTEMPTS},
+     .violation = SIM_CHECK_WAITS_FOR_TIMER, .max_attempts = QUICK_ATTEMPTS},
     {"serve a read without waiting for a timer", .is_for = serves_reads,
      .applies = can_read_quickly, .attempt = read_once,
-     .state = is_served_quickly, .check = SIM_CHECK_WAITS_FOR_TIMER,
+     .state = is_served_quickly, .violation = SIM_CHECK_WAITS_FOR_TIMER,
      .max_attempts = QUICK_ATTEMPTS},
     {"commit commands", .applies = knows_leaders, .attempt = burst,
      .state = measure_healed, .give_up = restart_all,
-     .check = SIM_CHECK_REQUEST_NOT_ANSWERED, .topic = SIM_TOPIC_FEW_COMMITS,
-     .max_attempts = BURSTS, .needs_all = true},
+     .violation = SIM_CHECK_REQUEST_NOT_ANSWERED,
+     .topic = SIM_TOPIC_FEW_COMMITS, .max_attempts = BURSTS, .needs_all = true},
     {"commit commands half as fast as after a restart of all nodes",
      .applies = was_slow, .attempt = burst, .state = measure_fresh,
-     .check = SIM_CHECK_SLOW_AFTER_FAULTS, .max_attempts = BURSTS},
+     .violation = SIM_CHECK_SLOW_AFTER_FAULTS, .max_attempts = BURSTS},
     /* A takeover that has failed may pause for long. */
     {"leave its leadership to a voter of higher priority",
      .applies = has_takeover, .state = has_given_way,
-     .check = SIM_CHECK_NO_TAKEOVER, .timeouts = 400, .outlasts_leader = true,
-     .needs_all = true},
+     .violation = SIM_CHECK_NO_TAKEOVER, .timeouts = 400,
+     .outlasts_leader = true, .needs_all = true},
     {"transfer its leadership", .applies = can_transfer,
      .attempt = transfer_to_next, .state = is_transferred,
-     .check = SIM_CHECK_TRANSFER_DOES_NOT_WORK, .timeouts = 40},
+     .violation = SIM_CHECK_TRANSFER_DOES_NOT_WORK, .timeouts = 40},
     {"transfer its leadership to a voter of its choice",
      .applies = can_transfer, .attempt = transfer_to_any,
-     .state = is_transferred, .check = SIM_CHECK_TRANSFER_DOES_NOT_WORK,
+     .state = is_transferred, .violation = SIM_CHECK_TRANSFER_DOES_NOT_WORK,
      .timeouts = 40, .needs_all = true},
     {"serve a read by lease", .applies = can_hold_lease,
      .attempt = read_by_lease, .state = is_served_by_later_lease,
-     .check = SIM_CHECK_LEASES_DO_NOT_WORK, .timeouts = 40},
+     .violation = SIM_CHECK_LEASES_DO_NOT_WORK, .timeouts = 40},
     {"serve a read by its leader's lease without waiting for a timer",
      .is_for = serves_reads, .applies = can_hold_lease,
      .attempt = write_before_read, .state = reads_what_was_written,
-     .check = SIM_CHECK_LEASES_DO_NOT_WORK, .timeouts = 100},
+     .violation = SIM_CHECK_LEASES_DO_NOT_WORK, .timeouts = 100},
     {"make a voter a learner", .applies = can_change, .attempt = demote,
-     .state = is_changed_or_refused, .check = SIM_CHECK_CHANGE_DOES_NOT_WORK,
-     .topic = SIM_TOPIC_MEMBERS, .outlasts_leader = true},
+     .state = is_changed_or_refused,
+     .violation = SIM_CHECK_CHANGE_DOES_NOT_WORK, .topic = SIM_TOPIC_MEMBERS,
+     .outlasts_leader = true},
     {"remove a member", .applies = has_subject, .attempt = remove_subject,
-     .state = is_changed, .check = SIM_CHECK_CHANGE_DOES_NOT_WORK,
+     .state = is_changed, .violation = SIM_CHECK_CHANGE_DOES_NOT_WORK,
      .topic = SIM_TOPIC_MEMBERS, .outlasts_leader = true},
     {"add a voter and bring it up to date", .applies = can_add_subject,
      .attempt = add_subject, .state = is_changed_or_refused,
-     .check = SIM_CHECK_CHANGE_DOES_NOT_WORK, .topic = SIM_TOPIC_MEMBERS,
+     .violation = SIM_CHECK_CHANGE_DOES_NOT_WORK, .topic = SIM_TOPIC_MEMBERS,
      .outlasts_leader = true},
     {0},
 };

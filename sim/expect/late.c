@@ -1,6 +1,6 @@
 /* What was missed, and came true later. */
 #include "sim/base/text.h"
-#include "sim/run/expect_internal.h"
+#include "sim/expect/internal.h"
 
 #include <inttypes.h>
 #include <stdio.h>

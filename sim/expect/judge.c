@@ -5,7 +5,7 @@
 #include <stdio.h>
 
 #include "sim/base/text.h"
-#include "sim/run/expect_internal.h"
+#include "sim/expect/internal.h"
 
 /* --- words --------------------------------------------------------------- */
 
@@ -14,22 +14,22 @@ void expect__note(struct sim_expect_tracker *tracker,
                   struct sim_question question, const struct late *late,
                   const char *format, ...)
 {
-    if (tracker->n_missed == SIM_MAX_UNMET) {
+    if (tracker->n_missed == SIM_EXPECT_MAX_MISSES) {
         return;
     }
     struct missed *missed = &tracker->missed[tracker->n_missed++];
-    struct sim_unmet *unmet = &missed->unmet;
+    struct sim_expect_miss *miss = &missed->miss;
     question.time.from_us = stretch->window->from_us;
     if (question.time.until_us == 0) {
         question.time.until_us = stretch->window->until_us;
     }
-    missed->question = question;
+    missed->miss.question = question;
     missed->watched = stretch->watched;
-    snprintf(unmet->pointer, sizeof unmet->pointer, "%s%s", stretch->pointer,
+    snprintf(miss->pointer, sizeof miss->pointer, "%s%s", stretch->pointer,
              key);
     va_list list;
     va_start(list, format);
-    vsnprintf(unmet->text, sizeof unmet->text, format, list);
+    vsnprintf(miss->text, sizeof miss->text, format, list);
     va_end(list);
     if (late != NULL) {
         missed->late = *late;

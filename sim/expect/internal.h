@@ -1,16 +1,16 @@
 /* The inside of what is expected, shared by its files:
  *
  *   expect.c        when stretches begin and end
- *   expect_judge.c  what a stretch did not keep
- *   expect_answers.c  the same of clients' answers
- *   expect_late.c   what was missed, and came true later
+ *   judge.c  what a stretch did not keep
+ *   answers.c  the same of clients' answers
+ *   late.c   what was missed, and came true later
  */
 #ifndef SIM_EXPECT_INTERNAL_H
 #define SIM_EXPECT_INTERNAL_H
 
 #include "sim/base/text.h"
 #include "sim/base/timetable.h"
-#include "sim/run/expect.h"
+#include "sim/expect/expect.h"
 
 /* How something that was missed may still come true. It is held against the run
  * until it does or the run is over: only runs that missed something pay. */
@@ -63,10 +63,8 @@ struct stretch {
 
 /* An expectation that was not met. */
 struct missed {
-    struct sim_unmet unmet;
+    struct sim_expect_miss miss;
     struct late late;
-    enum sim_unmet_kind kind;
-    struct sim_question question;
     uint32_t watched; /* that of its stretch */
 };
 
@@ -82,7 +80,7 @@ struct sim_expect_tracker {
     uint64_t next_us;
     uint32_t leaderless; /* open stretches that have seen no leader yet */
     uint32_t n_awaiting; /* open stretches that await an election */
-    struct missed missed[SIM_MAX_UNMET];
+    struct missed missed[SIM_EXPECT_MAX_MISSES];
     uint32_t n_missed;
     uint32_t n_awaited; /* of them, those that may still come true */
     uint64_t seen_us;   /* the last call: its time, */
@@ -93,7 +91,7 @@ struct sim_expect_tracker {
     bool healed;       /* faults were ended then */
 };
 
-/* --- expect_judge.c ------------------------------------------------------- */
+/* --- judge.c ------------------------------------------------------- */
 
 /* Notes what `stretch` did not keep; `key` goes after its pointer. The question
  * is about its whole time, unless it has an end. `late`: how it may still come
@@ -112,7 +110,7 @@ void expect__judge(struct sim_expect_tracker *tracker,
 /* A key's name as words: "write error". */
 struct sim_words expect__in_words(const char *name);
 
-/* --- expect_answers.c ----------------------------------------------------- */
+/* --- answers.c ----------------------------------------------------- */
 
 /* 0: any number will do. */
 uint64_t expect__answers_at_least(const struct stretch *stretch);
@@ -125,7 +123,7 @@ void expect__judge_answered_within(struct sim_expect_tracker *tracker,
 /* Completes the text of such a note, once the wait is over or the run is. */
 void expect__tell_wait(struct missed *missed);
 
-/* --- expect_late.c -------------------------------------------------------- */
+/* --- late.c -------------------------------------------------------- */
 
 /* A count of the sample, by its offset. */
 uint64_t expect__count(const struct sim_expect_sample *sample, size_t field);

@@ -26,7 +26,7 @@
 
 #include "sim/clients/clients.h"
 #include "sim/faults/faults.h"
-#include "sim/run/tolerance.h"
+#include "sim/liveness/tolerance.h"
 #include "sim/stall/stall.h"
 #include "sim/stall/turn.h"
 #include "sim/world/cluster.h"

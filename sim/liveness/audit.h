@@ -22,7 +22,7 @@
 #ifndef SIM_AUDIT_H
 #define SIM_AUDIT_H
 
-#include "sim/run/last_requests.h"
+#include "sim/liveness/last_requests.h"
 
 struct sim_audit {
     struct sim_cluster *cluster;
@@ -38,7 +38,7 @@ struct sim_audit {
         missed; /* about the trial that failed; all zero: none */
 
     /* The present trial, */
-    size_t trial;
+    size_t row;
     uint32_t node;                  /* that it is about */
     uint64_t due_us;                /* when it first began, */
     uint64_t began_us, deadline_us; /* and its present time */

@@ -1,4 +1,4 @@
-#include "sim/run/majority.h"
+#include "sim/liveness/majority.h"
 
 #define PPM INT64_C(1000000)
 

@@ -1,17 +1,17 @@
 /* The trials of the audit, one row each. */
-#ifndef SIM_RUN_TRIALS_H
-#define SIM_RUN_TRIALS_H
+#ifndef SIM_AUDIT_CHECKS_H
+#define SIM_AUDIT_CHECKS_H
 
 #include "sim/check/checks.h"
-#include "sim/run/audit.h"
+#include "sim/liveness/audit.h"
 
-enum trial_state {
-    TRIAL_WAITS,
-    TRIAL_AGAIN, /* this attempt came to nothing */
-    TRIAL_PASSED,
+enum liveness_state {
+    CHECK_WAITS,
+    CHECK_AGAIN, /* this attempt came to nothing */
+    CHECK_PASSED,
 };
 
-struct trial {
+struct liveness_check {
     const char *what; /* continues "node 3 did not" */
     /* Whether the trial is for this node; it is made for each of them. NULL:
      * for the leader. */
@@ -19,10 +19,10 @@ struct trial {
     bool (*applies)(struct sim_audit *audit); /* NULL: always */
     void (*attempt)(
         struct sim_audit *audit); /* there is a leader; may be NULL */
-    enum trial_state (*state)(struct sim_audit *audit);
+    enum liveness_state (*state)(struct sim_audit *audit);
     /* The last attempt came to nothing; NULL: that fails the trial. */
     void (*give_up)(struct sim_audit *audit);
-    enum sim_check check;
+    enum sim_check violation;
     enum sim_topic topic;
     uint32_t max_attempts; /* a heartbeat apart; 0: until the deadline */
     uint32_t
@@ -33,7 +33,7 @@ struct trial {
 };
 
 /* In their order; a row without `state` ends them. */
-extern const struct trial audit__trials[];
+extern const struct liveness_check audit__checks[];
 
 /* Has sim_audit_look() called at that time. */
 void audit__wake(struct sim_audit *audit, uint64_t time_us);

@@ -1,11 +1,11 @@
 /* Takes the trials of the audit in turn, and attempts each until it is passed
  * or its time is over. */
-#include "sim/run/audit.h"
+#include "sim/liveness/audit.h"
 
 #include <inttypes.h>
 
 #include "sim/base/text.h"
-#include "sim/run/trials.h"
+#include "sim/liveness/audit_checks.h"
 #include "sim/stall/pace.h"
 
 /* The trials themselves cause up to seven. */
@@ -29,40 +29,42 @@ struct sim_audit sim_audit_new(struct sim_cluster *cluster,
 void audit__wake(struct sim_audit *audit, uint64_t time_us)
 {
     sim_event_queue_push(audit->cluster->queue, time_us, SIM_QUEUE_DEADLINE,
-                         SIM_DEADLINE_OF_TRIAL, 0);
+                         SIM_DEADLINE_OF_AUDIT, 0);
 }
 
-static void set_deadline(struct sim_audit *audit, const struct trial *trial)
+static void set_deadline(struct sim_audit *audit,
+                         const struct liveness_check *check)
 {
     const struct sim_scenario *scenario = audit->cluster->scenario;
     uint64_t within_us = scenario->expect.progress_within_us;
     for (uint32_t node = 1; node <= audit->cluster->n; node++) {
         uint64_t needs_us =
-            trial->timeouts *
+            check->timeouts *
             audit->cluster->machines[node].options->election_timeout_max_us;
         within_us = needs_us > within_us ? needs_us : within_us;
     }
     audit->seen = audit->cluster->elections;
     audit->turn = sim_turn_take(audit->cluster);
     audit->deadline_us = SIM_NEVER;
-    if (trial->state != NULL && !trial->in_every_run) {
+    if (check->state != NULL && !check->in_every_run) {
         audit->deadline_us = audit->cluster->now_us + within_us;
         audit__wake(audit, audit->deadline_us);
     }
 }
 
 /* Finds the next node that the trial is for. */
-static bool find_node(struct sim_audit *audit, const struct trial *trial)
+static bool find_node(struct sim_audit *audit,
+                      const struct liveness_check *check)
 {
-    if (trial->is_for == NULL) {
+    if (check->is_for == NULL) {
         bool is_first = audit->node == SIM_NONE;
         audit->node =
             audit->cluster->led[0] != SIM_NONE ? audit->cluster->led[0] : 1;
-        return is_first && (trial->applies == NULL || trial->applies(audit));
+        return is_first && (check->applies == NULL || check->applies(audit));
     }
     while (++audit->node <= audit->cluster->n) {
-        if (trial->is_for(audit, audit->node)) {
-            return trial->applies == NULL || trial->applies(audit);
+        if (check->is_for(audit, audit->node)) {
+            return check->applies == NULL || check->applies(audit);
         }
     }
     return false;
@@ -72,26 +74,26 @@ static bool find_node(struct sim_audit *audit, const struct trial *trial)
 static void go_on(struct sim_audit *audit)
 {
     const struct sim_cluster *cluster = audit->cluster;
-    const struct trial *trial = &audit__trials[audit->trial];
+    const struct liveness_check *check = &audit__checks[audit->row];
     /* They are made at the leader, or while there is one. */
-    bool has_trials =
+    bool checks_promises =
         cluster->scenario->expect.keeps_promises && cluster->knows_leaders;
-    while (trial->state != NULL && !((trial->in_every_run || has_trials) &&
-                                     (audit->is_whole || !trial->needs_all) &&
-                                     find_node(audit, trial))) {
+    while (check->state != NULL && !((check->in_every_run || checks_promises) &&
+                                     (audit->is_whole || !check->needs_all) &&
+                                     find_node(audit, check))) {
         audit->node = SIM_NONE;
-        trial = &audit__trials[++audit->trial];
+        check = &audit__checks[++audit->row];
     }
-    audit->goes_on = trial->state != NULL;
+    audit->goes_on = check->state != NULL;
     audit->due_us = cluster->now_us;
     audit->began_us = cluster->now_us;
     audit->attempt_us = cluster->now_us;
     audit->attempts = 0;
     audit->is_open = false;
-    set_deadline(audit, trial);
+    set_deadline(audit, check);
 }
 
-static void fail(struct sim_audit *audit, const struct trial *trial)
+static void fail(struct sim_audit *audit, const struct liveness_check *check)
 {
     struct sim_cluster *cluster = audit->cluster;
     char words[384];
@@ -104,14 +106,14 @@ static void fail(struct sim_audit *audit, const struct trial *trial)
     sim_text_put(&text, "after the run, with ");
     sim_tolerance_add_faults(&text, audit->tolerance);
     sim_text_add(&text, ", node %" PRIu32 " did not %s, from %s to %s",
-                 audit->node, trial->what, sim_seconds(audit->began_us).text,
+                 audit->node, check->what, sim_seconds(audit->began_us).text,
                  sim_seconds(cluster->now_us).text);
     if (audit->attempts > 1) {
         sim_text_add(&text, ", in %" PRIu32 " attempts", audit->attempts);
     }
     sim_text_put(&text, ".");
     audit->missed =
-        (struct sim_question){.topic = trial->topic,
+        (struct sim_question){.topic = check->topic,
                               .time = {audit->began_us, cluster->now_us},
                               .count = 1,
                               .stalls = true,
@@ -120,16 +122,16 @@ static void fail(struct sim_audit *audit, const struct trial *trial)
     sim_show_words(evidence,
                    has_faults ? "with a majority, it did not"
                               : "with nothing broken, it did not",
-                   trial->what);
+                   check->what);
     sim_show_node(evidence, "the node", audit->node);
     sim_show_number(evidence, "attempts", audit->attempts);
-    sim_checker_unserved(cluster->checker, trial->check, words);
+    sim_checker_unserved(cluster->checker, check->violation, words);
 }
 
-static void attempt(struct sim_audit *audit, const struct trial *trial)
+static void attempt(struct sim_audit *audit, const struct liveness_check *check)
 {
     struct sim_cluster *cluster = audit->cluster;
-    if (trial->is_for == NULL && cluster->leader != SIM_NONE) {
+    if (check->is_for == NULL && cluster->leader != SIM_NONE) {
         audit->node = cluster->leader;
     }
     audit->is_open = true;
@@ -137,25 +139,26 @@ static void attempt(struct sim_audit *audit, const struct trial *trial)
     audit->attempt_us = cluster->now_us;
     audit->attempt_elections = cluster->elections;
     audit->was_taken = false;
-    if (audit->attempts == 1 && !trial->in_every_run) {
+    if (audit->attempts == 1 && !check->in_every_run) {
         sim_cluster_report(cluster,
                            &(struct sim_world_event){.kind = SIM_WORLD_TRIAL,
                                                      .node = audit->node,
-                                                     .words = trial->what});
+                                                     .words = check->what});
     }
-    if (trial->attempt != NULL) {
-        trial->attempt(audit);
+    if (check->attempt != NULL) {
+        check->attempt(audit);
     }
 }
 
-static void close_attempt(struct sim_audit *audit, const struct trial *trial)
+static void close_attempt(struct sim_audit *audit,
+                          const struct liveness_check *check)
 {
     const struct sim_cluster *cluster = audit->cluster;
     audit->is_open = false;
-    if (audit->attempts == trial->max_attempts && trial->give_up == NULL) {
-        fail(audit, trial);
-    } else if (audit->attempts == trial->max_attempts) {
-        trial->give_up(audit);
+    if (audit->attempts == check->max_attempts && check->give_up == NULL) {
+        fail(audit, check);
+    } else if (audit->attempts == check->max_attempts) {
+        check->give_up(audit);
         go_on(audit);
     } else {
         audit->attempt_us =
@@ -165,16 +168,17 @@ static void close_attempt(struct sim_audit *audit, const struct trial *trial)
 }
 
 /* Another leader, or entries that came first, give the trial its time anew. */
-static void pass_deadline(struct sim_audit *audit, const struct trial *trial)
+static void pass_deadline(struct sim_audit *audit,
+                          const struct liveness_check *check)
 {
     const struct sim_cluster *cluster = audit->cluster;
     if (cluster->elections != audit->seen ||
         sim_turn_is_awaited(&audit->turn, cluster) ||
-        (trial->max_attempts > 0 && audit->attempt_us > audit->began_us)) {
+        (check->max_attempts > 0 && audit->attempt_us > audit->began_us)) {
         audit->began_us = cluster->now_us;
-        set_deadline(audit, trial);
+        set_deadline(audit, check);
     } else {
-        fail(audit, trial);
+        fail(audit, check);
     }
 }
 
@@ -182,19 +186,20 @@ static void pass_deadline(struct sim_audit *audit, const struct trial *trial)
 static bool move(struct sim_audit *audit)
 {
     const struct sim_cluster *cluster = audit->cluster;
-    const struct trial *trial = &audit__trials[audit->trial];
-    enum trial_state state = audit->is_open ? trial->state(audit) : TRIAL_WAITS;
-    if (state == TRIAL_PASSED) {
+    const struct liveness_check *check = &audit__checks[audit->row];
+    enum liveness_state state =
+        audit->is_open ? check->state(audit) : CHECK_WAITS;
+    if (state == CHECK_PASSED) {
         go_on(audit);
-    } else if (state == TRIAL_AGAIN ||
-               (audit->is_open && !trial->outlasts_leader &&
+    } else if (state == CHECK_AGAIN ||
+               (audit->is_open && !check->outlasts_leader &&
                 cluster->elections != audit->attempt_elections)) {
-        close_attempt(audit, trial);
+        close_attempt(audit, check);
     } else if (cluster->now_us >= audit->deadline_us) {
-        pass_deadline(audit, trial);
+        pass_deadline(audit, check);
     } else if (!audit->is_open && cluster->now_us >= audit->attempt_us &&
-               (cluster->leader != SIM_NONE || trial->outlasts_leader)) {
-        attempt(audit, trial);
+               (cluster->leader != SIM_NONE || check->outlasts_leader)) {
+        attempt(audit, check);
     } else {
         return false;
     }
@@ -259,7 +264,7 @@ void sim_audit_look(struct sim_audit *audit)
             audit->goes_on && is_possible(audit) &&
             cluster->contract[0] == '\0' &&
             sim_checker_violation(cluster->checker) == NULL &&
-            (audit__trials[audit->trial].in_every_run ||
+            (audit__checks[audit->row].in_every_run ||
              cluster->elections - audit->elections <= MAX_ELECTIONS);
     } while (audit->goes_on && move(audit));
 }

@@ -1,9 +1,9 @@
-#include "sim/run/tolerance.h"
+#include "sim/liveness/tolerance.h"
 
 #include <inttypes.h>
 
 #include "sim/faults/faults.h"
-#include "sim/run/majority.h"
+#include "sim/liveness/majority.h"
 
 /* Programs give up a call after 50 ms of their own time, or later. A call may
  * take two round trips, because it has to connect first. */

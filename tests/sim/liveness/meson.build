@@ -1,0 +1,5 @@
+units += {'sim_liveness': files(
+  'test_last_requests.c',
+  'test_promises.c',
+  'test_served.c',
+)}
