@@ -10,7 +10,7 @@
 struct why_account_line *why__add_line(struct why_account *account,
                                        uint32_t record, enum why_weight weight)
 {
-    const struct rec_record *r = rec__get(account->rec, record);
+    const struct rec_record *r = sim_rec_get(account->rec, record);
     account->lines = sim_grow(account->lines, &account->capacity,
                               account->n + 1, sizeof *account->lines);
     struct why_account_line *line = &account->lines[account->n];
@@ -70,12 +70,12 @@ static struct sim_text add_line_at(struct why_account *account, uint32_t node,
                                    uint64_t time_us)
 {
     const struct sim_recorder *rec = account->rec;
-    uint32_t last = rec__count_before(rec, time_us + 1) - 1;
+    uint32_t last = sim_rec_count_before(rec, time_us + 1) - 1;
     struct why_account_line *line = why__add_line(
-        account, node != SIM_NONE ? rec__at(rec, node, last) : last,
+        account, node != SIM_NONE ? sim_rec_at(rec, node, last) : last,
         WHY_ESSENTIAL);
     line->line.time_us = time_us;
-    line->line.step = rec__get(rec, last)->step;
+    line->line.step = sim_rec_get(rec, last)->step;
     line->line.node = node;
     line->line.aspects = node != SIM_NONE ? 1u << REC_OF_STATE : 0;
     line->record = node != SIM_NONE ? REC_NONE : last;
@@ -104,7 +104,7 @@ static void add_faults(struct why_account *account, uint64_t until_us)
     const struct sim_recorder *rec = account->rec;
     bool answer_lost = false; /* the first is enough */
     for (uint32_t at = 0; at < rec->n_records; at++) {
-        const struct rec_record *r = rec__get(rec, at);
+        const struct rec_record *r = sim_rec_get(rec, at);
         if (r->kind != REC_EVENT || r->time_us < account->began_us ||
             r->time_us > until_us) {
             continue;
@@ -130,8 +130,8 @@ static void add_faults(struct why_account *account, uint64_t until_us)
 /* A leader leads on until the change that removes it is committed. */
 static bool is_removed(const struct sim_recorder *rec, uint32_t record)
 {
-    const struct rec_record *r = rec__get(rec, record);
-    const struct sim_configuration *members = rec__members_of(rec, record);
+    const struct rec_record *r = sim_rec_get(rec, record);
+    const struct sim_configuration *members = sim_rec_members_of(rec, record);
     sim_tip change = sim_log_tree_configuration(rec->tree, r->tip);
     return members != NULL && !sim_configuration_is_voter(members, r->node) &&
            sim_log_tree_position(rec->tree, change).index <=
@@ -141,7 +141,7 @@ static bool is_removed(const struct sim_recorder *rec, uint32_t record)
 /* The node that the leader told to campaign in the step; SIM_NONE. */
 static uint32_t find_successor(const struct sim_recorder *rec, uint32_t record)
 {
-    for (uint32_t i = rec__sent_from(rec, record);
+    for (uint32_t i = sim_rec_sent_from(rec, record);
          i < rec->n_messages && rec->messages[i].made == record; i++) {
         if (rec->messages[i].message.kind == SIM_MESSAGE_TIMEOUT_NOW) {
             return rec->messages[i].to;
@@ -154,9 +154,9 @@ static void add_handover(struct sim_text *text, const struct sim_recorder *rec,
                          uint32_t record, uint32_t successor)
 {
     const struct rec_record *disk =
-        rec__disk(rec, rec__get(rec, record)->node, record);
+        sim_rec_disk(rec, sim_rec_get(rec, record)->node, record);
     sim_text_add(text, " and tells %" PRIu32 " to campaign", successor);
-    if (disk->tip != rec__tip_before(rec, record)) {
+    if (disk->tip != sim_rec_tip_before(rec, record)) {
         sim_text_add(text, ": its disk has finished no write since %s",
                      sim_seconds(disk->time_us).text);
     }
@@ -166,9 +166,9 @@ static void add_handover(struct sim_text *text, const struct sim_recorder *rec,
 static bool has_told(const struct sim_recorder *rec, uint32_t record,
                      uint32_t other)
 {
-    for (uint32_t at = rec__get(rec, record)->before;
-         at != REC_NONE && rec__get(rec, at)->view.role == SIM_LEADER;
-         at = rec__get(rec, at)->before) {
+    for (uint32_t at = sim_rec_get(rec, record)->before;
+         at != REC_NONE && sim_rec_get(rec, at)->view.role == SIM_LEADER;
+         at = sim_rec_get(rec, at)->before) {
         if (find_successor(rec, at) == other) {
             return true;
         }
@@ -179,15 +179,16 @@ static bool has_told(const struct sim_recorder *rec, uint32_t record,
 static void add_step_down(struct why_account *account, uint32_t record)
 {
     const struct sim_recorder *rec = account->rec;
-    const struct rec_record *r = rec__get(rec, record);
-    const struct rec_message *letter = rec__input(rec, record);
+    const struct rec_record *r = sim_rec_get(rec, record);
+    const struct rec_message *letter = sim_rec_input(rec, record);
     uint32_t successor = find_successor(rec, record);
     struct sim_text text =
         text_of(why__add_line(account, record, WHY_ESSENTIAL));
     sim_text_add(&text, "steps down as leader of term %" PRIu64,
-                 rec__view_before(rec, record).hard_state.term);
+                 sim_rec_view_before(rec, record).hard_state.term);
     if (letter != NULL &&
-        letter->message.term > rec__view_before(rec, record).hard_state.term) {
+        letter->message.term >
+            sim_rec_view_before(rec, record).hard_state.term) {
         sim_text_add(&text, ": %" PRIu32 " is in term %" PRIu64, letter->from,
                      letter->message.term);
         if (has_told(rec, record, letter->from)) {
@@ -199,7 +200,7 @@ static void add_step_down(struct why_account *account, uint32_t record)
         add_handover(&text, rec, record, successor);
     } else if (r->input == SIM_INPUT_TIMER &&
                r->view.hard_state.term ==
-                   rec__view_before(rec, record).hard_state.term) {
+                   sim_rec_view_before(rec, record).hard_state.term) {
         sim_text_add(&text, ": it has not heard from a majority of the voters");
     }
 }
@@ -210,11 +211,11 @@ static void add_leaders(struct why_account *account)
     const struct sim_recorder *rec = account->rec;
     struct why_fact before = {.aspect = REC_OF_ROLE, .record = REC_NONE};
     for (uint32_t at = 0; at < rec->n_records; at++) {
-        const struct rec_record *r = rec__get(rec, at);
+        const struct rec_record *r = sim_rec_get(rec, at);
         if (r->kind != REC_STEP) {
             continue;
         }
-        struct sim_view was = rec__view_before(rec, at);
+        struct sim_view was = sim_rec_view_before(rec, at);
         bool elected = r->view.role == SIM_LEADER &&
                        (was.role != SIM_LEADER ||
                         was.hard_state.term != r->view.hard_state.term);
@@ -246,13 +247,13 @@ static void add_leaders(struct why_account *account)
 static void add_changes(struct why_account *account, enum why_weight weight)
 {
     const struct sim_recorder *rec = account->rec;
-    uint32_t first = rec__count_before(rec, account->began_us);
-    uint32_t last = rec__last_change(
-        rec, rec__count_before(rec, account->time.until_us + 1));
+    uint32_t first = sim_rec_count_before(rec, account->began_us);
+    uint32_t last = sim_rec_last_change(
+        rec, sim_rec_count_before(rec, account->time.until_us + 1));
     for (uint32_t at = last; at != REC_NONE && (at == last || at >= first);
-         at = rec__last_change(rec, at)) {
+         at = sim_rec_last_change(rec, at)) {
         sim_tip entry =
-            sim_log_tree_configuration(rec->tree, rec__get(rec, at)->tip);
+            sim_log_tree_configuration(rec->tree, sim_rec_get(rec, at)->tip);
         add_fact(account,
                  (struct why_fact){
                      .aspect = REC_OF_LOG, .record = at, .entry = entry},
@@ -320,7 +321,7 @@ static void add_elections(struct why_account *account)
             kinds[i].mixed =
                 kinds[i].mixed || !is_alike(&kinds[i].first, &round);
             kinds[i].more++;
-            kinds[i].last_us = rec__get(rec, round.record)->time_us;
+            kinds[i].last_us = sim_rec_get(rec, round.record)->time_us;
             continue;
         }
         kinds = sim_grow(kinds, &capacity, n + 1, sizeof *kinds);

@@ -71,7 +71,7 @@ static void add_unknown_change(const struct sim_recorder *rec,
         sim_log_tree_position(rec->tree,
                               sim_log_tree_configuration(rec->tree, r->tip))
             .index;
-    if (rec__assumes(rec, r->node, SIM_ASSUMES_MEMBERS_AT_COMMIT) &&
+    if (sim_rec_assumes(rec, r->node, SIM_ASSUMES_MEMBERS_AT_COMMIT) &&
         r->view.configuration.index < latest) {
         sim_text_add(text,
                      "; these are the members before entry %" PRIu64
@@ -84,15 +84,15 @@ void why__add_round(struct sim_text *text, const struct sim_recorder *rec,
                     const struct sim_round *round)
 {
     const struct sim_configuration *members =
-        rec__members_of(rec, round->record);
+        sim_rec_members_of(rec, round->record);
     const char *separator = "; none from ";
     sim_text_add(text, "%s term %" PRIu64 " and %s: votes from ",
                  round->pre ? "asks for pre-votes for" : "campaigns in",
                  round->term, round->won ? "wins" : "loses");
-    rec__add_set(text, &round->given);
+    sim_rec_add_set(text, &round->given);
     sim_text_add(text, " (");
-    rec__add_share(text, &round->given, members);
-    add_unknown_change(rec, rec__get(rec, round->record), text);
+    sim_rec_add_share(text, &round->given, members);
+    add_unknown_change(rec, sim_rec_get(rec, round->record), text);
     sim_text_add(text, ")");
     for (int ballot = SIM_BALLOT_GIVEN + 1; ballot < SIM_BALLOT_COUNT;
          ballot++) {
@@ -104,7 +104,7 @@ void why__add_round(struct sim_text *text, const struct sim_recorder *rec,
         }
         if (!sim_set_is_empty(&set)) {
             sim_text_add(text, "%s", separator);
-            rec__add_set(text, &set);
+            sim_rec_add_set(text, &set);
             sim_text_add(text, " (%s%s)", why__ballots[ballot].of_voter,
                          ballot == SIM_BALLOT_LOG &&
                                  are_witnesses(members, &set)

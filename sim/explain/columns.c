@@ -91,14 +91,14 @@ static struct part part_of(const struct sim_recorder *rec, uint64_t from_us,
            rec->records[part.end].time_us <= to_us) {
         part.end++;
     }
-    part.first_letter = rec__sent_from(rec, part.first);
-    part.end_letter = rec__sent_from(rec, part.end);
+    part.first_letter = sim_rec_sent_from(rec, part.first);
+    part.end_letter = sim_rec_sent_from(rec, part.end);
     for (uint32_t node = 1; node <= rec->n && part.first > 0; node++) {
-        uint32_t memory = rec__at(rec, node, part.first - 1);
+        uint32_t memory = sim_rec_at(rec, node, part.first - 1);
         hold(&part, memory);
-        const struct rec_record *disk = rec__disk(rec, node, part.first);
+        const struct rec_record *disk = sim_rec_disk(rec, node, part.first);
         if (disk != NULL && memory != REC_NONE &&
-            disk > rec__get(rec, memory)) {
+            disk > sim_rec_get(rec, memory)) {
             hold(&part, (uint32_t)(disk - rec->records));
         }
     }
@@ -125,11 +125,11 @@ static void fill_record(const struct sim_recorder *rec,
     const struct rec_record *memory = r;
     const struct rec_record *disk = r;
     if (r->kind == REC_DURABLE && r->before != REC_NONE) {
-        memory = rec__get(rec, r->before);
+        memory = sim_rec_get(rec, r->before);
     }
     if (r->kind != REC_DURABLE && r->kind != REC_START &&
         r->stored != REC_NONE) {
-        disk = rec__get(rec, r->stored);
+        disk = sim_rec_get(rec, r->stored);
     }
     size_t at = 4;
     row[at++] = r->kind == REC_STEP ? (int64_t)r->input : 0;
@@ -196,9 +196,10 @@ static void put_messages(const struct part *part, struct sim_json_writer *json)
     for (uint32_t i = part->first_letter; i < part->end_letter; i++) {
         const struct rec_message *letter = &rec->messages[i];
         const struct sim_message *message = &letter->message;
-        const struct rec_record *made = rec__get(rec, letter->made);
+        const struct rec_record *made = sim_rec_get(rec, letter->made);
         const struct rec_record *arrived =
-            letter->arrived != REC_NONE ? rec__get(rec, letter->arrived) : NULL;
+            letter->arrived != REC_NONE ? sim_rec_get(rec, letter->arrived)
+                                        : NULL;
         uint64_t left_us =
             letter->left_us != SIM_NEVER ? letter->left_us : made->time_us;
         uint64_t end_us = arrived != NULL                ? arrived->time_us
@@ -285,7 +286,7 @@ void why__put_members(struct sim_json_writer *json,
 static void put_members_of(const struct sim_recorder *rec, sim_tip tip,
                            struct sim_json_writer *json)
 {
-    const struct sim_configuration *members = rec__members(rec, tip);
+    const struct sim_configuration *members = sim_rec_members(rec, tip);
     if (members != NULL) {
         sim_json_open_object(json, NULL);
         sim_json_put_number(json, "entry", tip);
@@ -432,9 +433,9 @@ void sim_why_put_timers(const struct sim_recorder *rec,
     static const char *const names[] = {"deadline_us", NULL};
     struct sim_columns columns = {.names = names};
     for (uint32_t i = 0; i < rec->n_records; i++) {
-        const struct rec_record *r = rec__get(rec, i);
+        const struct rec_record *r = sim_rec_get(rec, i);
         if (r->kind == REC_DURABLE && r->before != REC_NONE) {
-            r = rec__get(rec, r->before);
+            r = sim_rec_get(rec, r->before);
         }
         bool is_set = r->kind == REC_STEP && r->deadline_us != SIM_NEVER &&
                       r->deadline_us > r->local_us;

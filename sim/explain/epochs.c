@@ -55,9 +55,9 @@ static void add_directions(struct sim_text *text, const struct sim_epoch *epoch,
             return;
         }
         sim_text_put(text, named++ > 0 ? ", from " : " from ");
-        rec__add_set(text, &senders);
+        sim_rec_add_set(text, &senders);
         sim_text_put(text, " to ");
-        rec__add_set(text, &to);
+        sim_rec_add_set(text, &to);
     }
 }
 
@@ -92,7 +92,7 @@ static void add_groups(struct sim_text *text, const struct sim_epoch *epoch,
          a = sim_set_next(&left, SIM_NONE)) {
         struct sim_set group = sim_set_without(among, &epoch->of[a].blocked);
         sim_text_put(text, separator);
-        rec__add_set(text, &group);
+        sim_rec_add_set(text, &group);
         sim_text_put(text, sim_set_equal(&group, &reached) ? ", clients" : "");
         left = sim_set_without(&left, &group);
         separator = " | ";
@@ -151,7 +151,7 @@ void why__add_faults(struct sim_text *text, const struct sim_recorder *rec,
         left = sim_set_without(&left, &these);
         if (!sim_set_is_empty(&these)) {
             sim_text_put(text, separator);
-            rec__add_set(text, &these);
+            sim_rec_add_set(text, &these);
             sim_text_add(text, " %s",
                          sim_set_count(&these) == 1 ? states[i].one
                                                     : states[i].many);
@@ -161,7 +161,7 @@ void why__add_faults(struct sim_text *text, const struct sim_recorder *rec,
     SIM_SET_FOR_EACH (node, &running) {
         if (sim_epoch_has_wrong_clock(epoch, node)) {
             sim_text_add(text, "%sthe clock of %" PRIu32 " ", separator, node);
-            rec__add_clock(text, rec, node, time_us);
+            sim_rec_add_clock(text, rec, node, time_us);
             separator = "; ";
         }
     }

@@ -118,13 +118,13 @@ static void put_state(const struct sim_recorder *rec, uint32_t node,
                       uint32_t next, struct sim_json_writer *json,
                       const char *name)
 {
-    uint32_t at = next > 0 ? rec__at(rec, node, next - 1) : REC_NONE;
-    const struct rec_record *disk = rec__disk(rec, node, next);
+    uint32_t at = next > 0 ? sim_rec_at(rec, node, next - 1) : REC_NONE;
+    const struct rec_record *disk = sim_rec_disk(rec, node, next);
     if (at == REC_NONE || disk == NULL) {
         sim_json_put_null(json, name);
         return;
     }
-    const struct rec_record *r = rec__get(rec, at);
+    const struct rec_record *r = sim_rec_get(rec, at);
     sim_json_open_object(json, name);
     sim_json_put_number(json, "node", node);
     sim_json_put_text(json, "role",
@@ -163,7 +163,7 @@ static void put_message(const struct sim_recorder *rec,
                         struct sim_json_writer *json, const char *name)
 {
     const struct sim_message *message = &sent->message;
-    const struct rec_record *made = rec__get(rec, sent->made);
+    const struct rec_record *made = sim_rec_get(rec, sent->made);
     sim_json_open_object(json, name);
     sim_json_put_number(json, "from", sent->from);
     sim_json_put_number(json, "to", sent->to);
@@ -180,7 +180,7 @@ static void put_message(const struct sim_recorder *rec,
     sim_json_put_bool(json, "lost", sent->fate > REC_NEVER_LEFT);
     if (arrived != REC_NONE) {
         sim_json_put_number(json, "arrived_us",
-                            rec__get(rec, arrived)->time_us);
+                            sim_rec_get(rec, arrived)->time_us);
     }
     sim_json_close_object(json);
 }
@@ -189,15 +189,15 @@ static void put_message(const struct sim_recorder *rec,
 static void put_votes(const struct sim_recorder *rec, uint32_t record,
                       struct sim_json_writer *json)
 {
-    uint64_t term = rec__get(rec, record)->view.hard_state.term;
+    uint64_t term = sim_rec_get(rec, record)->view.hard_state.term;
     uint32_t count = 0;
     sim_json_open_list(json, "votes");
     for (uint32_t at = record;
          at != REC_NONE && count < MAX_MESSAGES &&
-         rec__view_before(rec, at).hard_state.term == term;
-         at = rec__get(rec, at)->before) {
-        if (rec__term_of_vote(rec, rec__input(rec, at)) > 0) {
-            put_message(rec, rec__input(rec, at), at, json, NULL);
+         sim_rec_view_before(rec, at).hard_state.term == term;
+         at = sim_rec_get(rec, at)->before) {
+        if (sim_rec_term_of_vote(rec, sim_rec_input(rec, at)) > 0) {
+            put_message(rec, sim_rec_input(rec, at), at, json, NULL);
             count++;
         }
     }
@@ -207,8 +207,8 @@ static void put_votes(const struct sim_recorder *rec, uint32_t record,
 static void put_made(const struct sim_recorder *rec, uint32_t record,
                      struct sim_json_writer *json)
 {
-    uint32_t first = rec__sent_from(rec, record);
-    uint32_t end = rec__sent_from(rec, record + 1);
+    uint32_t first = sim_rec_sent_from(rec, record);
+    uint32_t end = sim_rec_sent_from(rec, record + 1);
     sim_json_open_list(json, "made");
     for (uint32_t i = first; i < end && i - first < MAX_MESSAGES; i++) {
         put_message(rec, &rec->messages[i], rec->messages[i].arrived, json,
@@ -256,7 +256,7 @@ static void put_record(const struct sim_recorder *rec,
                        const struct sim_why_line *line,
                        struct sim_json_writer *json)
 {
-    const struct rec_record *r = rec__get(rec, line->record);
+    const struct rec_record *r = sim_rec_get(rec, line->record);
     put_state(rec, r->node, line->record, json, "before");
     put_state(rec, r->node, line->record + 1, json, "after");
     if (r->kind != REC_STEP) {
@@ -274,8 +274,8 @@ static void put_record(const struct sim_recorder *rec,
             json, "client",
             sim_clients_number(r->n_ready > 0 ? rec->tags[r->ready] : r->tag));
     }
-    if (rec__input(rec, line->record) != NULL) {
-        put_message(rec, rec__input(rec, line->record), line->record, json,
+    if (sim_rec_input(rec, line->record) != NULL) {
+        put_message(rec, sim_rec_input(rec, line->record), line->record, json,
                     "received");
     }
     if (line->aspects == 1u << REC_OF_BREACH) {
@@ -308,7 +308,7 @@ static void put_step(const struct why_case *failure,
         put_state(rec, line->node, sent->made + 1, json, "after");
         put_message(rec, sent, sent->arrived, json, "sent");
     } else if (tells(line, REC_OF_STATE)) {
-        put_state(rec, line->node, rec__count_before(rec, line->time_us + 1),
+        put_state(rec, line->node, sim_rec_count_before(rec, line->time_us + 1),
                   json, "after");
     } else if (line->node != SIM_NONE) {
         put_record(rec, line, json);
@@ -371,7 +371,7 @@ static void show_round(const struct sim_recorder *rec, uint32_t record,
     struct sim_round round = sim_round_of(rec, record);
     sim_show_tally(evidence,
                    round.pre ? "granted a pre-vote" : "voted for the candidate",
-                   &round.given, rec__members_of(rec, record));
+                   &round.given, sim_rec_members_of(rec, record));
     sim_show_node(evidence, "the candidate", round.node);
     for (int ballot = SIM_BALLOT_GIVEN + 1; ballot < SIM_BALLOT_COUNT;
          ballot++) {
@@ -450,7 +450,7 @@ static void put_failure(const struct why_case *failure,
         struct sim_interval time = failure->question->time;
         sim_json_put_number(json, "from_us", time.from_us);
         sim_json_put_number(json, "until_us", time.until_us);
-        next = rec__count_before(rec, time.until_us + 1);
+        next = sim_rec_count_before(rec, time.until_us + 1);
         show_causes(rec, failure->diagnosis, &evidence);
     }
     put_evidence(failure, &evidence, next, json);

@@ -56,7 +56,7 @@ static void add_recorded(struct sim_text *text, const struct sim_recorder *rec,
     if (is(field, "faults")) {
         why__add_faults(text, rec, cause->time.from_us, &cause->nodes);
     } else if (is(field, "voters")) {
-        rec__add_voters(
+        sim_rec_add_voters(
             text,
             &sim_timeline_at(&rec->timeline, cause->time.until_us)->members);
     } else if (is(field, "round")) {
@@ -92,7 +92,7 @@ static void add_field(struct sim_text *text, const struct sim_recorder *rec,
                                      : cause->time.until_us,
                    's');
     } else if (is(field, "nodes")) {
-        rec__add_set(text, &cause->nodes);
+        sim_rec_add_set(text, &cause->nodes);
     } else if (is(field, "log") || is(field, "entry")) {
         struct sim_position place = {.index = cause->figures[0],
                                      .term = cause->figures[1]};

@@ -10,7 +10,7 @@ static uint32_t step_of(const struct sim_recorder *rec,
 {
     uint32_t found = REC_NONE;
     for (uint32_t at = 0; at < rec->n_records; at++) {
-        const struct rec_record *r = rec__get(rec, at);
+        const struct rec_record *r = sim_rec_get(rec, at);
         if (r->step > violation->step) {
             break;
         }
@@ -32,9 +32,9 @@ static void of_election_safety(struct why_walk *walk, uint32_t record,
                                uint32_t first, uint32_t second)
 {
     const struct sim_recorder *rec = walk->rec;
-    uint64_t term = rec__get(rec, record)->view.hard_state.term;
-    why__rest_on(walk, 0, REC_OF_ROLE, rec__led(rec, first, term, record));
-    why__rest_on(walk, 0, REC_OF_ROLE, rec__led(rec, second, term, record));
+    uint64_t term = sim_rec_get(rec, record)->view.hard_state.term;
+    why__rest_on(walk, 0, REC_OF_ROLE, sim_rec_led(rec, first, term, record));
+    why__rest_on(walk, 0, REC_OF_ROLE, sim_rec_led(rec, second, term, record));
 }
 
 /* A message of the node that left in the violation's step: the first that it
@@ -82,9 +82,9 @@ static void of_one_vote(struct why_walk *walk, uint32_t record,
                         const struct sim_violation *violation)
 {
     const struct sim_recorder *rec = walk->rec;
-    uint32_t node = rec__get(rec, record)->node;
-    uint64_t term = rec__get(rec, record)->view.hard_state.term;
-    uint32_t vote = rec__voted(rec, node, term, SIM_NONE, record);
+    uint32_t node = sim_rec_get(rec, record)->node;
+    uint64_t term = sim_rec_get(rec, record)->view.hard_state.term;
+    uint32_t vote = sim_rec_voted(rec, node, term, SIM_NONE, record);
     uint32_t sent = message_of(rec, violation);
     why__rest_on_step(walk, 0, record);
     if (sent != REC_NONE) {
@@ -93,19 +93,21 @@ static void of_one_vote(struct why_walk *walk, uint32_t record,
     }
     for (int i = 0; i < 4 && vote != REC_NONE; i++) {
         why__rest_on_vote(walk, 0, vote);
-        uint32_t before = rec__get(rec, vote)->before;
+        uint32_t before = sim_rec_get(rec, vote)->before;
         vote = before == REC_NONE
                    ? REC_NONE
-                   : rec__voted(rec, node, term, SIM_NONE, before);
+                   : sim_rec_voted(rec, node, term, SIM_NONE, before);
     }
-    for (uint32_t at = record; at != REC_NONE; at = rec__get(rec, at)->before) {
-        if (rec__view_before(rec, at).hard_state.term != term) {
+    for (uint32_t at = record; at != REC_NONE;
+         at = sim_rec_get(rec, at)->before) {
+        if (sim_rec_view_before(rec, at).hard_state.term != term) {
             break;
         }
-        struct sim_view before = rec__view_before(rec, at);
+        struct sim_view before = sim_rec_view_before(rec, at);
         if (before.hard_state.vote != SIM_NONE &&
-            rec__get(rec, at)->kind == REC_STEP &&
-            before.hard_state.vote != rec__get(rec, at)->view.hard_state.vote) {
+            sim_rec_get(rec, at)->kind == REC_STEP &&
+            before.hard_state.vote !=
+                sim_rec_get(rec, at)->view.hard_state.vote) {
             why__rest_on(walk, 0, REC_OF_BREACH, at);
         }
     }
@@ -116,9 +118,9 @@ static void of_one_vote(struct why_walk *walk, uint32_t record,
 static void of_restart(struct why_walk *walk, uint32_t start)
 {
     const struct sim_recorder *rec = walk->rec;
-    const struct rec_record *r = rec__get(rec, start);
+    const struct rec_record *r = sim_rec_get(rec, start);
     uint32_t vote =
-        rec__voted(rec, r->node, r->view.hard_state.term, SIM_NONE, start);
+        sim_rec_voted(rec, r->node, r->view.hard_state.term, SIM_NONE, start);
     why__rest_on_step(walk, 0, start);
     why__rest_on(walk, 0, REC_OF_CRASH, r->before);
     if (vote == REC_NONE || r->view.hard_state.vote != SIM_NONE) {
@@ -126,10 +128,10 @@ static void of_restart(struct why_walk *walk, uint32_t start)
     }
     why__rest_on_vote(walk, 0, vote);
     for (uint32_t at = r->before; at != REC_NONE && at > vote;
-         at = rec__get(rec, at)->before) {
-        if (rec__get(rec, at)->kind == REC_STEP &&
-            rec__get(rec, at)->view.hard_state.vote == SIM_NONE &&
-            rec__view_before(rec, at).hard_state.vote != SIM_NONE) {
+         at = sim_rec_get(rec, at)->before) {
+        if (sim_rec_get(rec, at)->kind == REC_STEP &&
+            sim_rec_get(rec, at)->view.hard_state.vote == SIM_NONE &&
+            sim_rec_view_before(rec, at).hard_state.vote != SIM_NONE) {
             why__rest_on(walk, 0, REC_OF_BREACH, at);
         }
     }
@@ -142,12 +144,13 @@ static uint32_t commit_without(const struct sim_recorder *rec, uint32_t node,
                                uint32_t record, sim_tip tip)
 {
     uint32_t found = REC_NONE;
-    for (uint32_t at = rec__at(rec, node, record); at != REC_NONE;
-         at = rec__get(rec, at)->before) {
-        const struct rec_record *r = rec__get(rec, at);
+    for (uint32_t at = sim_rec_at(rec, node, record); at != REC_NONE;
+         at = sim_rec_get(rec, at)->before) {
+        const struct rec_record *r = sim_rec_get(rec, at);
         if (r->kind == REC_STEP &&
-            r->view.commit_index > rec__view_before(rec, at).commit_index &&
-            !sim_log_tree_contains(rec->tree, tip, rec__commit_tip(rec, at))) {
+            r->view.commit_index > sim_rec_view_before(rec, at).commit_index &&
+            !sim_log_tree_contains(rec->tree, tip,
+                                   sim_rec_commit_tip(rec, at))) {
             found = at;
         }
     }
@@ -158,23 +161,23 @@ static void of_completeness(struct why_walk *walk, uint32_t record,
                             uint32_t other)
 {
     const struct sim_recorder *rec = walk->rec;
-    const struct rec_record *r = rec__get(rec, record);
+    const struct rec_record *r = sim_rec_get(rec, record);
     bool elected =
         r->view.role == SIM_LEADER &&
-        rec__led(rec, r->node, r->view.hard_state.term, record) == record;
+        sim_rec_led(rec, r->node, r->view.hard_state.term, record) == record;
     why__rest_on_step(walk, 0, record);
     if (elected) {
-        why__rest_on(
-            walk, 0, REC_OF_COMMIT,
-            commit_without(rec, other, record, rec__tip_before(rec, record)));
+        why__rest_on(walk, 0, REC_OF_COMMIT,
+                     commit_without(rec, other, record,
+                                    sim_rec_tip_before(rec, record)));
         return;
     }
-    sim_tip committed = rec__commit_tip(rec, record);
-    for (uint32_t at = rec__at(rec, other, record); at != REC_NONE;
-         at = rec__get(rec, at)->before) {
-        const struct rec_record *led = rec__get(rec, at);
+    sim_tip committed = sim_rec_commit_tip(rec, record);
+    for (uint32_t at = sim_rec_at(rec, other, record); at != REC_NONE;
+         at = sim_rec_get(rec, at)->before) {
+        const struct rec_record *led = sim_rec_get(rec, at);
         if (led->view.role == SIM_LEADER &&
-            rec__led(rec, other, led->view.hard_state.term, at) == at &&
+            sim_rec_led(rec, other, led->view.hard_state.term, at) == at &&
             !sim_log_tree_contains(rec->tree, led->tip, committed)) {
             why__rest_on(walk, 0, REC_OF_ROLE, at);
             return;
@@ -187,26 +190,26 @@ static uint32_t own_commit(const struct sim_recorder *rec, uint32_t record,
                            uint64_t index)
 {
     uint32_t at =
-        rec__committed(rec, rec__get(rec, record)->node, index, record);
-    return at != REC_NONE && rec__get(rec, at)->kind == REC_STEP ? at
-                                                                 : REC_NONE;
+        sim_rec_committed(rec, sim_rec_get(rec, record)->node, index, record);
+    return at != REC_NONE && sim_rec_get(rec, at)->kind == REC_STEP ? at
+                                                                    : REC_NONE;
 }
 
 /* The first commit of any node that is not on one path with the log here. */
 static void of_state_machines(struct why_walk *walk, uint32_t record)
 {
     const struct sim_recorder *rec = walk->rec;
-    const struct rec_record *r = rec__get(rec, record);
-    sim_tip held = rec__commit_tip(rec, record);
+    const struct rec_record *r = sim_rec_get(rec, record);
+    sim_tip held = sim_rec_commit_tip(rec, record);
     why__rest_on_step(walk, 0, record);
     for (uint32_t at = 0; at < record; at++) {
-        const struct rec_record *other = rec__get(rec, at);
+        const struct rec_record *other = sim_rec_get(rec, at);
         if (other->kind != REC_STEP || other->node == r->node ||
             other->view.commit_index <=
-                rec__view_before(rec, at).commit_index) {
+                sim_rec_view_before(rec, at).commit_index) {
             continue;
         }
-        sim_tip committed = rec__commit_tip(rec, at);
+        sim_tip committed = sim_rec_commit_tip(rec, at);
         if (!sim_log_tree_contains(rec->tree, held, committed) &&
             !sim_log_tree_contains(rec->tree, committed, held)) {
             why__rest_on(walk, 0, REC_OF_COMMIT, at);
@@ -221,15 +224,16 @@ static void of_state_machines(struct why_walk *walk, uint32_t record)
 static void of_log_matching(struct why_walk *walk, uint32_t record)
 {
     const struct sim_recorder *rec = walk->rec;
-    const struct rec_record *r = rec__get(rec, record);
+    const struct rec_record *r = sim_rec_get(rec, record);
     why__rest_on_step(walk, 0, record);
     for (sim_tip tip = r->tip; tip != SIM_ROOT;
          tip = sim_log_tree_parent(rec->tree, tip)) {
         sim_tip twin = sim_log_tree_twin(rec->tree, tip);
         if (twin != SIM_NO_TIP) {
-            uint32_t at = rec__first_with(rec, twin);
+            uint32_t at = sim_rec_first_with(rec, twin);
             if (at != REC_NONE) {
-                why__rest_on_entry(walk, 0, rec__get(rec, at)->node, twin, at);
+                why__rest_on_entry(walk, 0, sim_rec_get(rec, at)->node, twin,
+                                   at);
             }
             sim_tip before = sim_log_tree_parent(rec->tree, tip);
             why__rest_on_entry(walk, 1, r->node, before, record);
@@ -242,9 +246,9 @@ static void of_log_matching(struct why_walk *walk, uint32_t record)
 static void of_quorum(struct why_walk *walk, uint32_t record)
 {
     const struct sim_recorder *rec = walk->rec;
-    const struct rec_record *r = rec__get(rec, record);
+    const struct rec_record *r = sim_rec_get(rec, record);
     bool committed =
-        r->view.commit_index > rec__view_before(rec, record).commit_index;
+        r->view.commit_index > sim_rec_view_before(rec, record).commit_index;
     why__rest_on_step(walk, 0, record);
     if (committed) {
         return;
@@ -253,19 +257,20 @@ static void of_quorum(struct why_walk *walk, uint32_t record)
     uint32_t end = (uint32_t)rec->n_records;
     uint32_t commit = REC_NONE;
     for (uint32_t at = 0; at < end; at++) {
-        const struct rec_record *other = rec__get(rec, at);
+        const struct rec_record *other = sim_rec_get(rec, at);
         if (other->kind == REC_STEP &&
-            other->view.commit_index > rec__view_before(rec, at).commit_index &&
+            other->view.commit_index >
+                sim_rec_view_before(rec, at).commit_index &&
             (commit == REC_NONE ||
              other->view.commit_index >
-                 rec__get(rec, commit)->view.commit_index)) {
+                 sim_rec_get(rec, commit)->view.commit_index)) {
             commit = at;
         }
     }
     if (commit != REC_NONE) {
         why__rest_on(walk, 1, REC_OF_COMMIT, commit);
-        uint32_t lost =
-            rec__lost(rec, r->node, rec__commit_tip(rec, commit), end - 1);
+        uint32_t lost = sim_rec_lost(rec, r->node,
+                                     sim_rec_commit_tip(rec, commit), end - 1);
         if (lost != REC_NONE) {
             why__rest_on_step(walk, 0, lost);
         }
@@ -275,7 +280,7 @@ static void of_quorum(struct why_walk *walk, uint32_t record)
 static void of_members(struct why_walk *walk, uint32_t record)
 {
     const struct sim_recorder *rec = walk->rec;
-    const struct rec_record *r = rec__get(rec, record);
+    const struct rec_record *r = sim_rec_get(rec, record);
     sim_tip latest = sim_log_tree_configuration(rec->tree, r->tip);
     why__rest_on_step(walk, 0, record);
     why__rest_on_entry(walk, 1, r->node, latest, record);
@@ -287,9 +292,9 @@ static void of_members(struct why_walk *walk, uint32_t record)
             record);
     }
     why__rest_on(walk, 1, REC_OF_ROLE,
-                 rec__led(rec, r->node, r->view.hard_state.term, record));
+                 sim_rec_led(rec, r->node, r->view.hard_state.term, record));
     sim_tip before =
-        sim_log_tree_configuration(rec->tree, rec__tip_before(rec, record));
+        sim_log_tree_configuration(rec->tree, sim_rec_tip_before(rec, record));
     why__rest_on_entry(walk, 1, r->node, before, record);
 }
 
@@ -297,17 +302,17 @@ static void of_members(struct why_walk *walk, uint32_t record)
 static void of_lower(struct why_walk *walk, uint32_t record)
 {
     const struct sim_recorder *rec = walk->rec;
-    const struct rec_record *r = rec__get(rec, record);
-    uint64_t commit = rec__view_before(rec, record).commit_index;
+    const struct rec_record *r = sim_rec_get(rec, record);
+    uint64_t commit = sim_rec_view_before(rec, record).commit_index;
     why__rest_on_step(walk, 0, record);
     uint32_t start = r->kind == REC_START ? record : r->before;
-    if (start != REC_NONE && rec__get(rec, start)->kind == REC_START) {
+    if (start != REC_NONE && sim_rec_get(rec, start)->kind == REC_START) {
         why__rest_on(walk, 0, REC_OF_START, start);
-        why__rest_on(walk, 1, REC_OF_CRASH, rec__get(rec, start)->before);
+        why__rest_on(walk, 1, REC_OF_CRASH, sim_rec_get(rec, start)->before);
     }
     if (commit > r->view.commit_index && r->before != REC_NONE) {
         why__rest_on(walk, 1, REC_OF_COMMIT,
-                     rec__committed(rec, r->node, commit, r->before));
+                     sim_rec_committed(rec, r->node, commit, r->before));
     }
 }
 
@@ -336,7 +341,7 @@ void why__find_roots(struct why_walk *walk,
         of_one_vote(walk, record, violation);
         break;
     case SIM_DURABLE_BEFORE_ACKNOWLEDGED:
-        if (rec__get(rec, record)->kind == REC_START &&
+        if (sim_rec_get(rec, record)->kind == REC_START &&
             message_of(rec, violation) == REC_NONE) {
             of_restart(walk, record);
         } else {

@@ -1,12 +1,13 @@
 #include "sim/record/queries.h"
 
-uint32_t rec__at(const struct sim_recorder *rec, uint32_t node, uint32_t record)
+uint32_t sim_rec_at(const struct sim_recorder *rec, uint32_t node,
+                    uint32_t record)
 {
     uint32_t at =
         record < rec->n_records ? record + 1 : (uint32_t)rec->n_records;
     while (at > 0) {
         at--;
-        const struct rec_record *r = rec__get(rec, at);
+        const struct rec_record *r = sim_rec_get(rec, at);
         if (r->node == node && node != SIM_NONE && r->kind != REC_DURABLE) {
             return at;
         }
@@ -14,37 +15,37 @@ uint32_t rec__at(const struct sim_recorder *rec, uint32_t node, uint32_t record)
     return REC_NONE;
 }
 
-struct sim_view rec__view_before(const struct sim_recorder *rec,
-                                 uint32_t record)
+struct sim_view sim_rec_view_before(const struct sim_recorder *rec,
+                                    uint32_t record)
 {
-    uint32_t before = rec__get(rec, record)->before;
+    uint32_t before = sim_rec_get(rec, record)->before;
     return before == REC_NONE ? (struct sim_view){0}
-                              : rec__get(rec, before)->view;
+                              : sim_rec_get(rec, before)->view;
 }
 
-sim_tip rec__tip_before(const struct sim_recorder *rec, uint32_t record)
+sim_tip sim_rec_tip_before(const struct sim_recorder *rec, uint32_t record)
 {
-    uint32_t before = rec__get(rec, record)->before;
-    return before == REC_NONE ? SIM_ROOT : rec__get(rec, before)->tip;
+    uint32_t before = sim_rec_get(rec, record)->before;
+    return before == REC_NONE ? SIM_ROOT : sim_rec_get(rec, before)->tip;
 }
 
-const struct rec_record *rec__disk(const struct sim_recorder *rec,
-                                   uint32_t node, uint32_t record)
+const struct rec_record *sim_rec_disk(const struct sim_recorder *rec,
+                                      uint32_t node, uint32_t record)
 {
     for (uint32_t at = record; at > 0; at--) {
-        const struct rec_record *r = rec__get(rec, at - 1);
+        const struct rec_record *r = sim_rec_get(rec, at - 1);
         if (r->node != node) {
             continue;
         }
         bool stores = r->kind == REC_DURABLE || r->kind == REC_START;
         return stores                  ? r
                : r->stored == REC_NONE ? NULL
-                                       : rec__get(rec, r->stored);
+                                       : sim_rec_get(rec, r->stored);
     }
     return NULL;
 }
 
-uint32_t rec__sent_from(const struct sim_recorder *rec, uint32_t record)
+uint32_t sim_rec_sent_from(const struct sim_recorder *rec, uint32_t record)
 {
     uint32_t low = 0;
     uint32_t high = (uint32_t)rec->n_messages;
@@ -59,23 +60,24 @@ uint32_t rec__sent_from(const struct sim_recorder *rec, uint32_t record)
     return low;
 }
 
-const struct rec_message *rec__input(const struct sim_recorder *rec,
-                                     uint32_t record)
+const struct rec_message *sim_rec_input(const struct sim_recorder *rec,
+                                        uint32_t record)
 {
-    uint32_t sent = rec__get(rec, record)->received;
+    uint32_t sent = sim_rec_get(rec, record)->received;
     return sent == REC_NONE ? NULL : &rec->messages[sent];
 }
 
-bool rec__assumes(const struct sim_recorder *rec, uint32_t node, uint32_t what)
+bool sim_rec_assumes(const struct sim_recorder *rec, uint32_t node,
+                     uint32_t what)
 {
     const struct sim_node_type *type = rec->machines[node].type;
     return type != NULL && (type->assumes & what) != 0;
 }
 
-bool rec__is_apart(const struct sim_recorder *rec,
-                   const struct rec_message *sent)
+bool sim_rec_is_apart(const struct sim_recorder *rec,
+                      const struct rec_message *sent)
 {
-    return rec__assumes(rec, sent->from, SIM_ASSUMES_HEARTBEATS_APART) &&
+    return sim_rec_assumes(rec, sent->from, SIM_ASSUMES_HEARTBEATS_APART) &&
            sent->message.kind == SIM_MESSAGE_APPEND_REQUEST &&
            sent->message.n_entries == 0 && sent->message.place.index == 0;
 }
@@ -85,33 +87,33 @@ bool rec__is_apart(const struct sim_recorder *rec,
 static uint32_t became(const struct sim_recorder *rec, uint32_t node,
                        enum sim_role role, uint64_t term, uint32_t record)
 {
-    for (uint32_t at = rec__at(rec, node, record); at != REC_NONE;
-         at = rec__get(rec, at)->before) {
-        struct sim_view before = rec__view_before(rec, at);
-        const struct rec_record *r = rec__get(rec, at);
-        if (r->kind == REC_STEP && rec__has_role(&r->view, role, term) &&
-            !rec__has_role(&before, role, term)) {
+    for (uint32_t at = sim_rec_at(rec, node, record); at != REC_NONE;
+         at = sim_rec_get(rec, at)->before) {
+        struct sim_view before = sim_rec_view_before(rec, at);
+        const struct rec_record *r = sim_rec_get(rec, at);
+        if (r->kind == REC_STEP && sim_rec_has_role(&r->view, role, term) &&
+            !sim_rec_has_role(&before, role, term)) {
             return at;
         }
     }
     return REC_NONE;
 }
 
-bool rec__leads(const struct sim_recorder *rec, uint32_t record)
+bool sim_rec_leads(const struct sim_recorder *rec, uint32_t record)
 {
-    struct sim_view before = rec__view_before(rec, record);
-    const struct sim_view *after = &rec__get(rec, record)->view;
+    struct sim_view before = sim_rec_view_before(rec, record);
+    const struct sim_view *after = &sim_rec_get(rec, record)->view;
     return after->role == SIM_LEADER ||
-           rec__has_role(&before, SIM_LEADER, after->hard_state.term);
+           sim_rec_has_role(&before, SIM_LEADER, after->hard_state.term);
 }
 
-bool rec__commits_first(const struct sim_recorder *rec, uint32_t record)
+bool sim_rec_commits_first(const struct sim_recorder *rec, uint32_t record)
 {
-    const struct rec_record *r = rec__get(rec, record);
-    struct sim_view before = rec__view_before(rec, record);
+    const struct rec_record *r = sim_rec_get(rec, record);
+    struct sim_view before = sim_rec_view_before(rec, record);
     bool answers =
         r->input == SIM_INPUT_MESSAGE || r->input == SIM_INPUT_WRITTEN;
-    return r->kind == REC_STEP && answers && rec__leads(rec, record) &&
+    return r->kind == REC_STEP && answers && sim_rec_leads(rec, record) &&
            r->view.commit_index > before.commit_index &&
            r->view.commit_index <= before.last.index;
 }
@@ -120,7 +122,7 @@ bool rec__commits_first(const struct sim_recorder *rec, uint32_t record)
 static sim_tip in_force(const struct sim_recorder *rec, uint32_t node,
                         sim_tip tip, const struct sim_view *view)
 {
-    if (!rec__assumes(rec, node, SIM_ASSUMES_MEMBERS_AT_COMMIT) ||
+    if (!sim_rec_assumes(rec, node, SIM_ASSUMES_MEMBERS_AT_COMMIT) ||
         (rec->machines[node].type->shows & SIM_SHOWS_CONFIGURATION) == 0) {
         return tip;
     }
@@ -129,51 +131,53 @@ static sim_tip in_force(const struct sim_recorder *rec, uint32_t node,
     return shown == SIM_NO_TIP ? tip : shown;
 }
 
-const struct sim_configuration *rec__members_of(const struct sim_recorder *rec,
-                                                uint32_t record)
+const struct sim_configuration *
+sim_rec_members_of(const struct sim_recorder *rec, uint32_t record)
 {
-    const struct rec_record *r = rec__get(rec, record);
-    return rec__members(rec, in_force(rec, r->node, r->tip, &r->view));
+    const struct rec_record *r = sim_rec_get(rec, record);
+    return sim_rec_members(rec, in_force(rec, r->node, r->tip, &r->view));
 }
 
 const struct sim_configuration *
-rec__members_before(const struct sim_recorder *rec, uint32_t record)
+sim_rec_members_before(const struct sim_recorder *rec, uint32_t record)
 {
-    struct sim_view before = rec__view_before(rec, record);
-    return rec__members(rec, in_force(rec, rec__get(rec, record)->node,
-                                      rec__tip_before(rec, record), &before));
+    struct sim_view before = sim_rec_view_before(rec, record);
+    return sim_rec_members(rec,
+                           in_force(rec, sim_rec_get(rec, record)->node,
+                                    sim_rec_tip_before(rec, record), &before));
 }
 
-sim_tip rec__ruling_tip(const struct sim_recorder *rec, uint32_t record)
+sim_tip sim_rec_ruling_tip(const struct sim_recorder *rec, uint32_t record)
 {
-    const struct rec_record *r = rec__get(rec, record);
-    struct sim_view before = rec__view_before(rec, record);
-    return rec__commits_first(rec, record)
-               ? in_force(rec, r->node, rec__tip_before(rec, record), &before)
+    const struct rec_record *r = sim_rec_get(rec, record);
+    struct sim_view before = sim_rec_view_before(rec, record);
+    return sim_rec_commits_first(rec, record)
+               ? in_force(rec, r->node, sim_rec_tip_before(rec, record),
+                          &before)
                : in_force(rec, r->node, r->tip, &r->view);
 }
 
-uint32_t rec__led(const struct sim_recorder *rec, uint32_t node, uint64_t term,
-                  uint32_t record)
+uint32_t sim_rec_led(const struct sim_recorder *rec, uint32_t node,
+                     uint64_t term, uint32_t record)
 {
     return became(rec, node, SIM_LEADER, term, record);
 }
 
-uint32_t rec__campaigned(const struct sim_recorder *rec, uint32_t node,
-                         uint64_t term, uint32_t record)
+uint32_t sim_rec_campaigned(const struct sim_recorder *rec, uint32_t node,
+                            uint64_t term, uint32_t record)
 {
     return became(rec, node, SIM_CANDIDATE, term, record);
 }
 
-uint32_t rec__voted(const struct sim_recorder *rec, uint32_t node,
-                    uint64_t term, uint32_t candidate, uint32_t record)
+uint32_t sim_rec_voted(const struct sim_recorder *rec, uint32_t node,
+                       uint64_t term, uint32_t candidate, uint32_t record)
 {
-    for (uint32_t at = rec__at(rec, node, record); at != REC_NONE;
-         at = rec__get(rec, at)->before) {
-        struct sim_hard_state before = rec__view_before(rec, at).hard_state;
-        struct sim_hard_state after = rec__get(rec, at)->view.hard_state;
+    for (uint32_t at = sim_rec_at(rec, node, record); at != REC_NONE;
+         at = sim_rec_get(rec, at)->before) {
+        struct sim_hard_state before = sim_rec_view_before(rec, at).hard_state;
+        struct sim_hard_state after = sim_rec_get(rec, at)->view.hard_state;
         bool same = before.term == after.term && before.vote == after.vote;
-        if (rec__get(rec, at)->kind == REC_STEP && !same &&
+        if (sim_rec_get(rec, at)->kind == REC_STEP && !same &&
             after.term == term && after.vote != SIM_NONE &&
             (candidate == SIM_NONE || after.vote == candidate)) {
             return at;
@@ -182,23 +186,23 @@ uint32_t rec__voted(const struct sim_recorder *rec, uint32_t node,
     return REC_NONE;
 }
 
-bool rec__keeps_old_vote(const struct sim_recorder *rec, uint32_t record)
+bool sim_rec_keeps_old_vote(const struct sim_recorder *rec, uint32_t record)
 {
-    const struct rec_record *r = rec__get(rec, record);
-    const struct rec_message *sent = rec__input(rec, record);
-    struct sim_hard_state had = rec__view_before(rec, record).hard_state;
+    const struct rec_record *r = sim_rec_get(rec, record);
+    const struct rec_message *sent = sim_rec_input(rec, record);
+    struct sim_hard_state had = sim_rec_view_before(rec, record).hard_state;
     struct sim_hard_state has = r->view.hard_state;
     return r->kind == REC_STEP && has.term > had.term && has.vote == had.vote &&
            has.vote != SIM_NONE && has.vote != r->node &&
            (sent == NULL || sent->from != has.vote);
 }
 
-uint32_t rec__crash_between(const struct sim_recorder *rec, uint32_t node,
-                            uint32_t from, uint32_t to)
+uint32_t sim_rec_crash_between(const struct sim_recorder *rec, uint32_t node,
+                               uint32_t from, uint32_t to)
 {
-    for (uint32_t at = rec__at(rec, node, to); at != REC_NONE && at > from;
-         at = rec__get(rec, at)->before) {
-        if (rec__get(rec, at)->kind == REC_CRASH) {
+    for (uint32_t at = sim_rec_at(rec, node, to); at != REC_NONE && at > from;
+         at = sim_rec_get(rec, at)->before) {
+        if (sim_rec_get(rec, at)->kind == REC_CRASH) {
             return at;
         }
     }
@@ -211,13 +215,13 @@ uint32_t rec__crash_between(const struct sim_recorder *rec, uint32_t node,
 static uint32_t turned(const struct sim_recorder *rec, uint32_t node,
                        sim_tip entry, uint32_t record, bool has)
 {
-    for (uint32_t at = rec__at(rec, node, record); at != REC_NONE;
-         at = rec__get(rec, at)->before) {
+    for (uint32_t at = sim_rec_at(rec, node, record); at != REC_NONE;
+         at = sim_rec_get(rec, at)->before) {
         bool after =
-            sim_log_tree_contains(rec->tree, rec__get(rec, at)->tip, entry);
-        bool before =
-            rec__get(rec, at)->before != REC_NONE &&
-            sim_log_tree_contains(rec->tree, rec__tip_before(rec, at), entry);
+            sim_log_tree_contains(rec->tree, sim_rec_get(rec, at)->tip, entry);
+        bool before = sim_rec_get(rec, at)->before != REC_NONE &&
+                      sim_log_tree_contains(rec->tree,
+                                            sim_rec_tip_before(rec, at), entry);
         if (after == has && before != has) {
             return at;
         }
@@ -225,24 +229,24 @@ static uint32_t turned(const struct sim_recorder *rec, uint32_t node,
     return REC_NONE;
 }
 
-uint32_t rec__got(const struct sim_recorder *rec, uint32_t node, sim_tip entry,
-                  uint32_t record)
+uint32_t sim_rec_got(const struct sim_recorder *rec, uint32_t node,
+                     sim_tip entry, uint32_t record)
 {
     return turned(rec, node, entry, record, true);
 }
 
-uint32_t rec__lost(const struct sim_recorder *rec, uint32_t node, sim_tip entry,
-                   uint32_t record)
+uint32_t sim_rec_lost(const struct sim_recorder *rec, uint32_t node,
+                      sim_tip entry, uint32_t record)
 {
     uint32_t at = turned(rec, node, entry, record, false);
-    return at != REC_NONE && rec__get(rec, at)->before == REC_NONE ? REC_NONE
-                                                                   : at;
+    return at != REC_NONE && sim_rec_get(rec, at)->before == REC_NONE ? REC_NONE
+                                                                      : at;
 }
 
-uint32_t rec__first_with(const struct sim_recorder *rec, sim_tip entry)
+uint32_t sim_rec_first_with(const struct sim_recorder *rec, sim_tip entry)
 {
     for (uint32_t at = 0; at < rec->n_records; at++) {
-        const struct rec_record *r = rec__get(rec, at);
+        const struct rec_record *r = sim_rec_get(rec, at);
         if ((r->kind == REC_STEP || r->kind == REC_START) &&
             sim_log_tree_contains(rec->tree, r->tip, entry)) {
             return at;
@@ -251,13 +255,13 @@ uint32_t rec__first_with(const struct sim_recorder *rec, sim_tip entry)
     return REC_NONE;
 }
 
-uint32_t rec__committed(const struct sim_recorder *rec, uint32_t node,
-                        uint64_t index, uint32_t record)
+uint32_t sim_rec_committed(const struct sim_recorder *rec, uint32_t node,
+                           uint64_t index, uint32_t record)
 {
     uint32_t found = REC_NONE;
-    for (uint32_t at = rec__at(rec, node, record); at != REC_NONE;
-         at = rec__get(rec, at)->before) {
-        const struct rec_record *r = rec__get(rec, at);
+    for (uint32_t at = sim_rec_at(rec, node, record); at != REC_NONE;
+         at = sim_rec_get(rec, at)->before) {
+        const struct rec_record *r = sim_rec_get(rec, at);
         if (r->kind == REC_CRASH && found != REC_NONE) {
             return found;
         }
@@ -270,12 +274,12 @@ uint32_t rec__committed(const struct sim_recorder *rec, uint32_t node,
     return found;
 }
 
-uint64_t rec__applied(const struct sim_recorder *rec, uint32_t node,
-                      uint32_t record)
+uint64_t sim_rec_applied(const struct sim_recorder *rec, uint32_t node,
+                         uint32_t record)
 {
-    for (uint32_t at = rec__at(rec, node, record); at != REC_NONE;
-         at = rec__get(rec, at)->before) {
-        const struct rec_record *r = rec__get(rec, at);
+    for (uint32_t at = sim_rec_at(rec, node, record); at != REC_NONE;
+         at = sim_rec_get(rec, at)->before) {
+        const struct rec_record *r = sim_rec_get(rec, at);
         if (r->kind == REC_START) {
             return 0;
         }
@@ -289,44 +293,45 @@ uint64_t rec__applied(const struct sim_recorder *rec, uint32_t node,
     return 0;
 }
 
-sim_tip rec__commit_tip(const struct sim_recorder *rec, uint32_t record)
+sim_tip sim_rec_commit_tip(const struct sim_recorder *rec, uint32_t record)
 {
-    const struct rec_record *r = rec__get(rec, record);
+    const struct rec_record *r = sim_rec_get(rec, record);
     sim_tip tip =
         sim_log_tree_ancestor(rec->tree, r->tip, r->view.commit_index);
     return tip == SIM_NO_TIP ? r->tip : tip;
 }
 
-struct sim_position rec__last_committed(const struct sim_recorder *rec,
-                                        uint32_t record)
+struct sim_position sim_rec_last_committed(const struct sim_recorder *rec,
+                                           uint32_t record)
 {
-    return sim_log_tree_position(rec->tree, rec__commit_tip(rec, record));
+    return sim_log_tree_position(rec->tree, sim_rec_commit_tip(rec, record));
 }
 
-bool rec__has_entry(const struct sim_recorder *rec, sim_tip tip,
-                    struct sim_position place)
+bool sim_rec_has_entry(const struct sim_recorder *rec, sim_tip tip,
+                       struct sim_position place)
 {
     sim_tip own = sim_log_tree_ancestor(rec->tree, tip, place.index);
     return own != SIM_NO_TIP &&
            sim_log_tree_position(rec->tree, own).term == place.term;
 }
 
-const struct sim_configuration *rec__members(const struct sim_recorder *rec,
-                                             sim_tip tip)
+const struct sim_configuration *sim_rec_members(const struct sim_recorder *rec,
+                                                sim_tip tip)
 {
     return sim_memberships_of(rec->memberships, tip);
 }
 
 /* --- who counted ---------------------------------------------------------- */
 
-uint64_t rec__term_of_vote(const struct sim_recorder *rec,
-                           const struct rec_message *sent)
+uint64_t sim_rec_term_of_vote(const struct sim_recorder *rec,
+                              const struct rec_message *sent)
 {
     if (sent == NULL) {
         return 0;
     }
     if (sent->message.kind == SIM_MESSAGE_OTHER) {
-        struct sim_hard_state had = rec__get(rec, sent->made)->view.hard_state;
+        struct sim_hard_state had =
+            sim_rec_get(rec, sent->made)->view.hard_state;
         return had.vote == sent->to ? had.term : 0;
     }
     return sent->message.kind == SIM_MESSAGE_VOTE_RESPONSE &&
@@ -342,8 +347,8 @@ static bool may_be_late_vote(const struct sim_recorder *rec,
 {
     bool is_opaque = sent != NULL && sent->message.kind == SIM_MESSAGE_OTHER;
     for (uint32_t at = is_opaque ? sent->made : REC_NONE; at != REC_NONE;
-         at = rec__get(rec, at)->before) {
-        struct sim_hard_state had = rec__get(rec, at)->view.hard_state;
+         at = sim_rec_get(rec, at)->before) {
+        struct sim_hard_state had = sim_rec_get(rec, at)->view.hard_state;
         if (had.term <= term) {
             return had.term == term && had.vote == sent->to;
         }
@@ -351,24 +356,25 @@ static bool may_be_late_vote(const struct sim_recorder *rec,
     return false;
 }
 
-struct sim_set rec__votes(const struct sim_recorder *rec, uint32_t record,
-                          struct sim_set *stale)
+struct sim_set sim_rec_votes(const struct sim_recorder *rec, uint32_t record,
+                             struct sim_set *stale)
 {
-    const struct rec_record *r = rec__get(rec, record);
+    const struct rec_record *r = sim_rec_get(rec, record);
     uint64_t term = r->view.hard_state.term;
     struct sim_set votes = {{0}};
     *stale = votes;
     if (r->view.hard_state.vote == r->node) {
         sim_set_add(&votes, r->node);
     }
-    for (uint32_t at = record; at != REC_NONE; at = rec__get(rec, at)->before) {
-        const struct rec_message *sent = rec__input(rec, at);
-        if (rec__view_before(rec, at).hard_state.term != term) {
+    for (uint32_t at = record; at != REC_NONE;
+         at = sim_rec_get(rec, at)->before) {
+        const struct rec_message *sent = sim_rec_input(rec, at);
+        if (sim_rec_view_before(rec, at).hard_state.term != term) {
             break;
         }
         uint64_t voted_in = may_be_late_vote(rec, sent, term)
                                 ? term
-                                : rec__term_of_vote(rec, sent);
+                                : sim_rec_term_of_vote(rec, sent);
         if (voted_in > 0) {
             sim_set_add(voted_in == term ? &votes : stale, sent->from);
         }
@@ -382,8 +388,9 @@ struct sim_set rec__votes(const struct sim_recorder *rec, uint32_t record,
 static bool had_in_term(const struct sim_recorder *rec, uint32_t record,
                         uint64_t term, sim_tip entry)
 {
-    for (uint32_t at = record; at != REC_NONE; at = rec__get(rec, at)->before) {
-        const struct rec_record *step = rec__get(rec, at);
+    for (uint32_t at = record; at != REC_NONE;
+         at = sim_rec_get(rec, at)->before) {
+        const struct rec_record *step = sim_rec_get(rec, at);
         if (step->view.hard_state.term < term) {
             break;
         }
@@ -404,38 +411,39 @@ static bool acknowledges(const struct sim_recorder *rec,
         return had_in_term(rec, sent->made, term, entry);
     }
     if (sent == NULL || sent->message.term != term ||
-        !rec__is_acknowledgement(&sent->message)) {
+        !sim_rec_is_acknowledgement(&sent->message)) {
         return false;
     }
-    const struct rec_record *disk = rec__disk(rec, sent->from, sent->left);
+    const struct rec_record *disk = sim_rec_disk(rec, sent->from, sent->left);
     return sent->message.match_index >=
                sim_log_tree_position(rec->tree, entry).index ||
            (sent->message.match_index == 0 && disk != NULL &&
             sim_log_tree_contains(rec->tree, disk->tip, entry));
 }
 
-struct sim_set rec__acknowledged(const struct sim_recorder *rec,
-                                 uint32_t record, uint64_t index)
+struct sim_set sim_rec_acknowledged(const struct sim_recorder *rec,
+                                    uint32_t record, uint64_t index)
 {
-    const struct rec_record *r = rec__get(rec, record);
+    const struct rec_record *r = sim_rec_get(rec, record);
     uint64_t term = r->view.hard_state.term;
     struct sim_set set = {{0}};
-    const struct rec_record *disk = rec__disk(rec, r->node, record);
+    const struct rec_record *disk = sim_rec_disk(rec, r->node, record);
     sim_tip entry = sim_log_tree_ancestor(rec->tree, r->tip, index);
     if (disk != NULL && entry != SIM_NO_TIP &&
         sim_log_tree_contains(rec->tree, disk->tip, entry)) {
         sim_set_add(&set, r->node);
     }
-    for (uint32_t at = record; at != REC_NONE; at = rec__get(rec, at)->before) {
-        const struct rec_record *step = rec__get(rec, at);
-        struct sim_view before = rec__view_before(rec, at);
-        bool leads = rec__has_role(&step->view, SIM_LEADER, term) ||
-                     rec__has_role(&before, SIM_LEADER, term);
+    for (uint32_t at = record; at != REC_NONE;
+         at = sim_rec_get(rec, at)->before) {
+        const struct rec_record *step = sim_rec_get(rec, at);
+        struct sim_view before = sim_rec_view_before(rec, at);
+        bool leads = sim_rec_has_role(&step->view, SIM_LEADER, term) ||
+                     sim_rec_has_role(&before, SIM_LEADER, term);
         if (!leads ||
             sim_log_tree_position(rec->tree, step->tip).index < index) {
             break; /* it did not lead, or did not have that entry */
         }
-        const struct rec_message *sent = rec__input(rec, at);
+        const struct rec_message *sent = sim_rec_input(rec, at);
         if (entry != SIM_NO_TIP && acknowledges(rec, sent, term, entry)) {
             sim_set_add(&set, sent->from);
         }
@@ -445,12 +453,14 @@ struct sim_set rec__acknowledged(const struct sim_recorder *rec,
 
 /* --- reads ---------------------------------------------------------------- */
 
-uint32_t rec__asked(const struct sim_recorder *rec, uint32_t record, size_t nth)
+uint32_t sim_rec_asked(const struct sim_recorder *rec, uint32_t record,
+                       size_t nth)
 {
-    const struct rec_record *r = rec__get(rec, record);
+    const struct rec_record *r = sim_rec_get(rec, record);
     uint64_t tag = rec->tags[r->ready + nth];
-    for (uint32_t at = record; at != REC_NONE; at = rec__get(rec, at)->before) {
-        const struct rec_record *step = rec__get(rec, at);
+    for (uint32_t at = record; at != REC_NONE;
+         at = sim_rec_get(rec, at)->before) {
+        const struct rec_record *step = sim_rec_get(rec, at);
         if (step->kind == REC_STEP && step->input == SIM_INPUT_READ &&
             step->tag == tag) {
             return at;
@@ -459,22 +469,22 @@ uint32_t rec__asked(const struct sim_recorder *rec, uint32_t record, size_t nth)
     return REC_NONE;
 }
 
-struct sim_set rec__heard_from(const struct sim_recorder *rec, uint32_t from,
-                               uint32_t to, struct sim_set *doubtful)
+struct sim_set sim_rec_heard_from(const struct sim_recorder *rec, uint32_t from,
+                                  uint32_t to, struct sim_set *doubtful)
 {
     struct sim_set heard = {{0}};
     *doubtful = heard;
-    sim_set_add(&heard, rec__get(rec, to)->node);
+    sim_set_add(&heard, sim_rec_get(rec, to)->node);
     for (uint32_t at = to; at != REC_NONE && at > from;
-         at = rec__get(rec, at)->before) {
-        const struct rec_message *answer = rec__input(rec, at);
-        if (answer == NULL ||
-            answer->message.term != rec__get(rec, to)->view.hard_state.term) {
+         at = sim_rec_get(rec, at)->before) {
+        const struct rec_message *answer = sim_rec_input(rec, at);
+        if (answer == NULL || answer->message.term !=
+                                  sim_rec_get(rec, to)->view.hard_state.term) {
             continue;
         }
-        const struct rec_message *question = rec__input(rec, answer->made);
+        const struct rec_message *question = sim_rec_input(rec, answer->made);
         bool own =
-            question != NULL && question->from == rec__get(rec, to)->node;
+            question != NULL && question->from == sim_rec_get(rec, to)->node;
         if (own && question->made >= from) {
             sim_set_add(&heard, answer->from);
         } else if (!own ||
@@ -489,13 +499,13 @@ struct sim_set rec__heard_from(const struct sim_recorder *rec, uint32_t from,
 
 /* --- the world ------------------------------------------------------------ */
 
-uint32_t rec__count_before(const struct sim_recorder *rec, uint64_t time_us)
+uint32_t sim_rec_count_before(const struct sim_recorder *rec, uint64_t time_us)
 {
     uint32_t low = 0;
     uint32_t high = (uint32_t)rec->n_records;
     while (low < high) {
         uint32_t middle = low + (high - low) / 2;
-        if (rec__get(rec, middle)->time_us < time_us) {
+        if (sim_rec_get(rec, middle)->time_us < time_us) {
             low = middle + 1;
         } else {
             high = middle;
@@ -504,22 +514,22 @@ uint32_t rec__count_before(const struct sim_recorder *rec, uint64_t time_us)
     return low;
 }
 
-const struct rec_record *rec__last_before(const struct sim_recorder *rec,
-                                          uint32_t node, uint64_t time_us)
+const struct rec_record *sim_rec_last_before(const struct sim_recorder *rec,
+                                             uint32_t node, uint64_t time_us)
 {
-    uint32_t end = rec__count_before(rec, time_us);
-    uint32_t at = end > 0 ? rec__at(rec, node, end - 1) : REC_NONE;
-    return at != REC_NONE ? rec__get(rec, at) : NULL;
+    uint32_t end = sim_rec_count_before(rec, time_us);
+    uint32_t at = end > 0 ? sim_rec_at(rec, node, end - 1) : REC_NONE;
+    return at != REC_NONE ? sim_rec_get(rec, at) : NULL;
 }
 
-uint32_t rec__last_change(const struct sim_recorder *rec, uint32_t end)
+uint32_t sim_rec_last_change(const struct sim_recorder *rec, uint32_t end)
 {
     for (uint32_t at = end; at > 0; at--) {
-        const struct rec_record *r = rec__get(rec, at - 1);
+        const struct rec_record *r = sim_rec_get(rec, at - 1);
         if (r->kind == REC_STEP && r->view.role == SIM_LEADER &&
             sim_log_tree_configuration(rec->tree, r->tip) !=
                 sim_log_tree_configuration(rec->tree,
-                                           rec__tip_before(rec, at - 1))) {
+                                           sim_rec_tip_before(rec, at - 1))) {
             return at - 1;
         }
     }

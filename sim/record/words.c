@@ -8,7 +8,7 @@
 /* A message that was under way for longer is worth a word. */
 #define LONG_WAY_US UINT64_C(50000)
 
-void rec__add_set(struct sim_text *text, const struct sim_set *set)
+void sim_rec_add_set(struct sim_text *text, const struct sim_set *set)
 {
     bool first = true;
     SIM_SET_FOR_EACH (node, set) {
@@ -18,10 +18,10 @@ void rec__add_set(struct sim_text *text, const struct sim_set *set)
     sim_text_add(text, "%s", first ? "no node" : "");
 }
 
-const char *rec__input_name(const struct sim_recorder *rec, uint32_t record)
+const char *sim_rec_input_name(const struct sim_recorder *rec, uint32_t record)
 {
-    const struct rec_record *r = rec__get(rec, record);
-    const struct rec_message *sent = rec__input(rec, record);
+    const struct rec_record *r = sim_rec_get(rec, record);
+    const struct rec_message *sent = sim_rec_input(rec, record);
     switch (r->kind) {
     case REC_START:
         return "start";
@@ -47,8 +47,8 @@ static void add_share(struct sim_text *text, const struct sim_set *set,
                  n, n == 1 ? name : names);
 }
 
-void rec__add_share(struct sim_text *text, const struct sim_set *set,
-                    const struct sim_configuration *members)
+void sim_rec_add_share(struct sim_text *text, const struct sim_set *set,
+                       const struct sim_configuration *members)
 {
     if (members == NULL) {
         return;
@@ -62,8 +62,8 @@ void rec__add_share(struct sim_text *text, const struct sim_set *set,
     add_share(text, set, &members->old_voters, "old voter", "old voters");
 }
 
-void rec__add_members(struct sim_text *text,
-                      const struct sim_configuration *members)
+void sim_rec_add_members(struct sim_text *text,
+                         const struct sim_configuration *members)
 {
     char words[SIM_CONFIGURATION_TEXT_SIZE];
     if (members != NULL) {
@@ -72,28 +72,28 @@ void rec__add_members(struct sim_text *text,
     }
 }
 
-void rec__add_voters(struct sim_text *text,
-                     const struct sim_configuration *members)
+void sim_rec_add_voters(struct sim_text *text,
+                        const struct sim_configuration *members)
 {
     if (members != NULL) {
         struct sim_configuration voters = *members;
         voters.learners = (struct sim_set){{0}};
-        rec__add_members(text, &voters);
+        sim_rec_add_members(text, &voters);
     }
 }
 
-void rec__add_way(struct sim_text *text, const struct sim_recorder *rec,
-                  uint32_t record, const char *words)
+void sim_rec_add_way(struct sim_text *text, const struct sim_recorder *rec,
+                     uint32_t record, const char *words)
 {
-    const struct rec_message *sent = rec__input(rec, record);
+    const struct rec_message *sent = sim_rec_input(rec, record);
     if (sent == NULL || sent->left_us == SIM_NEVER ||
-        rec__get(rec, record)->time_us < sent->left_us + LONG_WAY_US) {
+        sim_rec_get(rec, record)->time_us < sent->left_us + LONG_WAY_US) {
         return;
     }
     sim_text_add(text, ", %s at %s", words, sim_seconds(sent->left_us).text);
 }
 
-void rec__add_indexes(struct sim_text *text, uint64_t first, uint64_t last)
+void sim_rec_add_indexes(struct sim_text *text, uint64_t first, uint64_t last)
 {
     if (first == last) {
         sim_text_add(text, "entry %" PRIu64, first);
@@ -102,8 +102,8 @@ void rec__add_indexes(struct sim_text *text, uint64_t first, uint64_t last)
     }
 }
 
-void rec__add_clock(struct sim_text *text, const struct sim_recorder *rec,
-                    uint32_t node, uint64_t time_us)
+void sim_rec_add_clock(struct sim_text *text, const struct sim_recorder *rec,
+                       uint32_t node, uint64_t time_us)
 {
     char percent[SIM_PERCENT_SIZE];
     int32_t rate_ppm =

@@ -57,7 +57,7 @@ static bool repeats_commit(const struct rule_step *s)
         return false;
     }
     for (uint32_t i = s->record; i-- > 0;) {
-        const struct rec_record *r = rec__get(s->rec, i);
+        const struct rec_record *r = sim_rec_get(s->rec, i);
         if (r->kind == REC_STEP &&
             r->view.commit_index >= s->after->commit_index) {
             return true;
@@ -74,15 +74,16 @@ static bool is_quorum(const struct sim_recorder *rec, uint32_t record,
                       const struct sim_set *set)
 {
     sim_tip former =
-        sim_log_tree_configuration(rec->tree, rec__tip_before(rec, record));
-    const struct sim_configuration *before = rec__members_before(rec, record);
-    const struct sim_configuration *after = rec__members_of(rec, record);
+        sim_log_tree_configuration(rec->tree, sim_rec_tip_before(rec, record));
+    const struct sim_configuration *before =
+        sim_rec_members_before(rec, record);
+    const struct sim_configuration *after = sim_rec_members_of(rec, record);
     if (before != NULL && sim_configuration_is_quorum(before, set)) {
         return true;
     }
     uint64_t index = sim_log_tree_position(rec->tree, former).index;
-    struct sim_set had = rec__acknowledged(rec, record, index);
-    bool is_over = rec__view_before(rec, record).commit_index >= index ||
+    struct sim_set had = sim_rec_acknowledged(rec, record, index);
+    bool is_over = sim_rec_view_before(rec, record).commit_index >= index ||
                    before == NULL || sim_configuration_is_quorum(before, &had);
     return is_over && after != NULL && sim_configuration_is_quorum(after, set);
 }
@@ -90,19 +91,19 @@ static bool is_quorum(const struct sim_recorder *rec, uint32_t record,
 static bool commits_by_minority(const struct rule_step *s)
 {
     const struct sim_recorder *rec = s->rec;
-    if (!commits(s) || !rec__leads(rec, s->record)) {
+    if (!commits(s) || !sim_rec_leads(rec, s->record)) {
         return false;
     }
     struct sim_set set =
-        rec__acknowledged(rec, s->record, s->after->commit_index);
+        sim_rec_acknowledged(rec, s->record, s->after->commit_index);
     if (is_quorum(rec, s->record, &set) || applies_late(s) ||
         repeats_commit(s)) {
         return false;
     }
     sim_show_entry(s->evidence, "it commits",
-                   rec__last_committed(rec, s->record));
+                   sim_rec_last_committed(rec, s->record));
     const struct sim_configuration *members =
-        rec__members(rec, rec__ruling_tip(rec, s->record));
+        sim_rec_members(rec, sim_rec_ruling_tip(rec, s->record));
     sim_show_tally(s->evidence, "acknowledged it", &set, members);
     if (members != NULL && sim_configuration_is_joint(members)) {
         sim_show_headline(
@@ -113,28 +114,28 @@ static bool commits_by_minority(const struct rule_step *s)
                                                          : "the new");
     }
     sim_text_put(s->how, ", which is not a majority of ");
-    rec__add_voters(s->how, members);
+    sim_rec_add_voters(s->how, members);
     return true;
 }
 
 static bool commits_old_term(const struct rule_step *s)
 {
-    if (!commits(s) || !rec__leads(s->rec, s->record)) {
+    if (!commits(s) || !sim_rec_leads(s->rec, s->record)) {
         return false;
     }
-    uint64_t term = rec__last_committed(s->rec, s->record).term;
+    uint64_t term = sim_rec_last_committed(s->rec, s->record).term;
     return term != s->after->hard_state.term && !applies_late(s) &&
            !repeats_commit(s) &&
            rules__say(s->how, ", though it leads term %" PRIu64,
                       s->after->hard_state.term) &&
            sim_show_entry(s->evidence, "it commits",
-                          rec__last_committed(s->rec, s->record)) &&
+                          sim_rec_last_committed(s->rec, s->record)) &&
            sim_show_term(s->evidence, "it leads", s->after->hard_state.term);
 }
 
 bool rules__lacks_own_commit(const struct rule_step *s)
 {
-    struct sim_position committed = rec__last_committed(s->rec, s->record);
+    struct sim_position committed = sim_rec_last_committed(s->rec, s->record);
     if (committed.term == s->after->hard_state.term) {
         return false;
     }
@@ -150,20 +151,21 @@ bool rules__lacks_own_commit(const struct rule_step *s)
  * fit to its log, by the entry before, lets it go nowhere. */
 static uint64_t covered(const struct sim_recorder *rec, uint32_t record)
 {
-    const struct rec_message *sent = rec__input(rec, record);
+    const struct rec_message *sent = sim_rec_input(rec, record);
     if (sent == NULL ||
-        sent->message.term != rec__get(rec, record)->view.hard_state.term) {
+        sent->message.term != sim_rec_get(rec, record)->view.hard_state.term) {
         return 0;
     }
     const struct sim_message *message = &sent->message;
     if (message->kind == SIM_MESSAGE_INSTALL_REQUEST) {
         return message->place.index;
     }
-    if (rec__is_apart(rec, sent)) {
+    if (sim_rec_is_apart(rec, sent)) {
         return message->commit_index;
     }
     if (message->kind != SIM_MESSAGE_APPEND_REQUEST ||
-        !rec__has_entry(rec, rec__tip_before(rec, record), message->place)) {
+        !sim_rec_has_entry(rec, sim_rec_tip_before(rec, record),
+                           message->place)) {
         return 0;
     }
     uint64_t end = message->place.index + message->n_entries;
@@ -183,16 +185,16 @@ static bool commits_beyond_request(const struct rule_step *s)
                sim_show_index(s->evidence, "it commits", index) &&
                sim_show_entry(s->evidence, "its log ends with", s->after->last);
     }
-    if (!commits(s) || rec__leads(rec, s->record)) {
+    if (!commits(s) || sim_rec_leads(rec, s->record)) {
         return false;
     }
     /* All members of a new cluster begin with the entry that names them. */
     uint64_t best =
-        rec__assumes(rec, s->r->node, SIM_ASSUMES_FIRST_ENTRY) ? 1 : 0;
+        sim_rec_assumes(rec, s->r->node, SIM_ASSUMES_FIRST_ENTRY) ? 1 : 0;
     for (uint32_t at = s->record; at != REC_NONE && best < index;) {
-        const struct rec_record *r = rec__get(rec, at);
+        const struct rec_record *r = sim_rec_get(rec, at);
         bool starts = r->kind == REC_START;
-        bool led = hides_commits(s) && (rec__leads(rec, at) || rec->n == 1);
+        bool led = hides_commits(s) && (sim_rec_leads(rec, at) || rec->n == 1);
         uint64_t end = led      ? r->view.last.index
                        : starts ? r->view.commit_index
                                 : covered(rec, at);
@@ -205,7 +207,7 @@ static bool commits_beyond_request(const struct rule_step *s)
                ", though the requests that it received cover at most %" PRIu64,
                best) &&
            sim_show_entry(s->evidence, "it commits",
-                          rec__last_committed(rec, s->record)) &&
+                          sim_rec_last_committed(rec, s->record)) &&
            sim_show_index(s->evidence, "requests cover up to", best);
 }
 
@@ -230,7 +232,7 @@ static bool installs_by_index(const struct rule_step *s)
         s->after->commit_index < place.index ||
         sim_log_tree_ancestor(s->rec->tree, s->r->tip, place.index) ==
             SIM_NO_TIP ||
-        rec__has_entry(s->rec, s->r->tip, place)) {
+        sim_rec_has_entry(s->rec, s->r->tip, place)) {
         return false;
     }
     return rules__say(

@@ -21,9 +21,9 @@ static bool is_request(const struct rec_message *sent, uint64_t term)
 static bool was_told(const struct sim_recorder *rec, uint32_t node,
                      uint64_t term, uint32_t record)
 {
-    uint32_t at = rec__campaigned(rec, node, term, record);
+    uint32_t at = sim_rec_campaigned(rec, node, term, record);
     const struct rec_message *sent =
-        at == REC_NONE ? NULL : rec__input(rec, at);
+        at == REC_NONE ? NULL : sim_rec_input(rec, at);
     return sent != NULL && sent->message.kind == SIM_MESSAGE_TIMEOUT_NOW;
 }
 
@@ -44,14 +44,14 @@ static bool is_bound(const struct rule_step *s)
  * empty disk has promised nothing before: no answer had left. */
 static uint64_t since_leader_us(const struct sim_recorder *rec, uint32_t record)
 {
-    for (uint32_t at = rec__get(rec, record)->before; at != REC_NONE;
-         at = rec__get(rec, at)->before) {
-        const struct rec_record *step = rec__get(rec, at);
+    for (uint32_t at = sim_rec_get(rec, record)->before; at != REC_NONE;
+         at = sim_rec_get(rec, at)->before) {
+        const struct rec_record *step = sim_rec_get(rec, at);
         if (step->kind == REC_START && step->disk.term == 0) {
             break;
         }
-        if (is_request(rec__input(rec, at), step->view.hard_state.term)) {
-            return rec__get(rec, record)->local_us - step->local_us;
+        if (is_request(sim_rec_input(rec, at), step->view.hard_state.term)) {
+            return sim_rec_get(rec, record)->local_us - step->local_us;
         }
     }
     return UINT64_MAX;
@@ -98,7 +98,7 @@ static bool restarts_timer(const struct rule_step *s)
 {
     return is_asked_for_vote(s) && s->machine->type != NULL &&
            s->before->role == SIM_FOLLOWER && s->after->role == SIM_FOLLOWER &&
-           rec__get(s->rec, s->r->before)->deadline_us < s->r->deadline_us &&
+           sim_rec_get(s->rec, s->r->before)->deadline_us < s->r->deadline_us &&
            !rules__grants(s, SIM_MESSAGE_VOTE_RESPONSE) &&
            rules__say(s->how, ", and waits anew for a leader, though it %s",
                       rules__grants(s, SIM_MESSAGE_PRE_VOTE_RESPONSE)
@@ -130,8 +130,8 @@ static bool ignores_transfer(const struct rule_step *s)
 static const struct rec_message *next_part(const struct sim_recorder *rec,
                                            const struct rec_message *answer)
 {
-    for (uint32_t i = rec__sent_from(rec, answer->arrived); i < rec->n_messages;
-         i++) {
+    for (uint32_t i = sim_rec_sent_from(rec, answer->arrived);
+         i < rec->n_messages; i++) {
         const struct rec_message *sent = &rec->messages[i];
         if (sent->from == answer->to && sent->to == answer->from &&
             sent->message.kind == SIM_MESSAGE_INSTALL_REQUEST) {

@@ -21,8 +21,8 @@ static uint64_t limit_us(const struct rule_step *s)
 static bool leads(const struct sim_recorder *rec, uint32_t record,
                   uint64_t term)
 {
-    const struct rec_record *r = rec__get(rec, record);
-    return r->kind == REC_STEP && rec__has_role(&r->view, SIM_LEADER, term);
+    const struct rec_record *r = sim_rec_get(rec, record);
+    return r->kind == REC_STEP && sim_rec_has_role(&r->view, SIM_LEADER, term);
 }
 
 /* Whether the step tells another server to campaign. */
@@ -58,8 +58,8 @@ static uint64_t puts_off_for_us(const struct rule_step *s, bool *transfers)
     *transfers = false;
     for (uint32_t at = r->before;
          at != REC_NONE && leads(rec, at, r->view.hard_state.term);
-         at = rec__get(rec, at)->before) {
-        const struct rec_record *step = rec__get(rec, at);
+         at = sim_rec_get(rec, at)->before) {
+        const struct rec_record *step = sim_rec_get(rec, at);
         uint64_t ago_us = r->local_us - step->local_us;
         bool asked = step->input == SIM_INPUT_TRANSFER && step->accepted;
         if (asked && ago_us <= limit_us(s)) {
@@ -124,12 +124,13 @@ static bool never_transfers(const struct rule_step *s)
         r->rare->transfer_to == SIM_NONE) {
         return false;
     }
-    struct sim_set has = rec__acknowledged(rec, s->record, r->view.last.index);
+    struct sim_set has =
+        sim_rec_acknowledged(rec, s->record, r->view.last.index);
     if (!sim_set_has(&has, r->rare->transfer_to)) {
         return false;
     }
     for (uint32_t at = s->record; at < rec->n_records; at++) {
-        const struct rec_record *step = rec__get(rec, at);
+        const struct rec_record *step = sim_rec_get(rec, at);
         if (step->node != r->node || step->kind == REC_DURABLE) {
             continue;
         }
@@ -165,7 +166,8 @@ static bool leads_unheard(const struct rule_step *s)
         (s->machine->type->features & SIM_FEATURE_CHECK_QUORUM) == 0) {
         return false;
     }
-    const struct sim_configuration *members = rec__members_of(rec, s->record);
+    const struct sim_configuration *members =
+        sim_rec_members_of(rec, s->record);
     uint64_t limit = limit_us(s);
     sim_tip latest = sim_log_tree_configuration(rec->tree, r->tip);
     struct sim_set heard = {{0}};
@@ -174,9 +176,9 @@ static bool leads_unheard(const struct rule_step *s)
     uint64_t between_us = 0; /* of one that is not next to either end */
     for (uint32_t at = s->record;
          at != REC_NONE && leads(rec, at, r->view.hard_state.term);
-         at = rec__get(rec, at)->before) {
-        const struct rec_record *step = rec__get(rec, at);
-        const struct rec_message *sent = rec__input(rec, at);
+         at = sim_rec_get(rec, at)->before) {
+        const struct rec_record *step = sim_rec_get(rec, at);
+        const struct rec_message *sent = sim_rec_input(rec, at);
         if (sent != NULL) {
             sim_set_add(&heard, sent->from);
         }
@@ -213,24 +215,25 @@ static bool leads_removed(const struct rule_step *s)
     if (!leads_on(s, SIM_INPUT_TIMER)) {
         return false;
     }
-    const struct sim_configuration *members = rec__members_of(rec, s->record);
+    const struct sim_configuration *members =
+        sim_rec_members_of(rec, s->record);
     sim_tip latest = sim_log_tree_configuration(rec->tree, r->tip);
     uint64_t index = sim_log_tree_position(rec->tree, latest).index;
     if (members == NULL || sim_configuration_is_voter(members, r->node) ||
         index > r->view.commit_index) {
         return false;
     }
-    uint32_t at = rec__committed(rec, r->node, index, s->record);
+    uint32_t at = sim_rec_committed(rec, r->node, index, s->record);
     if (at == REC_NONE || !leads(rec, at, r->view.hard_state.term) ||
-        r->local_us - rec__get(rec, at)->local_us <= 2 * limit_us(s)) {
+        r->local_us - sim_rec_get(rec, at)->local_us <= 2 * limit_us(s)) {
         return false;
     }
     sim_show_members(s->evidence, "members", members);
     sim_show_index(s->evidence, "committed with", index);
     sim_show_duration(s->evidence, "it has led on for",
-                      r->local_us - rec__get(rec, at)->local_us);
+                      r->local_us - sim_rec_get(rec, at)->local_us);
     sim_text_put(s->how, ", and leads on, though it is not among the voters (");
-    rec__add_voters(s->how, members);
+    sim_rec_add_voters(s->how, members);
     return rules__say(s->how, ") since entry %" PRIu64 " was committed", index);
 }
 

@@ -36,9 +36,9 @@ bool rules__is_misplaced(const struct sim_recorder *rec,
         message->n_entries == 0 || sent->arrived == REC_NONE) {
         return false;
     }
-    sim_tip source = rec__get(rec, sent->made)->tip;
-    sim_tip before = rec__tip_before(rec, sent->arrived);
-    sim_tip after = rec__get(rec, sent->arrived)->tip;
+    sim_tip source = sim_rec_get(rec, sent->made)->tip;
+    sim_tip before = sim_rec_tip_before(rec, sent->arrived);
+    sim_tip after = sim_rec_get(rec, sent->arrived)->tip;
     uint64_t end = message->place.index + message->n_entries;
     uint64_t kept = message->place.index;
     if (before == after ||
@@ -67,7 +67,7 @@ bool rules__is_misplaced(const struct sim_recorder *rec,
 static int count_answers(const struct sim_recorder *rec, uint32_t record)
 {
     int count = 0;
-    for (uint32_t i = rec__sent_from(rec, record);
+    for (uint32_t i = sim_rec_sent_from(rec, record);
          i < rec->n_messages && rec->messages[i].made == record; i++) {
         count += rec->messages[i].message.kind == SIM_MESSAGE_APPEND_RESPONSE;
     }
@@ -85,9 +85,9 @@ static bool has_open_request(const struct rule_step *s)
     int open = 0;
     uint32_t at = s->r->before;
     for (int i = 0; i < RECENT_STEPS && open <= 0 && at != REC_NONE &&
-                    rec__get(rec, at)->kind == REC_STEP;
-         i++, at = rec__get(rec, at)->before) {
-        const struct rec_message *input = rec__input(rec, at);
+                    sim_rec_get(rec, at)->kind == REC_STEP;
+         i++, at = sim_rec_get(rec, at)->before) {
+        const struct rec_message *input = sim_rec_input(rec, at);
         open += input != NULL &&
                 input->message.kind == SIM_MESSAGE_APPEND_REQUEST &&
                 input->message.term == s->input->message.term;
@@ -100,12 +100,12 @@ struct rule_request rules__find_request(const struct rule_step *s)
 {
     const struct rec_message *sent = s->input;
     if (!rules__receives(s, SIM_MESSAGE_APPEND_REQUEST) ||
-        !rec__has_role(s->after, SIM_FOLLOWER, sent->message.term) ||
+        !sim_rec_has_role(s->after, SIM_FOLLOWER, sent->message.term) ||
         rules__is_misplaced(s->rec, sent) || has_open_request(s)) {
         return (struct rule_request){.expected = SIM_NO_TIP};
     }
     uint64_t end = sent->message.place.index + sent->message.n_entries;
-    sim_tip source = rec__get(s->rec, sent->made)->tip;
+    sim_tip source = sim_rec_get(s->rec, sent->made)->tip;
     return (struct rule_request){
         sent->message.place, end,
         sim_log_tree_ancestor(s->rec->tree, source, end)};
@@ -120,7 +120,7 @@ static bool changes_log(const struct rule_step *s)
  * with all that follow it: it conflicts with the leader's. */
 static bool drops_previous(const struct rule_step *s)
 {
-    return !rec__has_entry(s->rec, s->tip_before, s->request.prev) &&
+    return !sim_rec_has_entry(s->rec, s->tip_before, s->request.prev) &&
            sim_log_tree_contains(s->rec->tree, s->tip_before, s->r->tip) &&
            sim_log_tree_position(s->rec->tree, s->r->tip).index + 1 ==
                s->request.prev.index;
@@ -146,7 +146,7 @@ static bool skips_consistency_check(const struct rule_step *s)
 {
     struct sim_position prev = s->request.prev;
     if (s->request.expected == SIM_NO_TIP ||
-        rec__has_entry(s->rec, s->tip_before, prev) || !takes_request(s)) {
+        sim_rec_has_entry(s->rec, s->tip_before, prev) || !takes_request(s)) {
         return false;
     }
     sim_show_entry_at(s->evidence, "its log had", s->rec->tree, s->tip_before,
@@ -193,8 +193,8 @@ static bool keeps_conflict(const struct rule_step *s)
                       index);
     if (changes_log(s)) {
         sim_tip other = sim_log_tree_ancestor(rec->tree, expected, index);
-        bool alike = rec__has_entry(rec, s->r->tip,
-                                    sim_log_tree_position(rec->tree, other));
+        bool alike = sim_rec_has_entry(rec, s->r->tip,
+                                       sim_log_tree_position(rec->tree, other));
         sim_text_put(s->how, ", though ");
         if (index < s->request.end) {
             sim_text_add(s->how, "it keeps %s where ",
@@ -248,7 +248,7 @@ static bool deletes_match(const struct rule_step *s)
 static bool leader_deletes(const struct rule_step *s)
 {
     return changes_log(s) && s->after->role == SIM_LEADER &&
-           rec__has_role(s->before, SIM_LEADER, s->after->hard_state.term) &&
+           sim_rec_has_role(s->before, SIM_LEADER, s->after->hard_state.term) &&
            !sim_log_tree_contains(s->rec->tree, s->r->tip, s->tip_before) &&
            rules__say(s->how, ", though it is the leader") &&
            sim_show_tip(s->evidence, "its log ends with", s->rec->tree,
@@ -262,7 +262,7 @@ static bool deletes_committed(const struct rule_step *s)
     if (!changes_log(s) || s->before->commit_index == 0) {
         return false;
     }
-    sim_tip held = rec__commit_tip(s->rec, s->r->before);
+    sim_tip held = sim_rec_commit_tip(s->rec, s->r->before);
     if (sim_log_tree_contains(s->rec->tree, s->r->tip, held)) {
         return false;
     }
@@ -288,8 +288,8 @@ static bool changes_voters(const struct sim_recorder *rec, sim_tip entry,
 {
     change->former = sim_log_tree_configuration(
         rec->tree, sim_log_tree_parent(rec->tree, entry));
-    change->from = rec__members(rec, change->former);
-    change->to = rec__members(rec, entry);
+    change->from = sim_rec_members(rec, change->former);
+    change->to = sim_rec_members(rec, entry);
     return change->from == NULL || change->to == NULL ||
            !sim_configuration_same_voters(change->from, change->to);
 }
@@ -320,7 +320,7 @@ static bool changes_too_much(const struct rule_step *s)
     sim_show_members(s->evidence, "members before", change.from);
     sim_show_words(s->evidence, "not allowed", wrong);
     sim_text_put(s->how, ", though the previous members are ");
-    rec__add_members(s->how, change.from);
+    sim_rec_add_members(s->how, change.from);
     return rules__say(s->how, ": %s", wrong);
 }
 

@@ -51,7 +51,7 @@ bool rules__lacks_vote(const struct rule_message *m)
 /* A refusal promises nothing. */
 static bool promises_term(const struct sim_message *message)
 {
-    return rec__is_acknowledgement(message) ||
+    return sim_rec_is_acknowledgement(message) ||
            message->kind == SIM_MESSAGE_APPEND_REQUEST ||
            message->kind == SIM_MESSAGE_INSTALL_REQUEST ||
            message->kind == SIM_MESSAGE_READ_REQUEST ||
@@ -62,7 +62,7 @@ static bool promises_term(const struct sim_message *message)
  */
 static bool promises_entries(const struct rule_message *m)
 {
-    return rec__is_acknowledgement(&m->sent->message) &&
+    return sim_rec_is_acknowledgement(&m->sent->message) &&
            m->sent->message.match_index > 0 &&
            !m->rec->machines[m->sent->from].traits.batches_events;
 }
@@ -99,13 +99,13 @@ static bool leaves_too_early(const struct rule_message *m)
 static bool acknowledges_other_entry(const struct rule_message *m)
 {
     const struct rec_message *sent = m->sent;
-    uint32_t at =
-        promises_entries(m) ? rec__at(m->rec, sent->to, sent->left) : REC_NONE;
+    uint32_t at = promises_entries(m) ? sim_rec_at(m->rec, sent->to, sent->left)
+                                      : REC_NONE;
     if (at == REC_NONE) {
         return false;
     }
-    const struct rec_record *leader = rec__get(m->rec, at);
-    if (!rec__has_role(&leader->view, SIM_LEADER, sent->message.term) ||
+    const struct rec_record *leader = sim_rec_get(m->rec, at);
+    if (!sim_rec_has_role(&leader->view, SIM_LEADER, sent->message.term) ||
         has_match(m, leader->tip)) {
         return false;
     }
@@ -131,10 +131,12 @@ static bool transfers_too_early(const struct rule_message *m)
     if (m->sent->message.kind != SIM_MESSAGE_TIMEOUT_NOW) {
         return false;
     }
-    struct sim_position last = m->made->view.role == SIM_LEADER
-                                   ? m->made->view.last
-                                   : rec__last_committed(m->rec, m->sent->made);
-    struct sim_set has = rec__acknowledged(m->rec, m->sent->made, last.index);
+    struct sim_position last =
+        m->made->view.role == SIM_LEADER
+            ? m->made->view.last
+            : sim_rec_last_committed(m->rec, m->sent->made);
+    struct sim_set has =
+        sim_rec_acknowledged(m->rec, m->sent->made, last.index);
     if (last.index == 0 || sim_set_has(&has, m->sent->to)) {
         return false;
     }
@@ -168,7 +170,7 @@ static bool has_full_copy(const struct sim_recorder *rec, uint32_t record,
         sim_set_union(&members->voters, &members->old_voters);
     voters = sim_set_without(&voters, &members->witnesses);
     for (uint32_t node = 1; node <= rec->n; node++) {
-        const struct rec_record *disk = rec__disk(rec, node, record);
+        const struct rec_record *disk = sim_rec_disk(rec, node, record);
         if (sim_set_has(&voters, node) && disk != NULL &&
             sim_log_tree_contains(rec->tree, disk->tip, entry)) {
             return true;
@@ -188,7 +190,7 @@ static bool sends_witness_first(const struct rule_message *m)
     sim_tip last = sim_log_tree_ancestor(
         rec->tree, m->made->tip, message->place.index + message->n_entries);
     const struct sim_configuration *members =
-        last == SIM_NO_TIP ? NULL : rec__members(rec, last);
+        last == SIM_NO_TIP ? NULL : sim_rec_members(rec, last);
     if (members == NULL || !sim_set_has(&members->witnesses, m->sent->to) ||
         has_full_copy(rec, m->sent->made, members, last)) {
         return false;
@@ -214,7 +216,7 @@ static const struct rec_message *answer_to(const struct sim_recorder *rec,
     if (request->arrived == REC_NONE || request->arrived > record) {
         return NULL;
     }
-    for (uint32_t i = rec__sent_from(rec, request->arrived);
+    for (uint32_t i = sim_rec_sent_from(rec, request->arrived);
          i < rec->n_messages && rec->messages[i].made == request->arrived;
          i++) {
         const struct rec_message *answer = &rec->messages[i];
@@ -232,8 +234,8 @@ static const struct rec_message *answer_to(const struct sim_recorder *rec,
 static uint64_t end_for(const struct sim_recorder *rec, uint32_t record,
                         uint32_t to)
 {
-    const struct rec_record *r = rec__get(rec, record);
-    const struct sim_configuration *members = rec__members_of(rec, record);
+    const struct rec_record *r = sim_rec_get(rec, record);
+    const struct sim_configuration *members = sim_rec_members_of(rec, record);
     return members != NULL && sim_set_has(&members->witnesses, to)
                ? r->view.commit_index
                : r->view.last.index;
@@ -265,7 +267,7 @@ static bool repeats_in_vain(const struct rule_step *s, uint32_t number)
             break;
         }
         uint64_t since_us =
-            s->r->local_us - rec__get(rec, sent->made)->local_us;
+            s->r->local_us - sim_rec_get(rec, sent->made)->local_us;
         if (since_us <= 4 * s->r->options->election_timeout_max_us) {
             continue;
         }
@@ -300,11 +302,11 @@ static bool withholds_entries(const struct rule_step *s)
         s->r->options == NULL) {
         return false;
     }
-    for (uint32_t i = rec__sent_from(rec, s->record);
+    for (uint32_t i = sim_rec_sent_from(rec, s->record);
          i < rec->n_messages && rec->messages[i].made == s->record; i++) {
         const struct rec_message *sent = &rec->messages[i];
         if (sent->message.kind == SIM_MESSAGE_APPEND_REQUEST &&
-            sent->message.n_entries == 0 && !rec__is_apart(rec, sent) &&
+            sent->message.n_entries == 0 && !sim_rec_is_apart(rec, sent) &&
             sent->message.place.index < end_for(rec, s->record, sent->to) &&
             repeats_in_vain(s, i)) {
             return true;

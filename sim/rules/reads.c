@@ -6,15 +6,15 @@
 /* Whether the node was not the leader when the read arrived. */
 static bool is_forwarded(const struct rule_step *s, uint32_t asked)
 {
-    return rec__get(s->rec, asked)->view.role != SIM_LEADER;
+    return sim_rec_get(s->rec, asked)->view.role != SIM_LEADER;
 }
 
 /* Whether it was, and still leads that term. */
 static bool still_leads(const struct rule_step *s, uint32_t asked)
 {
     return s->after->role == SIM_LEADER &&
-           rec__has_role(&rec__get(s->rec, asked)->view, SIM_LEADER,
-                         s->after->hard_state.term);
+           sim_rec_has_role(&sim_rec_get(s->rec, asked)->view, SIM_LEADER,
+                            s->after->hard_state.term);
 }
 
 /* How far behind the state is from which the node answers. */
@@ -22,9 +22,9 @@ static bool show_lag(const struct rule_step *s)
 {
     uint64_t committed = 0;
     for (uint32_t node = 1; s->evidence != NULL && node <= s->rec->n; node++) {
-        uint32_t at = rec__at(s->rec, node, s->record);
+        uint32_t at = sim_rec_at(s->rec, node, s->record);
         uint64_t index =
-            at == REC_NONE ? 0 : rec__get(s->rec, at)->view.commit_index;
+            at == REC_NONE ? 0 : sim_rec_get(s->rec, at)->view.commit_index;
         committed = index > committed ? index : committed;
     }
     return sim_show_index(s->evidence, "it has applied up to",
@@ -38,15 +38,15 @@ static bool show_lag(const struct rule_step *s)
 static uint32_t later_leader(const struct sim_recorder *rec, uint32_t record,
                              uint64_t *term)
 {
-    const struct rec_record *r = rec__get(rec, record);
+    const struct rec_record *r = sim_rec_get(rec, record);
     *term = r->view.hard_state.term;
     uint32_t found = SIM_NONE;
     for (uint32_t node = 1; node <= rec->n; node++) {
-        uint32_t at = rec__at(rec, node, record);
-        if (at != REC_NONE && rec__get(rec, at)->kind != REC_CRASH &&
-            rec__get(rec, at)->view.role == SIM_LEADER &&
-            rec__get(rec, at)->view.hard_state.term > *term) {
-            *term = rec__get(rec, at)->view.hard_state.term;
+        uint32_t at = sim_rec_at(rec, node, record);
+        if (at != REC_NONE && sim_rec_get(rec, at)->kind != REC_CRASH &&
+            sim_rec_get(rec, at)->view.role == SIM_LEADER &&
+            sim_rec_get(rec, at)->view.hard_state.term > *term) {
+            *term = sim_rec_get(rec, at)->view.hard_state.term;
             found = node;
         }
     }
@@ -58,18 +58,19 @@ static uint32_t later_leader(const struct sim_recorder *rec, uint32_t record,
 static void find_answers(const struct sim_recorder *rec, uint32_t record,
                          uint32_t *asked)
 {
-    const struct rec_record *r = rec__get(rec, record);
+    const struct rec_record *r = sim_rec_get(rec, record);
     for (uint32_t node = 0; node <= SIM_MAX_NODES; node++) {
         asked[node] = REC_NONE;
     }
-    for (uint32_t at = record; at != REC_NONE; at = rec__get(rec, at)->before) {
-        const struct rec_message *answer = rec__input(rec, at);
-        if (rec__get(rec, at)->view.hard_state.term !=
+    for (uint32_t at = record; at != REC_NONE;
+         at = sim_rec_get(rec, at)->before) {
+        const struct rec_message *answer = sim_rec_input(rec, at);
+        if (sim_rec_get(rec, at)->view.hard_state.term !=
             r->view.hard_state.term) {
             break;
         }
         const struct rec_message *question =
-            answer == NULL ? NULL : rec__input(rec, answer->made);
+            answer == NULL ? NULL : sim_rec_input(rec, answer->made);
         if (question != NULL && question->from == r->node &&
             answer->message.term == r->view.hard_state.term &&
             (asked[answer->from] == REC_NONE ||
@@ -84,8 +85,8 @@ static void find_answers(const struct sim_recorder *rec, uint32_t record,
  * that is not known. */
 static uint32_t find_basis(const struct sim_recorder *rec, uint32_t record)
 {
-    const struct rec_record *r = rec__get(rec, record);
-    const struct sim_configuration *members = rec__members_of(rec, record);
+    const struct rec_record *r = sim_rec_get(rec, record);
+    const struct sim_configuration *members = sim_rec_members_of(rec, record);
     uint32_t asked[SIM_MAX_NODES + 1];
     uint32_t found = REC_NONE;
     find_answers(rec, record, asked);
@@ -119,20 +120,21 @@ static void add_basis(const struct rule_step *s)
         return;
     }
     sim_show_duration(s->evidence, "true age of its lease",
-                      r->time_us - rec__get(rec, basis)->time_us);
+                      r->time_us - sim_rec_get(rec, basis)->time_us);
     sim_show_duration(s->evidence, "by its own clock",
-                      r->local_us - rec__get(rec, basis)->local_us);
+                      r->local_us - sim_rec_get(rec, basis)->local_us);
     if (r->options != NULL) {
         sim_show_duration(s->evidence, "shortest election timeout",
                           r->options->election_timeout_min_us);
     }
-    rec__add_clock(&words, rec, r->node, r->time_us);
-    sim_text_add(s->how,
-                 "; it had sent the latest message that a majority answered %s "
-                 "earlier (%s by its own clock%s%s)",
-                 sim_seconds(r->time_us - rec__get(rec, basis)->time_us).text,
-                 sim_seconds(r->local_us - rec__get(rec, basis)->local_us).text,
-                 words.size > 0 ? ", which " : "", clock);
+    sim_rec_add_clock(&words, rec, r->node, r->time_us);
+    sim_text_add(
+        s->how,
+        "; it had sent the latest message that a majority answered %s "
+        "earlier (%s by its own clock%s%s)",
+        sim_seconds(r->time_us - sim_rec_get(rec, basis)->time_us).text,
+        sim_seconds(r->local_us - sim_rec_get(rec, basis)->local_us).text,
+        words.size > 0 ? ", which " : "", clock);
 }
 
 static bool spoils_leases(const struct sim_recorder *rec, uint32_t record)
@@ -146,10 +148,10 @@ static bool spoils_leases(const struct sim_recorder *rec, uint32_t record)
 static bool was_elected_early(const struct sim_recorder *rec, uint32_t elected)
 {
     for (uint32_t at = elected; at != REC_NONE;
-         at = rec__get(rec, at)->before) {
-        const struct rec_message *vote = rec__input(rec, at);
-        if (rec__get(rec, at)->view.hard_state.term !=
-            rec__get(rec, elected)->view.hard_state.term) {
+         at = sim_rec_get(rec, at)->before) {
+        const struct rec_message *vote = sim_rec_input(rec, at);
+        if (sim_rec_get(rec, at)->view.hard_state.term !=
+            sim_rec_get(rec, elected)->view.hard_state.term) {
             break;
         }
         if (spoils_leases(rec, at) ||
@@ -167,14 +169,14 @@ static bool was_elected_early(const struct sim_recorder *rec, uint32_t elected)
 static void show_transfer(const struct rule_step *s)
 {
     for (uint32_t at = s->record;
-         s->evidence != NULL && at != REC_NONE && rec__leads(s->rec, at);
-         at = rec__get(s->rec, at)->before) {
+         s->evidence != NULL && at != REC_NONE && sim_rec_leads(s->rec, at);
+         at = sim_rec_get(s->rec, at)->before) {
         const struct rec_message *order =
             rules__makes(s->rec, at, SIM_MESSAGE_TIMEOUT_NOW);
         if (order != NULL) {
             sim_show_node(s->evidence, "it had ordered to campaign", order->to);
             sim_show_duration(s->evidence, "since that order",
-                              s->r->time_us - rec__get(s->rec, at)->time_us);
+                              s->r->time_us - sim_rec_get(s->rec, at)->time_us);
             return;
         }
     }
@@ -188,7 +190,7 @@ static bool outlasts_lease(const struct rule_step *s, uint32_t asked)
     uint64_t term;
     uint32_t other = later_leader(s->rec, asked, &term);
     if (other == SIM_NONE ||
-        was_elected_early(s->rec, rec__led(s->rec, other, term, asked))) {
+        was_elected_early(s->rec, sim_rec_led(s->rec, other, term, asked))) {
         return false;
     }
     sim_text_add(s->how, ", though %" PRIu32 " already leads term %" PRIu64,
@@ -208,14 +210,14 @@ static uint64_t least_committed(const struct sim_recorder *rec, uint32_t record,
                                 uint32_t asked)
 {
     uint64_t least = UINT64_MAX;
-    for (uint32_t i = rec__sent_from(rec, asked);
+    for (uint32_t i = sim_rec_sent_from(rec, asked);
          i < rec->n_messages && rec->messages[i].made < record; i++) {
         const struct rec_message *sent = &rec->messages[i];
-        if (sent->from == rec__get(rec, record)->node &&
+        if (sent->from == sim_rec_get(rec, record)->node &&
             sent->message.kind == SIM_MESSAGE_READ_REQUEST &&
             sent->arrived != REC_NONE && sent->arrived < record) {
             uint64_t committed =
-                rec__view_before(rec, sent->arrived).commit_index;
+                sim_rec_view_before(rec, sent->arrived).commit_index;
             least = committed < least ? committed : least;
         }
     }
@@ -236,7 +238,7 @@ static bool reads_unapplied(const struct rule_step *s, uint32_t asked)
                sim_show_index(s->evidence, "it has applied up to", applied) &&
                sim_show_index(s->evidence, "the leader had committed", least);
     }
-    uint64_t committed = rec__get(s->rec, asked)->view.commit_index;
+    uint64_t committed = sim_rec_get(s->rec, asked)->view.commit_index;
     return applied < committed && still_leads(s, asked) &&
            rules__say(s->how,
                       "; but it has applied only up to %" PRIu64
@@ -253,8 +255,8 @@ static uint64_t allowing_term(const struct sim_recorder *rec, uint32_t record,
 {
     uint64_t least = UINT64_MAX;
     for (uint32_t at = record; at != REC_NONE && at > asked;
-         at = rec__get(rec, at)->before) {
-        const struct rec_message *sent = rec__input(rec, at);
+         at = sim_rec_get(rec, at)->before) {
+        const struct rec_message *sent = sim_rec_input(rec, at);
         if (sent != NULL && sent->message.granted &&
             sent->message.kind == SIM_MESSAGE_READ_RESPONSE &&
             sent->message.term < least) {
@@ -304,8 +306,8 @@ static uint32_t asked_by(const struct sim_recorder *rec,
                          const struct rec_message *answer)
 {
     for (uint32_t at = answer->made; at != REC_NONE;
-         at = rec__get(rec, at)->before) {
-        const struct rec_message *sent = rec__input(rec, at);
+         at = sim_rec_get(rec, at)->before) {
+        const struct rec_message *sent = sim_rec_input(rec, at);
         if (sent != NULL && sent->from == answer->to &&
             sent->message.kind == SIM_MESSAGE_READ_REQUEST) {
             return at;
@@ -320,12 +322,12 @@ static bool confirms_before_own_entry(const struct rule_message *m)
     uint64_t term = sent->message.term;
     if (sent->message.kind != SIM_MESSAGE_READ_RESPONSE ||
         !sent->message.granted || sent->arrived == REC_NONE ||
-        !rec__has_role(&m->made->view, SIM_LEADER, term)) {
+        !sim_rec_has_role(&m->made->view, SIM_LEADER, term)) {
         return false;
     }
     struct sim_position committed =
-        rec__last_committed(m->rec, asked_by(m->rec, sent));
-    const struct rec_record *answer = rec__get(m->rec, sent->arrived);
+        sim_rec_last_committed(m->rec, asked_by(m->rec, sent));
+    const struct rec_record *answer = sim_rec_get(m->rec, sent->arrived);
     if (committed.term == term || answer->n_ready == 0 ||
         !is_behind_term(m->rec, answer, term)) {
         return false;
@@ -345,14 +347,14 @@ static struct sim_set heard_at_most(const struct sim_recorder *rec,
                                     uint32_t asked, uint32_t record)
 {
     struct sim_set doubtful;
-    struct sim_set heard = rec__heard_from(rec, asked, record, &doubtful);
+    struct sim_set heard = sim_rec_heard_from(rec, asked, record, &doubtful);
     return sim_set_union(&heard, &doubtful);
 }
 
 static bool reads_alone(const struct rule_step *s, uint32_t asked)
 {
     if (!is_forwarded(s, asked) || s->after->role == SIM_LEADER ||
-        rec__get(s->rec, asked)->view.hard_state.term !=
+        sim_rec_get(s->rec, asked)->view.hard_state.term !=
             s->after->hard_state.term) {
         return false;
     }
@@ -370,20 +372,20 @@ static bool reads_alone(const struct rule_step *s, uint32_t asked)
 static bool reads_unconfirmed(const struct rule_step *s, uint32_t asked)
 {
     const struct sim_recorder *rec = s->rec;
-    if (!still_leads(s, asked) || rec__get(rec, asked)->lease) {
+    if (!still_leads(s, asked) || sim_rec_get(rec, asked)->lease) {
         return false;
     }
     for (uint32_t at = s->record; at != REC_NONE && at >= asked;
-         at = rec__get(rec, at)->before) {
+         at = sim_rec_get(rec, at)->before) {
         struct sim_set heard = heard_at_most(rec, asked, at);
-        const struct sim_configuration *members = rec__members_of(rec, at);
+        const struct sim_configuration *members = sim_rec_members_of(rec, at);
         if (members == NULL || sim_configuration_is_quorum(members, &heard)) {
             return false;
         }
     }
     struct sim_set heard = heard_at_most(rec, asked, s->record);
     sim_show_tally(s->evidence, "answered a message sent after the read",
-                   &heard, rec__members_of(rec, s->record));
+                   &heard, sim_rec_members_of(rec, s->record));
     show_lag(s);
     return rules__say(s->how, ", though no majority has answered a message "
                               "that it sent after the read arrived");
@@ -394,7 +396,7 @@ static bool reads_unconfirmed(const struct rule_step *s, uint32_t asked)
 static bool witness_reads(const struct rule_step *s)
 {
     const struct sim_configuration *members =
-        s->r->n_ready > 0 ? rec__members_of(s->rec, s->record) : NULL;
+        s->r->n_ready > 0 ? sim_rec_members_of(s->rec, s->record) : NULL;
     return members != NULL && sim_set_has(&members->witnesses, s->r->node) &&
            rules__say(s->how, ", though it is a witness") &&
            sim_show_words(s->evidence, "it is",
@@ -407,15 +409,15 @@ static bool witness_reads(const struct rule_step *s)
 static bool was_possible(const struct sim_recorder *rec, uint32_t asked,
                          uint32_t record)
 {
-    const struct rec_record *r = rec__get(rec, asked);
-    const struct rec_record *last = rec__get(rec, record);
+    const struct rec_record *r = sim_rec_get(rec, asked);
+    const struct rec_record *last = sim_rec_get(rec, record);
     if (r->view.role != SIM_LEADER) {
-        uint32_t first = rec__sent_from(rec, asked);
+        uint32_t first = sim_rec_sent_from(rec, asked);
         return first == rec->n_messages || rec->messages[first].made != asked;
     }
     struct sim_set doubtful;
-    struct sim_set heard = rec__heard_from(rec, asked, record, &doubtful);
-    const struct sim_configuration *members = rec__members_of(rec, record);
+    struct sim_set heard = sim_rec_heard_from(rec, asked, record, &doubtful);
+    const struct sim_configuration *members = sim_rec_members_of(rec, record);
     return last->view.role == SIM_LEADER &&
            last->view.hard_state.term == r->view.hard_state.term &&
            last->view.last_applied >= last->view.last.index &&
@@ -430,14 +432,14 @@ static bool never_answers(const struct rule_step *s)
         return false;
     }
     uint32_t last = s->rec->latest[s->r->node];
-    return rec__get(s->rec, last)->local_us >=
+    return sim_rec_get(s->rec, last)->local_us >=
                s->r->local_us + 4 * options->election_timeout_max_us &&
-           rec__crash_between(s->rec, s->r->node, s->record, last) ==
+           sim_rec_crash_between(s->rec, s->r->node, s->record, last) ==
                REC_NONE &&
            was_possible(s->rec, s->record, last) &&
            rules__say(s->how, ", and never answers it") &&
            sim_show_duration(s->evidence, "no answer for",
-                             rec__get(s->rec, last)->local_us -
+                             sim_rec_get(s->rec, last)->local_us -
                                  s->r->local_us) &&
            sim_show_duration(s->evidence, "longest election timeout",
                              options->election_timeout_max_us);

@@ -32,7 +32,7 @@ const struct rec_message *rules__makes(const struct sim_recorder *rec,
                                        uint32_t record,
                                        enum sim_message_kind kind)
 {
-    for (uint32_t i = rec__sent_from(rec, record);
+    for (uint32_t i = sim_rec_sent_from(rec, record);
          i < rec->n_messages && rec->messages[i].made == record; i++) {
         if (rec->messages[i].message.kind == kind) {
             return &rec->messages[i];
@@ -44,7 +44,7 @@ const struct rec_message *rules__makes(const struct sim_recorder *rec,
 bool rules__grants(const struct rule_step *s, enum sim_message_kind kind)
 {
     const struct sim_recorder *rec = s->rec;
-    for (uint32_t i = rec__sent_from(rec, s->record);
+    for (uint32_t i = sim_rec_sent_from(rec, s->record);
          i < rec->n_messages && rec->messages[i].made == s->record; i++) {
         if (rec->messages[i].message.kind == kind &&
             rec->messages[i].message.granted) {
@@ -65,7 +65,7 @@ static bool is_broken(const struct sim_rule *rule, const struct rule_step *s)
         return true;
     }
     for (size_t i = 0; rule->read != NULL && i < s->r->n_ready; i++) {
-        uint32_t asked = rec__asked(s->rec, s->record, i);
+        uint32_t asked = sim_rec_asked(s->rec, s->record, i);
         if (asked != REC_NONE && rule->read(s, asked)) {
             return true;
         }
@@ -105,16 +105,16 @@ static inline struct rule_step step_of(const struct sim_recorder *rec,
                                        uint32_t record, struct sim_text *how)
 {
     static const struct sim_view unborn;
-    const struct rec_record *r = rec__get(rec, record);
+    const struct rec_record *r = sim_rec_get(rec, record);
     struct rule_step s = {
         .rec = rec,
         .record = record,
         .r = r,
-        .before =
-            r->before == REC_NONE ? &unborn : &rec__get(rec, r->before)->view,
+        .before = r->before == REC_NONE ? &unborn
+                                        : &sim_rec_get(rec, r->before)->view,
         .after = &r->view,
-        .tip_before = rec__tip_before(rec, record),
-        .input = rec__input(rec, record),
+        .tip_before = sim_rec_tip_before(rec, record),
+        .input = sim_rec_input(rec, record),
         .machine = &rec->machines[r->node],
         .how = how,
     };
@@ -128,7 +128,7 @@ static const struct sim_rule *check_step(const struct sim_recorder *rec,
 {
     struct rule_step s = step_of(rec, record, how);
     s.evidence = evidence;
-    bool commits_first = rec__commits_first(rec, record);
+    bool commits_first = sim_rec_commits_first(rec, record);
     const struct sim_rule *rule = NULL;
     for (size_t i = 0; rule == NULL && i < TOPIC_COUNT; i++) {
         const struct sim_rule_topic *topic = topics[i];
@@ -170,7 +170,7 @@ static const struct sim_rule *check_record(const struct sim_recorder *rec,
                                            struct sim_text *how,
                                            struct sim_evidence *evidence)
 {
-    enum rec_kind kind = rec__get(rec, record)->kind;
+    enum rec_kind kind = sim_rec_get(rec, record)->kind;
     if (kind != REC_START && kind != REC_STEP) {
         return NULL;
     }
@@ -231,8 +231,8 @@ static const struct sim_rule *check_sent(const struct sim_recorder *rec,
     struct sim_text words = sim_text_in(buffer, sizeof buffer);
     struct rule_message m = {rec,
                              sent,
-                             rec__get(rec, sent->made),
-                             rec__disk(rec, sent->from, sent->left),
+                             sim_rec_get(rec, sent->made),
+                             sim_rec_disk(rec, sent->from, sent->left),
                              &words,
                              evidence};
     const struct sim_rule *rule = m.disk == NULL ? NULL : check_message(&m);
@@ -264,7 +264,7 @@ const struct sim_rule *sim_rules_show(const struct sim_recorder *rec,
     if (rule != NULL && evidence->headline[0] == '\0') {
         sim_show_headline(evidence, "Node %" PRIu32 " %s",
                           number != REC_NONE ? rec->messages[number].from
-                                             : rec__get(rec, record)->node,
+                                             : sim_rec_get(rec, record)->node,
                           rule->fault);
     }
     return rule;
@@ -306,7 +306,7 @@ static void fill_sieve(struct sieve *sieve)
 static bool record_passes(const struct sim_recorder *rec, uint32_t record,
                           struct sieve *sieve)
 {
-    enum rec_kind kind = rec__get(rec, record)->kind;
+    enum rec_kind kind = sim_rec_get(rec, record)->kind;
     if (kind != REC_STEP || record == rec->failed) {
         return kind != REC_STEP && kind != REC_START;
     }
@@ -337,8 +337,8 @@ static bool message_passes(const struct sim_recorder *rec, uint32_t number,
     }
     struct rule_message m = {rec,
                              sent,
-                             rec__get(rec, sent->made),
-                             rec__disk(rec, sent->from, sent->left),
+                             sim_rec_get(rec, sent->made),
+                             sim_rec_disk(rec, sent->from, sent->left),
                              &sieve->how,
                              NULL};
     for (const struct sim_rule *const *rule = sieve->of_messages;

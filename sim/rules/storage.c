@@ -31,7 +31,7 @@ static bool starts_with_other_log(const struct rule_step *s)
     last = s->after->snapshot.index < last ? s->after->snapshot.index : last;
     if (s->r->rare->first_index > 0 && s->r->rare->first_index <= last) {
         sim_text_put(s->how, "; its snapshot and its log both cover ");
-        rec__add_indexes(s->how, s->r->rare->first_index, last);
+        sim_rec_add_indexes(s->how, s->r->rare->first_index, last);
         sim_show_index(s->evidence, "its snapshot ends at",
                        s->after->snapshot.index);
         sim_show_index(s->evidence, "its log begins at",
@@ -51,7 +51,7 @@ static void show_disk(const struct rule_step *s)
                        r->applied_from + r->n_applied - 1);
     }
     sim_show_tip(s->evidence, "its disk ends with", s->rec->tree,
-                 rec__disk(s->rec, r->node, s->record)->tip);
+                 sim_rec_disk(s->rec, r->node, s->record)->tip);
 }
 
 static void show_snapshot(const struct rule_step *s)

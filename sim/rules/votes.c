@@ -99,8 +99,8 @@ static bool forgets_vote_at_start(const struct rule_step *s)
 static bool proves_vote(const struct sim_recorder *rec, uint32_t record,
                         struct sim_hard_state vote)
 {
-    const struct rec_record *r = rec__get(rec, record);
-    for (uint32_t i = rec__sent_from(rec, record);
+    const struct rec_record *r = sim_rec_get(rec, record);
+    for (uint32_t i = sim_rec_sent_from(rec, record);
          i < rec->n_messages && rec->messages[i].made == record; i++) {
         const struct rec_message *sent = &rec->messages[i];
         if (sent->message.kind == SIM_MESSAGE_VOTE_RESPONSE &&
@@ -110,8 +110,8 @@ static bool proves_vote(const struct sim_recorder *rec, uint32_t record,
         }
     }
     return vote.vote == r->node &&
-           (rec__has_role(&r->view, SIM_CANDIDATE, vote.term) ||
-            rec__has_role(&r->view, SIM_LEADER, vote.term));
+           (sim_rec_has_role(&r->view, SIM_CANDIDATE, vote.term) ||
+            sim_rec_has_role(&r->view, SIM_LEADER, vote.term));
 }
 
 /* Tells whether the vote that the node showed before the step may be that of an
@@ -124,8 +124,8 @@ static bool may_be_left_over(const struct rule_step *s)
     }
     for (uint32_t at = s->r->before;
          at != REC_NONE && !proves_vote(s->rec, at, had);
-         at = rec__get(s->rec, at)->before) {
-        struct sim_hard_state shown = rec__get(s->rec, at)->view.hard_state;
+         at = sim_rec_get(s->rec, at)->before) {
+        struct sim_hard_state shown = sim_rec_get(s->rec, at)->view.hard_state;
         if (shown.term < had.term && shown.vote != SIM_NONE) {
             return shown.vote == had.vote;
         }
@@ -218,15 +218,15 @@ static bool suffice(const struct rule_step *s, const struct sim_set *votes,
                     const char *words)
 {
     const struct sim_configuration *members =
-        rec__members_of(s->rec, s->record);
+        sim_rec_members_of(s->rec, s->record);
     if (members == NULL || !sim_configuration_is_quorum(members, votes)) {
         return false;
     }
     sim_show_tally(s->evidence, "voted for it", votes, members);
     sim_text_put(s->how, words);
-    rec__add_set(s->how, votes);
+    sim_rec_add_set(s->how, votes);
     sim_text_put(s->how, " (");
-    rec__add_share(s->how, votes, members);
+    sim_rec_add_share(s->how, votes, members);
     return rules__say(s->how, ")");
 }
 
@@ -244,7 +244,7 @@ static bool stays_candidate(const struct rule_step *s)
         return false;
     }
     struct sim_set stale;
-    struct sim_set votes = rec__votes(s->rec, s->record, &stale);
+    struct sim_set votes = sim_rec_votes(s->rec, s->record, &stale);
     return (gets_vote || sim_set_count(&votes) > 1) &&
            suffice(
                s, &votes,
@@ -262,9 +262,9 @@ static void show_pre_votes(const struct rule_step *s,
 {
     struct sim_set granted = {{0}};
     for (uint32_t at = s->r->before;
-         at != REC_NONE && rec__get(s->rec, at)->view.role != SIM_FOLLOWER;
-         at = rec__get(s->rec, at)->before) {
-        const struct rec_message *sent = rec__input(s->rec, at);
+         at != REC_NONE && sim_rec_get(s->rec, at)->view.role != SIM_FOLLOWER;
+         at = sim_rec_get(s->rec, at)->before) {
+        const struct rec_message *sent = sim_rec_input(s->rec, at);
         if (sent != NULL && sent->message.granted &&
             sent->message.kind == SIM_MESSAGE_PRE_VOTE_RESPONSE &&
             sent->message.term == s->after->hard_state.term &&
@@ -280,13 +280,13 @@ static bool miscounts_votes(const struct rule_step *s)
     if (s->after->role != SIM_LEADER) {
         return s->after->role == SIM_CANDIDATE && stays_candidate(s);
     }
-    if (rec__has_role(s->before, SIM_LEADER, s->after->hard_state.term)) {
+    if (sim_rec_has_role(s->before, SIM_LEADER, s->after->hard_state.term)) {
         return false;
     }
     struct sim_set stale;
-    struct sim_set votes = rec__votes(s->rec, s->record, &stale);
+    struct sim_set votes = sim_rec_votes(s->rec, s->record, &stale);
     const struct sim_configuration *members =
-        rec__members_before(s->rec, s->record);
+        sim_rec_members_before(s->rec, s->record);
     if (members == NULL || sim_configuration_is_quorum(members, &votes)) {
         return false;
     }
@@ -296,13 +296,13 @@ static bool miscounts_votes(const struct rule_step *s)
         show_pre_votes(s, &votes);
     }
     sim_text_put(s->how, ", which is not a majority of ");
-    rec__add_voters(s->how, members);
+    sim_rec_add_voters(s->how, members);
     if (!sim_set_is_empty(&stale)) {
         sim_show_headline(s->evidence,
                           "Node %" PRIu32 " counts votes of an older term",
                           s->r->node);
         sim_text_put(s->how, "; ");
-        rec__add_set(s->how, &stale);
+        sim_rec_add_set(s->how, &stale);
         sim_text_put(s->how, " answered for an older term");
     }
     return true;
@@ -315,7 +315,7 @@ static bool leads_as_stranger(const struct rule_step *s)
     }
     const struct sim_log_tree *tree = s->rec->tree;
     const struct sim_configuration *members =
-        rec__members_before(s->rec, s->record);
+        sim_rec_members_before(s->rec, s->record);
     uint64_t index = sim_log_tree_position(
                          tree, sim_log_tree_configuration(tree, s->tip_before))
                          .index;
@@ -342,8 +342,8 @@ static bool stays_pre_candidate(const struct rule_step *s)
     for (uint32_t at = s->record;
          at != REC_NONE &&
          rules__makes(rec, at, SIM_MESSAGE_PRE_VOTE_REQUEST) == NULL;
-         at = rec__get(rec, at)->before) {
-        const struct rec_message *sent = rec__input(rec, at);
+         at = sim_rec_get(rec, at)->before) {
+        const struct rec_message *sent = sim_rec_input(rec, at);
         if (sent != NULL && sent->message.granted &&
             sent->message.kind == SIM_MESSAGE_PRE_VOTE_RESPONSE &&
             sent->message.term == s->after->hard_state.term + 1) {

@@ -32,7 +32,7 @@ static const struct rec_message *find_lost(const struct stall *stall,
                                            uint32_t record)
 {
     struct sim_round round = sim_round_of(stall->rec, record);
-    struct sim_interval time = {rec__get(stall->rec, record)->time_us,
+    struct sim_interval time = {sim_rec_get(stall->rec, record)->time_us,
                                 round.end_us};
     struct stall_traffic there =
         stall__traffic(stall, round.node, SIM_NONE, time);
@@ -52,7 +52,7 @@ bool stall__lost_rounds(struct stall *stall, uint32_t node,
     if (tally.ballots[most] == 0) {
         return false;
     }
-    const struct rec_record *last = rec__get(stall->rec, tally.last[most]);
+    const struct rec_record *last = sim_rec_get(stall->rec, tally.last[most]);
     if (tally.lost > 1) {
         stall__add(stall, SIM_CAUSE_LOST_ROUNDS,
                    (struct sim_cause){.ballot = most,
@@ -94,7 +94,7 @@ static bool leader_was_heard(struct stall *stall, struct sim_interval time)
     struct sim_interval rest = time; /* after the last campaign */
     for (uint32_t at = sim_campaign_next(stall->rec, time, 0); at != REC_NONE;
          at = sim_campaign_next(stall->rec, time, at + 1)) {
-        rest.from_us = rec__get(stall->rec, at)->time_us;
+        rest.from_us = sim_rec_get(stall->rec, at)->time_us;
     }
     struct sim_extent led;
     uint32_t leader = stall__main_leader(stall, rest, &led);
@@ -135,9 +135,10 @@ static bool leader_was_heard(struct stall *stall, struct sim_interval time)
 static bool has_timeouts(const struct sim_recorder *rec,
                          struct sim_interval time)
 {
-    uint32_t end = rec__count_before(rec, time.until_us);
-    for (uint32_t at = rec__count_before(rec, time.from_us); at < end; at++) {
-        const struct rec_record *r = rec__get(rec, at);
+    uint32_t end = sim_rec_count_before(rec, time.until_us);
+    for (uint32_t at = sim_rec_count_before(rec, time.from_us); at < end;
+         at++) {
+        const struct rec_record *r = sim_rec_get(rec, at);
         if (r->kind == REC_STEP && r->input == SIM_INPUT_TIMER &&
             r->view.role != SIM_LEADER) {
             return true;
@@ -150,8 +151,8 @@ static bool has_timeouts(const struct sim_recorder *rec,
 static bool lacks_deadlines(const struct sim_recorder *rec)
 {
     bool has_steps = false;
-    for (uint32_t at = 0; at < rec__count_before(rec, SIM_NEVER); at++) {
-        const struct rec_record *r = rec__get(rec, at);
+    for (uint32_t at = 0; at < sim_rec_count_before(rec, SIM_NEVER); at++) {
+        const struct rec_record *r = sim_rec_get(rec, at);
         if (r->kind == REC_STEP && r->deadline_us != SIM_NEVER &&
             r->deadline_us > 0) {
             return false;
@@ -172,7 +173,8 @@ static struct sim_interval find_quiet(const struct stall *stall,
     uint64_t last_us = time.from_us;
     for (uint32_t at = sim_campaign_next(stall->rec, time, 0); at != REC_NONE;
          at = sim_campaign_next(stall->rec, time, at + 1)) {
-        stall__close_gap(&longest, &last_us, rec__get(stall->rec, at)->time_us);
+        stall__close_gap(&longest, &last_us,
+                         sim_rec_get(stall->rec, at)->time_us);
     }
     stall__close_gap(&longest, &last_us, time.until_us);
     return longest;
@@ -188,7 +190,8 @@ static void no_campaign(struct stall *stall, struct sim_interval time)
     }
     uint32_t at = sim_campaign_next(
         stall->rec, (struct sim_interval){quiet.until_us, SIM_NEVER}, 0);
-    uint32_t next = at != REC_NONE ? rec__get(stall->rec, at)->node : SIM_NONE;
+    uint32_t next =
+        at != REC_NONE ? sim_rec_get(stall->rec, at)->node : SIM_NONE;
     const struct sim_node_options *options = stall__options(stall, next);
     bool is_overdue = sim_length_us(quiet) > options->election_timeout_max_us &&
                       has_timeouts(stall->rec, quiet);
@@ -200,7 +203,7 @@ static void no_campaign(struct stall *stall, struct sim_interval time)
     stall__add_faults(stall, SIM_CAUSE_FAULTS_MEANWHILE, sim_middle_us(quiet),
                       NULL);
     if (next != SIM_NONE) {
-        uint64_t next_us = rec__get(stall->rec, at)->time_us;
+        uint64_t next_us = sim_rec_get(stall->rec, at)->time_us;
         stall__add(
             stall, SIM_CAUSE_NEXT_CAMPAIGN,
             (struct sim_cause){.time = {next_us, next_us}, .node = next});

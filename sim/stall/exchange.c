@@ -52,8 +52,8 @@ struct receiver {
 static enum purpose purpose_of(const struct sim_recorder *rec,
                                const struct rec_message *got)
 {
-    const struct sim_view *sender = &rec__get(rec, got->made)->view;
-    const struct sim_view *receiver = &rec__get(rec, got->arrived)->view;
+    const struct sim_view *sender = &sim_rec_get(rec, got->made)->view;
+    const struct sim_view *receiver = &sim_rec_get(rec, got->arrived)->view;
     enum sim_message_kind kind = got->message.kind;
     if (kind == SIM_MESSAGE_APPEND_REQUEST) {
         return got->message.n_entries > 0                    ? FOR_ENTRIES
@@ -109,16 +109,16 @@ static void take_answer(struct receiver *receiver,
 static void take_effects(const struct sim_recorder *rec, uint32_t at,
                          uint32_t node, struct receiver *receiver)
 {
-    const struct rec_record *r = rec__get(rec, at);
+    const struct rec_record *r = sim_rec_get(rec, at);
     bool leads = r->view.role == SIM_LEADER;
     bool stores =
-        r->tip != rec__tip_before(rec, at) || r->rare->restored.index > 0;
+        r->tip != sim_rec_tip_before(rec, at) || r->rare->restored.index > 0;
     const bool of_sender[N_PURPOSES] = {[FOR_PRE_VOTE] = leads,
                                         [FOR_VOTE] = leads,
                                         [FOR_READ] = r->n_ready > 0};
     const bool of_receiver[N_PURPOSES] = {
         [FOR_COMMIT] =
-            r->view.commit_index > rec__view_before(rec, at).commit_index,
+            r->view.commit_index > sim_rec_view_before(rec, at).commit_index,
         [FOR_HANDOVER] = leads,
         [FOR_ENTRIES] = stores,
         [FOR_SNAPSHOT] = stores};
@@ -137,19 +137,20 @@ static void take_effects(const struct sim_recorder *rec, uint32_t at,
 static void follow(const struct sim_recorder *rec, struct sim_interval time,
                    uint32_t node, struct receiver *receiver)
 {
-    uint32_t first = rec__count_before(rec, time.from_us);
-    uint32_t end = rec__count_before(rec, time.until_us);
+    uint32_t first = sim_rec_count_before(rec, time.from_us);
+    uint32_t end = sim_rec_count_before(rec, time.until_us);
     memset(receiver, 0, sizeof *receiver);
     for (uint32_t at = first; at < end; at++) {
-        const struct rec_record *r = rec__get(rec, at);
+        const struct rec_record *r = sim_rec_get(rec, at);
         if (r->kind != REC_STEP) {
             continue;
         }
-        const struct rec_message *got = rec__input(rec, at);
+        const struct rec_message *got = sim_rec_input(rec, at);
         if (r->node == node && got != NULL) {
             take_request(receiver, got, purpose_of(rec, got), r->time_us);
         }
-        for (uint32_t i = r->node == node ? rec__sent_from(rec, at) : REC_NONE;
+        for (uint32_t i = r->node == node ? sim_rec_sent_from(rec, at)
+                                          : REC_NONE;
              i < rec->n_messages && rec->messages[i].made == at; i++) {
             take_answer(receiver, &rec->messages[i]);
         }
@@ -185,7 +186,7 @@ static bool says_more(const struct stall *stall, uint32_t node,
         ranks[i][0] = last->to == node || last->from == node;
         ranks[i][1] = 2 * series->accepted < series->count;
         ranks[i][2] = series->purpose;
-        ranks[i][3] = ~rec__get(stall->rec, last->arrived)->view.last.index;
+        ranks[i][3] = ~sim_rec_get(stall->rec, last->arrived)->view.last.index;
         ranks[i][4] = series->count;
     }
     size_t i = 0;
@@ -205,7 +206,7 @@ static void add_count(struct stall *stall, enum sim_cause_kind kind,
 
 static void add_state(struct stall *stall, uint32_t record)
 {
-    const struct rec_record *r = rec__get(stall->rec, record);
+    const struct rec_record *r = sim_rec_get(stall->rec, record);
     stall__add(
         stall, SIM_CAUSE_EXCHANGE_STATE,
         (struct sim_cause){.node = r->node,

@@ -10,11 +10,11 @@ static const struct rec_message *last_answer(const struct sim_recorder *rec,
                                              uint32_t leader, uint32_t node,
                                              uint64_t until_us)
 {
-    const struct rec_record *last = rec__last_before(rec, leader, until_us);
+    const struct rec_record *last = sim_rec_last_before(rec, leader, until_us);
     for (uint32_t at = last != NULL ? (uint32_t)(last - rec->records)
                                     : REC_NONE;
-         at != REC_NONE; at = rec__get(rec, at)->before) {
-        const struct rec_message *got = rec__input(rec, at);
+         at != REC_NONE; at = sim_rec_get(rec, at)->before) {
+        const struct rec_message *got = sim_rec_input(rec, at);
         if (got != NULL && got->from == node &&
             (got->message.kind == SIM_MESSAGE_APPEND_RESPONSE ||
              got->message.kind == SIM_MESSAGE_INSTALL_RESPONSE)) {
@@ -30,14 +30,15 @@ static void add_stuck(struct stall *stall, uint32_t leader, uint32_t node,
                       struct sim_interval time)
 {
     const struct sim_recorder *rec = stall->rec;
-    const struct rec_record *r = rec__last_before(rec, node, time.until_us);
+    const struct rec_record *r = sim_rec_last_before(rec, node, time.until_us);
     const struct rec_record *led =
-        rec__last_before(rec, leader, sim_middle_us(time) + 1);
+        sim_rec_last_before(rec, leader, sim_middle_us(time) + 1);
     if (r->kind == REC_CRASH || led == NULL) {
         return;
     }
-    while (r->before != REC_NONE && rec__get(rec, r->before)->tip == r->tip) {
-        r = rec__get(rec, r->before);
+    while (r->before != REC_NONE &&
+           sim_rec_get(rec, r->before)->tip == r->tip) {
+        r = sim_rec_get(rec, r->before);
     }
     if (r->time_us <= sim_middle_us(time) &&
         led->view.last.index > r->view.last.index) {
@@ -76,7 +77,7 @@ static void add_voters(struct stall *stall, uint32_t leader,
         const struct rec_message *last =
             last_answer(stall->rec, leader, node, time.until_us);
         uint64_t last_us =
-            last != NULL ? rec__get(stall->rec, last->arrived)->time_us : 0;
+            last != NULL ? sim_rec_get(stall->rec, last->arrived)->time_us : 0;
         if (last == NULL) {
             sim_set_add(&never.nodes, node);
         } else if (last_us <= late.from_us) {
@@ -112,9 +113,10 @@ static struct work find_work(const struct sim_recorder *rec, uint32_t leader,
                              struct sim_interval time)
 {
     struct work work = {SIM_NEVER, SIM_NEVER, REC_NONE};
-    const struct rec_record *r = rec__last_before(rec, leader, time.until_us);
+    const struct rec_record *r =
+        sim_rec_last_before(rec, leader, time.until_us);
     for (; r != NULL;
-         r = r->before != REC_NONE ? rec__get(rec, r->before) : NULL) {
+         r = r->before != REC_NONE ? sim_rec_get(rec, r->before) : NULL) {
         bool is_first =
             r->time_us <= time.from_us; /* how it was at the start */
         if (r->view.last.index > r->view.commit_index) {
@@ -136,11 +138,11 @@ static struct work find_work(const struct sim_recorder *rec, uint32_t leader,
  * the same term; SIM_NONE: none, or the best suited. */
 static uint32_t find_successor(const struct sim_recorder *rec, uint32_t record)
 {
-    uint64_t term = rec__get(rec, record)->view.hard_state.term;
+    uint64_t term = sim_rec_get(rec, record)->view.hard_state.term;
     for (uint32_t at = record;
-         at != REC_NONE && rec__get(rec, at)->view.hard_state.term == term;
-         at = rec__get(rec, at)->before) {
-        const struct rec_record *r = rec__get(rec, at);
+         at != REC_NONE && sim_rec_get(rec, at)->view.hard_state.term == term;
+         at = sim_rec_get(rec, at)->before) {
+        const struct rec_record *r = sim_rec_get(rec, at);
         if (r->kind == REC_STEP && r->input == SIM_INPUT_TRANSFER &&
             r->accepted) {
             return r->rare->transfer_to;

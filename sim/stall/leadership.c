@@ -11,9 +11,9 @@ static struct sim_interval moment(uint64_t time_us)
 static const struct rec_message *
 last_from_leader(const struct sim_recorder *rec, uint32_t record)
 {
-    for (uint32_t at = rec__get(rec, record)->before; at != REC_NONE;
-         at = rec__get(rec, at)->before) {
-        const struct rec_message *got = rec__input(rec, at);
+    for (uint32_t at = sim_rec_get(rec, record)->before; at != REC_NONE;
+         at = sim_rec_get(rec, at)->before) {
+        const struct rec_message *got = sim_rec_input(rec, at);
         if (got != NULL && (got->message.kind == SIM_MESSAGE_APPEND_REQUEST ||
                             got->message.kind == SIM_MESSAGE_INSTALL_REQUEST)) {
             return got;
@@ -26,11 +26,12 @@ last_from_leader(const struct sim_recorder *rec, uint32_t record)
  * REC_NONE. */
 static uint32_t find_step_down(const struct sim_recorder *rec, uint32_t record)
 {
-    for (uint32_t at = record; at != REC_NONE; at = rec__get(rec, at)->before) {
-        const struct rec_record *r = rec__get(rec, at);
+    for (uint32_t at = record; at != REC_NONE;
+         at = sim_rec_get(rec, at)->before) {
+        const struct rec_record *r = sim_rec_get(rec, at);
         if ((r->kind == REC_CRASH || r->view.role != SIM_LEADER) &&
             r->kind != REC_START &&
-            rec__view_before(rec, at).role == SIM_LEADER) {
+            sim_rec_view_before(rec, at).role == SIM_LEADER) {
             return at;
         }
     }
@@ -40,13 +41,13 @@ static uint32_t find_step_down(const struct sim_recorder *rec, uint32_t record)
 /* Returns the node whose newer term made it step down, or SIM_NONE. */
 static uint32_t add_step_down(struct stall *stall, uint32_t record)
 {
-    const struct rec_record *r = rec__get(stall->rec, record);
-    const struct rec_message *got = rec__input(stall->rec, record);
+    const struct rec_record *r = sim_rec_get(stall->rec, record);
+    const struct rec_message *got = sim_rec_input(stall->rec, record);
     stall__add(stall, SIM_CAUSE_LED_UNTIL,
                (struct sim_cause){.time = moment(r->time_us), .node = r->node});
     if (got == NULL ||
         got->message.term <=
-            rec__view_before(stall->rec, record).hard_state.term) {
+            sim_rec_view_before(stall->rec, record).hard_state.term) {
         return SIM_NONE;
     }
     stall__add(
@@ -84,7 +85,7 @@ static uint32_t find_campaign(const struct stall *stall,
          at = sim_campaign_next(stall->rec, time, at + 1)) {
         if (sim_campaign_begins(stall->rec, at)) {
             last = at;
-            needless = is_needless(stall, rec__get(stall->rec, last))
+            needless = is_needless(stall, sim_rec_get(stall->rec, last))
                            ? last
                            : needless;
         }
@@ -98,7 +99,7 @@ static void add_silence(struct stall *stall, const struct rec_record *campaign,
                         struct sim_interval time)
 {
     uint32_t node = campaign->node;
-    uint64_t heard_us = rec__get(stall->rec, heard->arrived)->time_us;
+    uint64_t heard_us = sim_rec_get(stall->rec, heard->arrived)->time_us;
     uint64_t timeout_us = stall__options(stall, node)->election_timeout_min_us;
     uint64_t heartbeat_us =
         stall__options(stall, heard->from)->heartbeat_interval_us;
@@ -134,9 +135,9 @@ void stall__many_elections(struct stall *stall, struct sim_interval time)
     if (record == REC_NONE) {
         return;
     }
-    const struct rec_record *r = rec__get(rec, record);
+    const struct rec_record *r = sim_rec_get(rec, record);
     uint64_t term = r->view.hard_state.term;
-    const struct rec_message *order = rec__input(rec, record);
+    const struct rec_message *order = sim_rec_input(rec, record);
     const struct rec_message *heard = last_from_leader(rec, record);
     uint32_t led = find_step_down(rec, record);
     stall__add(stall, SIM_CAUSE_CAMPAIGN,
@@ -182,7 +183,7 @@ static bool lost_leadership(struct stall *stall, uint32_t node,
                             struct sim_interval time)
 {
     const struct sim_recorder *rec = stall->rec;
-    const struct rec_record *r = rec__last_before(rec, node, time.until_us);
+    const struct rec_record *r = sim_rec_last_before(rec, node, time.until_us);
     uint32_t led = r != NULL ? find_step_down(rec, (uint32_t)(r - rec->records))
                              : REC_NONE;
     const uint8_t *priorities = end->members.priorities;
@@ -215,9 +216,9 @@ static void add_last_campaign(struct stall *stall, uint32_t node,
     enum sim_cause_kind kind = SIM_CAUSE_NEVER_CAMPAIGNED;
     for (uint32_t at = sim_campaign_next(rec, ever, 0); at != REC_NONE;
          at = sim_campaign_next(rec, ever, at + 1)) {
-        if (rec__get(rec, at)->node == node) {
+        if (sim_rec_get(rec, at)->node == node) {
             kind = SIM_CAUSE_NO_CAMPAIGN_SINCE;
-            cause.time = moment(rec__get(rec, at)->time_us);
+            cause.time = moment(sim_rec_get(rec, at)->time_us);
         }
     }
     stall__add(stall, kind, cause);
@@ -227,10 +228,10 @@ static void add_last_campaign(struct stall *stall, uint32_t node,
 static void add_transfer(struct stall *stall, uint32_t node,
                          struct sim_interval time)
 {
-    uint32_t first = rec__count_before(stall->rec, time.from_us);
-    for (uint32_t at = rec__count_before(stall->rec, time.until_us); at > first;
-         at--) {
-        const struct rec_record *r = rec__get(stall->rec, at - 1);
+    uint32_t first = sim_rec_count_before(stall->rec, time.from_us);
+    for (uint32_t at = sim_rec_count_before(stall->rec, time.until_us);
+         at > first; at--) {
+        const struct rec_record *r = sim_rec_get(stall->rec, at - 1);
         if (r->kind == REC_STEP && r->input == SIM_INPUT_TRANSFER &&
             r->accepted && r->rare->transfer_to == node) {
             stall__add(stall, SIM_CAUSE_TRANSFER_FAILED,
@@ -249,13 +250,14 @@ void stall__other_leader(struct stall *stall, uint32_t node,
     const struct sim_epoch *end = stall__at_end(stall, time);
     const struct sim_configuration *members = &end->members;
     if (end->leader != SIM_NONE) {
-        const struct rec_record *r =
-            rec__last_before(stall->rec, end->leader, stall__last_us(time) + 1);
+        const struct rec_record *r = sim_rec_last_before(
+            stall->rec, end->leader, stall__last_us(time) + 1);
         uint32_t led =
-            rec__led(stall->rec, end->leader, r->view.hard_state.term,
-                     (uint32_t)(r - stall->rec->records));
-        uint64_t since_us =
-            led != REC_NONE ? rec__get(stall->rec, led)->time_us : end->from_us;
+            sim_rec_led(stall->rec, end->leader, r->view.hard_state.term,
+                        (uint32_t)(r - stall->rec->records));
+        uint64_t since_us = led != REC_NONE
+                                ? sim_rec_get(stall->rec, led)->time_us
+                                : end->from_us;
         stall__add(stall, SIM_CAUSE_OTHER_LEADER,
                    (struct sim_cause){.time = {since_us, time.until_us},
                                       .node = end->leader});

@@ -45,7 +45,7 @@ void stall__straggler(struct stall *stall, uint32_t node,
         return;
     }
     const struct rec_record *r =
-        rec__last_before(stall->rec, node, time.until_us);
+        sim_rec_last_before(stall->rec, node, time.until_us);
     if (r != NULL && !sim_set_has(&stall->exchangers, node)) {
         stall__add(stall, SIM_CAUSE_LOG_END,
                    (struct sim_cause){
@@ -60,9 +60,10 @@ void stall__straggler(struct stall *stall, uint32_t node,
 static bool is_behind(const struct stall *stall, uint32_t node, uint32_t leader,
                       uint64_t until_us)
 {
-    const struct rec_record *own = rec__last_before(stall->rec, node, until_us);
+    const struct rec_record *own =
+        sim_rec_last_before(stall->rec, node, until_us);
     const struct rec_record *led =
-        leader != SIM_NONE ? rec__last_before(stall->rec, leader, until_us)
+        leader != SIM_NONE ? sim_rec_last_before(stall->rec, leader, until_us)
                            : NULL;
     return own == NULL || led == NULL ||
            own->view.last.index < led->view.commit_index;
@@ -72,8 +73,8 @@ void stall__other_members(struct stall *stall, struct sim_interval time)
 {
     const struct sim_epoch *end = stall__at_end(stall, time);
     uint32_t learner = sim_set_next(&end->members.learners, SIM_NONE);
-    uint32_t at = rec__last_change(
-        stall->rec, rec__count_before(stall->rec, time.until_us));
+    uint32_t at = sim_rec_last_change(
+        stall->rec, sim_rec_count_before(stall->rec, time.until_us));
     if (end->leader == SIM_NONE && stall__knows_leaders(stall)) {
         stall__add(stall, SIM_CAUSE_LEADERLESS_AT_END,
                    (struct sim_cause){.time = time});
@@ -82,7 +83,7 @@ void stall__other_members(struct stall *stall, struct sim_interval time)
         stall__add(stall, SIM_CAUSE_NO_CHANGE,
                    (struct sim_cause){.time = time});
     } else {
-        const struct rec_record *r = rec__get(stall->rec, at);
+        const struct rec_record *r = sim_rec_get(stall->rec, at);
         const struct sim_log_tree *tree = stall->rec->tree;
         struct sim_position entry = sim_log_tree_position(
             tree, sim_log_tree_configuration(tree, r->tip));
@@ -110,22 +111,23 @@ void stall__other_log(struct stall *stall, const struct sim_question *question)
     const struct sim_recorder *rec = stall->rec;
     uint32_t node = question->node;
     const struct rec_record *r =
-        rec__last_before(rec, node, question->time.until_us);
+        sim_rec_last_before(rec, node, question->time.until_us);
     sim_tip entry =
         r == NULL || r->kind == REC_CRASH
             ? SIM_NO_TIP
             : sim_log_tree_ancestor(rec->tree, r->tip, question->count);
-    uint32_t got = entry == SIM_NO_TIP ? REC_NONE
-                                       : rec__got(rec, node, entry,
-                                                  (uint32_t)(r - rec->records));
+    uint32_t got =
+        entry == SIM_NO_TIP
+            ? REC_NONE
+            : sim_rec_got(rec, node, entry, (uint32_t)(r - rec->records));
     if (got == REC_NONE) {
         stall__straggler(stall, node, question->time);
         return;
     }
     struct sim_position place = sim_log_tree_position(rec->tree, entry);
-    const struct rec_message *sent = rec__input(rec, got);
+    const struct rec_message *sent = sim_rec_input(rec, got);
     stall__add(stall, SIM_CAUSE_HAS_ENTRY,
-               (struct sim_cause){.time = {rec__get(rec, got)->time_us,
+               (struct sim_cause){.time = {sim_rec_get(rec, got)->time_us,
                                            question->time.until_us},
                                   .node = node,
                                   .figures = {place.index, place.term}});
@@ -139,9 +141,9 @@ void stall__many_commits(struct stall *stall,
                          const struct sim_question *question)
 {
     uint64_t before = 0; /* committed when that time began */
-    uint32_t end = rec__count_before(stall->rec, question->time.until_us);
+    uint32_t end = sim_rec_count_before(stall->rec, question->time.until_us);
     for (uint32_t at = 0; at < end; at++) {
-        const struct rec_record *r = rec__get(stall->rec, at);
+        const struct rec_record *r = sim_rec_get(stall->rec, at);
         if (r->kind != REC_STEP || r->view.commit_index <= before) {
             continue;
         }

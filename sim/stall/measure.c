@@ -31,7 +31,7 @@ struct stall_traffic stall__traffic(const struct stall *stall, uint32_t from,
         count(&traffic.all, sent);
         count(&traffic.by_kind[sent->message.kind], sent);
         if (sent->arrived != REC_NONE) {
-            uint64_t arrived_us = rec__get(rec, sent->arrived)->time_us;
+            uint64_t arrived_us = sim_rec_get(rec, sent->arrived)->time_us;
             took_us += arrived_us - sent->left_us;
             traffic.in_flight += arrived_us >= time.until_us;
         }
@@ -55,23 +55,25 @@ uint64_t sim_stall_write_us(const struct sim_recorder *rec,
 {
     uint64_t took_us = 0;
     uint64_t writes = 0;
-    uint32_t end = rec__count_before(rec, time.until_us);
-    for (uint32_t at = rec__count_before(rec, time.from_us); at < end; at++) {
-        const struct rec_record *r = rec__get(rec, at);
+    uint32_t end = sim_rec_count_before(rec, time.until_us);
+    for (uint32_t at = sim_rec_count_before(rec, time.from_us); at < end;
+         at++) {
+        const struct rec_record *r = sim_rec_get(rec, at);
         if (r->kind != REC_DURABLE || !sim_set_has(nodes, r->node) ||
-            r->stored == REC_NONE || rec__get(rec, r->stored)->tip == r->tip) {
+            r->stored == REC_NONE ||
+            sim_rec_get(rec, r->stored)->tip == r->tip) {
             continue;
         }
         uint32_t got =
             REC_NONE; /* the step in which the log came to end there */
         for (uint32_t step = r->before;
-             step != REC_NONE && rec__get(rec, step)->kind == REC_STEP &&
-             (got == REC_NONE || rec__get(rec, step)->tip == r->tip);
-             step = rec__get(rec, step)->before) {
-            got = rec__get(rec, step)->tip == r->tip ? step : got;
+             step != REC_NONE && sim_rec_get(rec, step)->kind == REC_STEP &&
+             (got == REC_NONE || sim_rec_get(rec, step)->tip == r->tip);
+             step = sim_rec_get(rec, step)->before) {
+            got = sim_rec_get(rec, step)->tip == r->tip ? step : got;
         }
         if (got != REC_NONE) {
-            took_us += r->time_us - rec__get(rec, got)->time_us;
+            took_us += r->time_us - sim_rec_get(rec, got)->time_us;
             writes++;
         }
     }
@@ -112,9 +114,9 @@ static void measure_steps(const struct sim_recorder *rec,
     uint64_t step_us = time.from_us; /* the last step, commit and read */
     uint64_t commit_us = time.from_us;
     uint64_t read_us = time.from_us;
-    uint32_t end = rec__count_before(rec, time.until_us);
+    uint32_t end = sim_rec_count_before(rec, time.until_us);
     for (uint32_t at = 0; at < end; at++) {
-        const struct rec_record *r = rec__get(rec, at);
+        const struct rec_record *r = sim_rec_get(rec, at);
         if (r->kind != REC_STEP) {
             continue;
         }

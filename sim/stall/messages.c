@@ -101,7 +101,8 @@ bool stall__snapshots(struct stall *stall, uint32_t node, uint64_t until_us)
     struct stall_traffic traffic = stall__traffic(
         stall, SIM_NONE, node, (struct sim_interval){0, until_us});
     const struct rec_message *last = traffic.snapshot;
-    const struct rec_record *r = rec__last_before(stall->rec, node, until_us);
+    const struct rec_record *r =
+        sim_rec_last_before(stall->rec, node, until_us);
     if (last == NULL ||
         (r != NULL && r->view.last.index >= last->message.place.index)) {
         return false;

@@ -9,7 +9,7 @@ static bool asks_for_votes(const struct rec_message *sent)
 /* Whether the step sends requests for votes. */
 static bool begins_round(const struct sim_recorder *rec, uint32_t record)
 {
-    for (uint32_t i = rec__sent_from(rec, record);
+    for (uint32_t i = sim_rec_sent_from(rec, record);
          i < rec->n_messages && rec->messages[i].made == record; i++) {
         if (asks_for_votes(&rec->messages[i])) {
             return true;
@@ -20,18 +20,18 @@ static bool begins_round(const struct sim_recorder *rec, uint32_t record)
 
 bool sim_campaign_begins(const struct sim_recorder *rec, uint32_t record)
 {
-    const struct rec_record *r = rec__get(rec, record);
+    const struct rec_record *r = sim_rec_get(rec, record);
     return r->kind == REC_STEP &&
            (r->view.role == SIM_CANDIDATE || r->view.role == SIM_LEADER) &&
            r->view.hard_state.term >
-               rec__view_before(rec, record).hard_state.term;
+               sim_rec_view_before(rec, record).hard_state.term;
 }
 
 uint32_t sim_campaign_next(const struct sim_recorder *rec,
                            struct sim_interval time, uint32_t from)
 {
-    uint32_t first = rec__count_before(rec, time.from_us);
-    uint32_t end = rec__count_before(rec, time.until_us);
+    uint32_t first = sim_rec_count_before(rec, time.from_us);
+    uint32_t end = sim_rec_count_before(rec, time.until_us);
     for (uint32_t at = from > first ? from : first; at < end; at++) {
         if (sim_campaign_begins(rec, at) || begins_round(rec, at)) {
             return at;
@@ -44,11 +44,11 @@ uint32_t sim_campaign_next(const struct sim_recorder *rec,
 
 static void find_end(const struct sim_recorder *rec, struct sim_round *round)
 {
-    const struct sim_view *began = &rec__get(rec, round->record)->view;
+    const struct sim_view *began = &sim_rec_get(rec, round->record)->view;
     round->end = (uint32_t)rec->n_records;
     round->end_us = rec->time_us;
     for (uint32_t at = round->record + 1; at < rec->n_records; at++) {
-        const struct rec_record *r = rec__get(rec, at);
+        const struct rec_record *r = sim_rec_get(rec, at);
         if (r->node != round->node || r->kind == REC_DURABLE) {
             continue;
         }
@@ -90,7 +90,8 @@ static bool asks_again(const struct sim_recorder *rec,
                        const struct sim_round *round)
 {
     for (uint32_t at = round->end; at < rec->n_records; at++) {
-        if (rec__get(rec, at)->node == round->node && begins_round(rec, at)) {
+        if (sim_rec_get(rec, at)->node == round->node &&
+            begins_round(rec, at)) {
             return true;
         }
     }
@@ -103,13 +104,13 @@ static enum sim_ballot of_delay(const struct sim_recorder *rec,
                                 const struct sim_round *round,
                                 const struct rec_message *sent)
 {
-    uint64_t made_us = rec__get(rec, sent->made)->time_us;
+    uint64_t made_us = sim_rec_get(rec, sent->made)->time_us;
     if (sent->left_us == SIM_NEVER) {
         return SIM_BALLOT_DISK;
     }
     uint64_t arrived_us = sent->arrived == REC_NONE
                               ? rec->time_us
-                              : rec__get(rec, sent->arrived)->time_us;
+                              : sim_rec_get(rec, sent->arrived)->time_us;
     if (sent->left_us - made_us > arrived_us - sent->left_us) {
         return SIM_BALLOT_DISK;
     }
@@ -122,9 +123,9 @@ static enum sim_ballot of_refusal(const struct sim_recorder *rec,
                                   const struct sim_round *round,
                                   const struct rec_message *request)
 {
-    struct sim_view before = rec__view_before(rec, request->arrived);
+    struct sim_view before = sim_rec_view_before(rec, request->arrived);
     struct sim_hard_state after =
-        rec__get(rec, request->arrived)->view.hard_state;
+        sim_rec_get(rec, request->arrived)->view.hard_state;
     if (after.term > request->message.term ||
         (round->pre && after.term == request->message.term)) {
         return SIM_BALLOT_TERM;
@@ -133,9 +134,9 @@ static enum sim_ballot of_refusal(const struct sim_recorder *rec,
         return SIM_BALLOT_LOG;
     }
     if (!round->pre && after.vote != SIM_NONE && after.vote != round->node) {
-        uint32_t voted = rec__voted(rec, request->to, after.term, after.vote,
-                                    request->arrived);
-        return voted != REC_NONE && rec__keeps_old_vote(rec, voted)
+        uint32_t voted = sim_rec_voted(rec, request->to, after.term, after.vote,
+                                       request->arrived);
+        return voted != REC_NONE && sim_rec_keeps_old_vote(rec, voted)
                    ? SIM_BALLOT_KEPT
                    : SIM_BALLOT_SPLIT;
     }
@@ -149,7 +150,7 @@ static const struct rec_message *answer_to(const struct sim_recorder *rec,
 {
     enum sim_message_kind kind =
         round->pre ? SIM_MESSAGE_PRE_VOTE_RESPONSE : SIM_MESSAGE_VOTE_RESPONSE;
-    for (uint32_t i = rec__sent_from(rec, request->arrived);
+    for (uint32_t i = sim_rec_sent_from(rec, request->arrived);
          i < rec->n_messages && (rec->messages[i].made <= request->arrived ||
                                  rec->messages[i].made < round->end);
          i++) {
@@ -192,8 +193,8 @@ static bool is_ended_by_message(const struct sim_recorder *rec,
                                 const struct sim_round *round)
 {
     return round->end < rec->n_records &&
-           rec__get(rec, round->end)->kind == REC_STEP &&
-           rec__get(rec, round->end)->input == SIM_INPUT_MESSAGE;
+           sim_rec_get(rec, round->end)->kind == REC_STEP &&
+           sim_rec_get(rec, round->end)->input == SIM_INPUT_MESSAGE;
 }
 
 static enum sim_ballot ballot_of(const struct sim_recorder *rec,
@@ -212,7 +213,7 @@ static enum sim_ballot ballot_of(const struct sim_recorder *rec,
     }
     const struct rec_message *answer = answer_to(rec, round, request);
     if (answer == NULL) {
-        return rec__view_before(rec, request->arrived).leader != SIM_NONE
+        return sim_rec_view_before(rec, request->arrived).leader != SIM_NONE
                    ? SIM_BALLOT_LEADER
                    : SIM_BALLOT_SILENT;
     }
@@ -231,11 +232,11 @@ static enum sim_ballot ballot_of(const struct sim_recorder *rec,
 static void count_votes(const struct sim_recorder *rec, struct sim_round *round)
 {
     const struct sim_configuration *members =
-        rec__members_of(rec, round->record);
+        sim_rec_members_of(rec, round->record);
     if (members != NULL) {
         round->voters = sim_set_union(&members->voters, &members->old_voters);
     }
-    for (uint32_t i = rec__sent_from(rec, round->record);
+    for (uint32_t i = sim_rec_sent_from(rec, round->record);
          i < rec->n_messages && rec->messages[i].made == round->record; i++) {
         const struct rec_message *sent = &rec->messages[i];
         if (asks_for_votes(sent)) {
@@ -261,7 +262,7 @@ static void count_votes(const struct sim_recorder *rec, struct sim_round *round)
 struct sim_round sim_round_of(const struct sim_recorder *rec, uint32_t record)
 {
     const struct rec_message *first =
-        &rec->messages[rec__sent_from(rec, record)];
+        &rec->messages[sim_rec_sent_from(rec, record)];
     while (!asks_for_votes(first)) {
         first++;
     }
@@ -281,9 +282,9 @@ bool sim_round_next(const struct sim_recorder *rec, struct sim_interval time,
 {
     uint32_t from = round->node != SIM_NONE
                         ? round->record + 1
-                        : rec__count_before(rec, time.from_us);
-    uint32_t end = rec__count_before(rec, time.until_us);
-    for (uint32_t i = rec__sent_from(rec, from);
+                        : sim_rec_count_before(rec, time.from_us);
+    uint32_t end = sim_rec_count_before(rec, time.until_us);
+    for (uint32_t i = sim_rec_sent_from(rec, from);
          i < rec->n_messages && rec->messages[i].made < end; i++) {
         if (asks_for_votes(&rec->messages[i])) {
             *round = sim_round_of(rec, rec->messages[i].made);

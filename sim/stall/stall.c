@@ -99,7 +99,7 @@ const struct sim_node_options *stall__options(const struct stall *stall,
         return &stall->scenario->raft;
     }
     const struct rec_record *r =
-        rec__last_before(stall->rec, node, stall->until_us);
+        sim_rec_last_before(stall->rec, node, stall->until_us);
     return r != NULL ? r->options : sim_scenario_raft(stall->scenario, node);
 }
 

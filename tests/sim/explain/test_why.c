@@ -330,9 +330,9 @@ Test(why, learners_are_not_told_among_voters)
     sim_set_add(&members.voters, 3);
     sim_set_add(&members.learners, 2);
     sim_set_add(&members.witnesses, 3);
-    rec__add_members(&text, &members);
+    sim_rec_add_members(&text, &members);
     cr_expect_str_eq(room, "voters 1, 3; learner 2; witness 3");
     text.size = 0;
-    rec__add_voters(&text, &members);
+    sim_rec_add_voters(&text, &members);
     cr_expect_str_eq(room, "voters 1, 3; witness 3");
 }

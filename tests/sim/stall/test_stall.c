@@ -119,13 +119,14 @@ static bool commits_new_entry(const struct sim_recorder *rec,
                               struct sim_interval time)
 {
     for (uint32_t at = 0; at < rec->n_records; at++) {
-        const struct rec_record *r = rec__get(rec, at);
+        const struct rec_record *r = sim_rec_get(rec, at);
         if (r->kind != REC_STEP || !sim_is_within(time, r->time_us) ||
-            r->view.commit_index <= rec__view_before(rec, at).commit_index) {
+            r->view.commit_index <= sim_rec_view_before(rec, at).commit_index) {
             continue;
         }
-        uint32_t appended = rec__first_with(rec, rec__commit_tip(rec, at));
-        if (rec__get(rec, appended)->time_us >
+        uint32_t appended =
+            sim_rec_first_with(rec, sim_rec_commit_tip(rec, at));
+        if (sim_rec_get(rec, appended)->time_us >
             sim_timeline_at(&rec->timeline, r->time_us)->from_us) {
             return true;
         }
