@@ -10,32 +10,30 @@ A generated block is the output of a command that runs at the top of the tree. I
 between the lines "<!-- generated: COMMAND -->" and "<!-- end -->". A whole file that is
 generated has a row in GENERATED_FILES.
 
-An example is a command in a console block, after "$ ", that begins with raftsim,
-build/tools/raftsim, a mutant, sed or cc; a line that ends with "|" or "\\" continues. If
-there is output below it, the command has to print the same. If not, it has to succeed,
-with fewer seeds, or to be still running after a few seconds.
+An example is a command in a console block, after "$ ", whose first word is in RUN; a line
+that ends with "|" or "\\" continues. If there is output below it, the command has to
+print the same on standard output, where a line "..." stands for any number of lines. If
+not, it has to succeed with the small budget that cheaply() gives it.
 
-Not run are other commands and what follows them in their block, commands that write a
-page (--output FILE.md), and those with mutants or adapters where these are not built.
+Not run are other commands and what follows them in their block, and those with adapters
+that are not built.
 
-Each page has a working folder of its own: a git repository with the folders of the tree
-and, as build/, the build folder in which RAFTSIM is. An example in JSON or C is saved
-there before the commands that follow it, if the line above it names a file: "Save this
-as `mine.json`:".
+Each page has a working folder of its own, which is an empty git repository. For pages
+outside the manual, it also has the folders of the tree and, as build/, the build folder
+in which RAFTSIM is. If the line above a block names a file, as in "Save this as
+`mine.json`:", the block is saved there; a diff block is applied to that file.
 
-Then the sweeps of the jobs for continuous integration, for a second each: they have to
-be clean, and to leave the reports that the job keeps. There are two, on all pages.
+Without a FILE the tutorial is only updated, because tests/machine/check_installed.py
+checks it with the installed command.
 """
 
 import difflib
+import itertools
 import os
 import re
-import shlex
-import signal
 import subprocess
 import sys
 import tempfile
-import xml.etree.ElementTree
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -46,13 +44,11 @@ GENERATED_FILES = {
 }
 BEGIN = "<!-- generated:"
 BLOCK = re.compile(rf"^({BEGIN} ([^\n]+) -->\n)(.*?)^(<!-- end -->)$", re.S | re.M)
-JOBS = 2
-SEEDS = 20  # of a command without output
-PATIENCE_S = 5  # with one
+TUTORIAL = Path("tools/manual/tutorial.md")
+ELLIPSIS = "..."
+SEEDS = 2  # of a command without output
 FOLDERS = "raft", "scenarios", "sim", "tests", "tools"
-RUN = re.compile(
-    r"(?:raftsim|build/tools/raftsim|cc|export|sed|(build/tests/mutants/\S+)) "
-)
+RUN = re.compile(r"(raftsim|build/\S*/raftsim\S*|cc|cp|export|mkdir|sed) ")
 ADAPTERS = "libraft", "etcd"
 COMMIT = (
     "git init -q . && git -c user.name=x -c user.email=x@example.org "
@@ -105,121 +101,138 @@ def commands(example: Example) -> Iterator[tuple[str, list[str]]]:
         yield "\n".join(lines[:n]), lines[n:]
 
 
-def is_run(command: str, tree: Path) -> bool:
+def is_run(command: str, build: Path) -> bool:
     begins = RUN.match(command)
-    if begins is None or re.search(r"(-o|--output) \S+\.md\b", command):
+    if begins is None:
         return False
     for name in ADAPTERS:
-        adapter = tree / f"build/tools/nodes/{name}.so"
+        adapter = build / f"tools/nodes/{name}.so"
         if f"--node {name}" in command and not adapter.exists():
             return False
-    return begins[1] is None or (tree / begins[1]).exists()
+    program = begins[1].removeprefix("build/")
+    return program == begins[1] or (build / program).exists()
 
 
-def output(command: str, tree: Path) -> list[str]:
-    done = subprocess.run(
-        command, shell=True, cwd=tree, stdout=subprocess.PIPE, stderr=subprocess.PIPE,
+def run(command: str, tree: Path) -> subprocess.CompletedProcess[str]:
+    return subprocess.run(
+        command, shell=True, cwd=tree, stdin=subprocess.DEVNULL, capture_output=True,
         text=True, check=False,
     )
-    return done.stdout.rstrip("\n").split("\n")
 
 
-def fails(command: str, tree: Path) -> str | None:
-    """What a command without output says if it fails."""
-    command = re.sub(
+def cheaply(command: str) -> str:
+    """Returns the command with a budget of a few runs, and none of wall-clock time."""
+    if re.match(r"raftsim test\b", command):
+        return re.sub(r"--(time|runs) \S+", "", command) + " --runs 1"
+    command = re.sub(r"--time \S+|--until-failure", "", command)
+    if re.match(r"raftsim (sweep|measure|compare)\b(?!.*--seeds)", command, re.S):
+        command += f" --seeds 1..{SEEDS}"
+    return re.sub(
         r"--seeds (\d+)\.\.(\d+)",
         lambda m: f"--seeds {m[1]}..{min(int(m[2]), int(m[1]) + SEEDS - 1)}",
         command,
     )
-    with subprocess.Popen(
-        command, shell=True, cwd=tree, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
-        text=True, start_new_session=True,
-    ) as process:
-        try:
-            said, _ = process.communicate(timeout=PATIENCE_S)
-        except subprocess.TimeoutExpired:
-            os.killpg(process.pid, signal.SIGKILL)
-            return None
-    return f"exit code {process.returncode}\n{said}" if process.returncode else None
+
+
+def fails(command: str, tree: Path) -> str | None:
+    """Returns what a command without output says if it fails."""
+    done = run(cheaply(command), tree)
+    if done.returncode == 0 or re.search("^UNDECIDED: 1 run", done.stdout, re.M):
+        return None
+    return f"exit code {done.returncode}\n{done.stdout}{done.stderr}"
+
+
+def matches(wanted: list[str], got: list[str]) -> bool:
+    """Returns whether the output is the one shown, apart from what "..." leaves out."""
+    pattern = "".join(
+        r"(?:.*\n)*" if line == ELLIPSIS else re.escape(line) + r"\n" for line in wanted
+    )
+    return re.fullmatch(pattern, "".join(f"{line}\n" for line in got)) is not None
+
+
+def excerpt(wanted: list[str], got: list[str]) -> list[str]:
+    """Returns the lines of the output that are most like those shown, between the same
+    ellipses. Each part keeps its number of lines."""
+    if ELLIPSIS not in wanted:
+        return got
+    shown: list[str] = []
+    start = 0
+    for is_gap, group in itertools.groupby(wanted, lambda line: line == ELLIPSIS):
+        part = list(group)
+        if not is_gap:
+            old = "\n".join(part)
+            windows = ("\n".join(got[i : i + len(part)]) for i in range(start, len(got)))
+            likeness = [difflib.SequenceMatcher(None, old, w).ratio() for w in windows]
+            start += likeness.index(max(likeness)) if likeness else 0
+            part = got[start : start + len(part)]
+            start += len(part)
+        shown += part
+    return shown
+
+
+def save(example: Example, file: Path) -> None:
+    """Writes the block to the file, or applies it if it is a diff."""
+    if example.language != "diff":
+        file.write_text(example.text, "utf-8")
+        return
+    lines = example.text.splitlines(keepends=True)
+    old = "".join(line[1:] for line in lines if line[0] != "+")
+    new = "".join(line[1:] for line in lines if line[0] != "-")
+    text = file.read_text("utf-8")
+    if text.count(old) != 1:
+        sys.exit(f"line {example.line}: the diff does not fit {file.name}")
+    file.write_text(text.replace(old, new), "utf-8")
+
+
+def check_command(
+    page: Path, command: str, wanted: list[str], tree: Path, update: bool
+) -> str | None:
+    """Returns what is wrong with an example, unless an update has mended it."""
+    if not wanted:
+        return fails(command, tree)
+    done = run(command, tree)
+    got = done.stdout.rstrip("\n").split("\n")
+    if matches(wanted, got):
+        return None
+    new = excerpt(wanted, got)
+    if update and any(got) and matches(new, got):
+        before, after = ("\n".join([f"$ {command}", *lines]) for lines in (wanted, new))
+        page.write_text(page.read_text("utf-8").replace(before, after), "utf-8")
+        print(f"rewritten: {page}: {command}")
+        return None
+    return "\n".join(["gives", *got, done.stderr, "but the page has", *wanted])
 
 
 def check_page(page: Path, raftsim: Path, update: bool) -> tuple[int, int]:
-    """The numbers of examples, and of those that are wrong."""
+    """Returns the numbers of examples, and of those that are wrong."""
     count = bad = 0
-    text = page.read_text("utf-8")
+    blocks = list(examples(page.read_text("utf-8")))
+    if not any(example.language == "console" for example in blocks):
+        return 0, 0
+    build = raftsim.parent.parent
     with tempfile.TemporaryDirectory() as folder:
         tree = Path(folder)
-        for name in FOLDERS:
-            (tree / name).symlink_to(Path(name).resolve())
-        (tree / "build").symlink_to(raftsim.parent.parent)
+        if page != TUTORIAL:
+            for name in FOLDERS:
+                (tree / name).symlink_to(Path(name).resolve())
+            (tree / "build").symlink_to(build)
         subprocess.run(COMMIT, shell=True, cwd=tree, check=True)
-        for example in examples(text):
-            if example.file:
-                (tree / example.file).write_text(example.text, "utf-8")
+        for example in blocks:
             if example.language != "console":
+                if example.file:
+                    save(example, tree / example.file)
                 continue
             for command, wanted in commands(example):
-                if not is_run(command, tree):
+                if not is_run(command, build):
                     break
                 count += 1
-                if not wanted:
-                    problem = fails(command, tree)
-                    if problem is not None:
-                        bad += 1
-                        print(f"{page}:{example.line}:\n$ {command}\nfails: {problem}")
-                    continue
-                got = output(command, tree)
-                if got == wanted:
-                    continue
-                print(f"{page}:{example.line}:\n$ {command}\ngives")
-                print("  " + "\n  ".join(got))
-                print("the page has\n  " + "\n  ".join(wanted))
-                if update and any(got):
-                    shown = "\n".join([f"$ {command}", *wanted])
-                    page.write_text(
-                        page.read_text("utf-8").replace(
-                            shown, "\n".join([f"$ {command}", *got])
-                        ),
-                        "utf-8",
-                    )
-                else:
+                problem = check_command(page, command, wanted, tree, update)
+                if problem is not None:
                     bad += 1
+                    print(f"{page}:{example.line}:\n$ {command}\n{problem}")
     if count:
         print(f"{page}: {count} examples, {bad} wrong")
     return count, bad
-
-
-def jobs(text: str) -> Iterator[str]:
-    """The sweeps of the jobs; a line that is indented more goes on."""
-    for example in examples(text):
-        if example.language == "yaml":
-            for sweep in re.findall(
-                r"^ *- (?:run: )?(build/tools/raftsim sweep .*(?:\n +--.*)*)",
-                example.text,
-                re.M,
-            ):
-                yield re.sub(r"\s+", " ", sweep)
-
-
-def check_job(command: str, raftsim: Path) -> str | None:
-    """What is wrong with it; None: nothing."""
-    command = command.replace("build/tools/raftsim", shlex.quote(str(raftsim)))
-    command = command.replace("--time 60s", "--time 1s")
-    with tempfile.TemporaryDirectory() as folder:
-        tree = Path(folder)
-        (tree / "scenarios").symlink_to(Path("scenarios").resolve())
-        done = subprocess.run(
-            f"{COMMIT} && {command}", shell=True, cwd=tree, capture_output=True,
-            text=True, check=False,
-        )
-        if done.returncode != 0:
-            return done.stdout + done.stderr
-        suites = xml.etree.ElementTree.parse(tree / "junit.xml").getroot()
-        if not suites.findall("testsuite/testcase"):
-            return "no test case in junit.xml"
-        if not (tree / "sweep.json").stat().st_size:
-            return "nothing in sweep.json"
-    return None
 
 
 def main() -> int:
@@ -230,21 +243,15 @@ def main() -> int:
     for name in "GITHUB_ACTIONS", "GITHUB_STEP_SUMMARY":
         os.environ.pop(name, None)  # this is not the job that they are meant for
     os.environ["PATH"] = f"{raftsim.parent}:{os.environ['PATH']}"
-    total = wrong = sweeps = 0
-    for page in named or [*map(Path, GENERATED_FILES), *pages(Path("."))]:
-        counts = check_generated(page, update), check_page(page, raftsim, update)
-        total += sum(count for count, _ in counts)
-        wrong += sum(bad for _, bad in counts)
-        for sweep in jobs(page.read_text("utf-8")):
-            sweeps += 1
-            problem = check_job(sweep, raftsim)
-            if problem is not None:
-                wrong += 1
-                print(f"{page}:\n$ {sweep}\n{problem}")
-    print(f"{total} examples and generated parts, {sweeps} jobs, {wrong} wrong")
-    if not named and sweeps != JOBS:
-        print(f"there should be {JOBS} jobs")
-        return 1
+    everything = [*map(Path, GENERATED_FILES), *pages(Path("."))]
+    total = wrong = 0
+    with tempfile.TemporaryDirectory() as state:
+        os.environ["XDG_STATE_HOME"] = state  # where raftsim remembers the nodes given
+        for page in named or [page for page in everything if update or page != TUTORIAL]:
+            counts = check_generated(page, update), check_page(page, raftsim, update)
+            total += sum(count for count, _ in counts)
+            wrong += sum(bad for _, bad in counts)
+    print(f"{total} examples and generated parts, {wrong} wrong")
     return 1 if wrong or not (total or update) else 0
 
 

@@ -35,7 +35,7 @@ def examples(text: str) -> Iterator[Example]:
     """The fenced blocks of a page, in order."""
     for block in FENCE.finditer(text):
         above = text[: block.start()].rstrip("\n").rpartition("\n")[2]
-        name = re.search(r"`([\w-]+\.(?:json|[ch]))`[^`]*$", above)
+        name = re.search(r"`([\w-]+\.(?:json|jsonl|py|[ch]))`[^`]*$", above)
         line = text.count("\n", 0, block.start()) + 1
         yield Example(line, block[2].strip(), block[3], name[1] if name else None)
 

@@ -118,3 +118,18 @@ The runner of transcripts and the checker of generated blocks fail when they sho
   $ printf '%s\n' '<!-- generated: false -->' '<!-- end -->' >x.md; pages --update
   false: failed, or printed nothing
   [1]
+
+## An example may leave lines out, and an update keeps the excerpt
+
+  $ printf '%s\n' 'Save this as `a.py`:' '```' one two three four '```' >x.md
+  $ printf '%s\n' '```console' '$ sed -n p a.py' ... three ... '```' >>x.md
+  $ pages | pick '^1 example'
+  1 examples and generated parts, 0 wrong
+  $ sed -i '1,7s/three/thrice/' x.md; pages | pick '^1 example'
+  1 examples and generated parts, 1 wrong
+  [1]
+  $ pages --update >/dev/null; tail -n 4 x.md
+  ...
+  thrice
+  ...
+  ```
