@@ -12,7 +12,6 @@ struct sim_settings *sim_settings_new(struct sim_checker *checker,
     struct sim_settings *settings = sim_calloc(1, sizeof *settings);
     settings->checker = checker;
     settings->type = type;
-    settings->property = sim_check_property(SIM_CHECK_PRE_VOTE_IGNORED);
     settings->nodes =
         sim_calloc((size_t)checker->n_nodes + 1, sizeof *settings->nodes);
     for (uint32_t id = 1; id <= checker->n_nodes; id++) {

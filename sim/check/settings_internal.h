@@ -48,7 +48,6 @@ struct node {
 struct sim_settings {
     struct sim_checker *checker;
     const struct sim_node_type *type;
-    enum sim_property property;
     uint32_t largest_command; /* in bytes, so far */
     uint64_t open_sessions;   /* once this entry, */
     uint64_t last_session;    /* which opens one, is applied */
@@ -68,7 +67,7 @@ static inline bool has(const struct sim_settings *settings, uint32_t feature)
 /* Counts an evaluation; true if it is the first violation of the run. */
 static inline bool fails(struct sim_settings *settings, bool is_wrong)
 {
-    checker__count(settings->checker, settings->property);
+    checker__count(settings->checker, SIM_SETTINGS_OBEYED);
     return is_wrong && !settings->checker->violated;
 }
 
