@@ -49,7 +49,7 @@ type listed struct {
 }
 
 func (t *toolchain) newJob(dir string, fields []string) *job {
-	home := filepath.Join(t.cache, digest(dir, fields, os.Getenv("GOWORK")))
+	home := filepath.Join(t.cache, digest(dir, fields, t.gopath, t.downloads, os.Getenv("GOWORK")))
 	return &job{tool: t, given: dir, dir: dir, fields: fields, files: map[string][]byte{}, target: ".",
 		home: home, output: filepath.Join(home, "node")}
 }

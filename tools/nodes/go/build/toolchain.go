@@ -58,6 +58,7 @@ func findToolchain(sources, cache string) (*toolchain, error) {
 	}
 	lines := strings.Split(string(output), "\n")
 	t := &toolchain{version: lines[0], root: lines[1], gopath: lines[2], downloads: lines[4], sources: sources}
+	experiments := lines[3]
 	if fmt.Sscanf(t.version, "go1.%d", &t.minor); t.minor < oldest {
 		return nil, fmt.Errorf("%s is not supported; install Go 1.%d or newer", t.version, oldest)
 	}
@@ -67,7 +68,7 @@ func findToolchain(sources, cache string) (*toolchain, error) {
 	if err := t.makeOverlay(); err != nil {
 		return nil, err
 	}
-	t.cache = filepath.Join(cache, digest(output, t.overlay))
+	t.cache = filepath.Join(cache, digest(t.version, t.root, experiments, t.overlay))
 	t.links = filepath.Join(cache, "root-"+digest(t.root))
 	return t, nil
 }
