@@ -142,7 +142,10 @@ libraft knows no time below a millisecond.
 
 ## A node that dies goes the whole way from a sweep to a small scenario
 
+It dies at its third entry. With twenty, shrinking could go on until its time is up.
+
   $ slow
+  $ export STRANGE_ENTRY=3
   $ save
   [3]
   $ pick ', seed |^To (reproduce|shrink)' <out
