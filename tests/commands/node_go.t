@@ -2,8 +2,8 @@ Rafts in Go, which 'raftsim build-go' and --node FOLDER build. See tools/manual/
 
   $ command -v go >/dev/null || exit 80
   $ rafts=../tests/nodes/go
-  $ build() { raftsim build-go "$@" 2>&1 | sed '/this is done once/d'; }
-  $ run() { raftsim run "$@" 2>&1 | sed '/this is done once/d'; }
+  $ build() { raftsim build-go "$@" 2>&1 | without_build_notices; }
+  $ run() { raftsim run "$@" 2>&1 | without_build_notices; }
   $ module() { # FOLDER LINE...: a Raft that imports a logger, with these lines in its go.mod
   >     mkdir -p "$1" && cp $rafts/raft/*.go "$1"
   >     printf '%s\n' 'module example.invalid/mine' 'go 1.19' "${@:2}" >"$1/go.mod"

@@ -35,6 +35,11 @@ unnamed() {
     sed 's/ (--node .*)$//'
 }
 
+# Removes the notices of a build in Go that depend on what else has run or is running.
+without_build_notices() {
+    sed '/this is done once/d; /waiting for another build/d'
+}
+
 # Leaves a case of thousands of runs out of the quick tests under sanitizers.
 slow() {
     [ -z "${WITHOUT_SLOW-}" ] || exit 80

@@ -12,6 +12,7 @@ import difflib
 import os
 import re
 import resource
+import subprocess
 import sys
 import tempfile
 from concurrent.futures import ProcessPoolExecutor
@@ -71,6 +72,8 @@ def environment(build: Path, scratch: Path) -> dict[str, str]:
     variables = {k: v for k, v in os.environ.items() if not k.startswith("GITHUB_")}
     folders = [str(build / name) for name in ("tools", "tests", "tests/mutants")]
     variables["PATH"] = os.pathsep.join([*folders, variables["PATH"]])
+    caches = subprocess.check_output([TOP / "tests/support/caches.sh", build], text=True)
+    variables.update(line.split("=", 1) for line in caches.splitlines())
     variables["XDG_STATE_HOME"] = str(scratch / "state")
     variables["CRAM_PYTHON"] = sys.executable
     return variables
