@@ -430,9 +430,7 @@ static void show_causes(const struct sim_recorder *rec,
         receiver = cause->kind == SIM_CAUSE_EXCHANGE ? cause->node : receiver;
         if (cause->kind == SIM_CAUSE_EXCHANGE_STATE &&
             cause->node == receiver) {
-            sim_show_entry(evidence, "whose log stays at",
-                           (struct sim_position){.index = cause->figures[0],
-                                                 .term = cause->figures[1]});
+            sim_show_entry(evidence, "whose log stays at", cause->entry);
         }
         show_cause(rec, cause, evidence);
     }

@@ -1,4 +1,4 @@
-/* Fills the parts of a cause into its words. */
+/* Fills the fields of a cause into its sentence. */
 #undef NDEBUG
 #include "sim/explain/obstacles.h"
 
@@ -10,7 +10,13 @@
 #include "sim/clients/waits.h"
 #include "sim/explain/internal.h"
 
-/* What stands between braces. */
+static const char *const sentences[SIM_CAUSE_KIND_COUNT] = {
+#define CAUSE(constant, sentence) [constant] = (sentence),
+#include "sim/stall/causes.def"
+#undef CAUSE
+};
+
+/* A name between braces. */
 struct field {
     const char *name;
     int length;
@@ -35,17 +41,57 @@ static void add_way(struct sim_text *text, const struct sim_cause *cause)
     }
 }
 
-static void add_figure(struct sim_text *text, uint64_t figure, char form)
+/* A number of a cause, and how it is written. */
+struct figure {
+    const char *name;
+    uint64_t value;
+    enum { AS_NUMBER, AS_SECONDS, AS_DURATION, AS_PERCENT } form;
+};
+
+/* Returns the figure that the field names, or one whose name is NULL. */
+static struct figure find_figure(const struct sim_cause *cause,
+                                 struct field field)
+{
+    const struct figure figures[] = {
+        {"node", cause->node, AS_NUMBER},
+        {"other", cause->other, AS_NUMBER},
+        {"count", cause->count, AS_NUMBER},
+        {"total", cause->total, AS_NUMBER},
+        {"limit", cause->limit, AS_NUMBER},
+        {"restarts", cause->restarts, AS_NUMBER},
+        {"per_second", cause->per_second, AS_NUMBER},
+        {"index", cause->index, AS_NUMBER},
+        {"term", cause->term, AS_NUMBER},
+        {"priority", cause->priority, AS_NUMBER},
+        {"other_priority", cause->other_priority, AS_NUMBER},
+        {"ppm", cause->ppm, AS_PERCENT},
+        {"timeout_us", cause->timeout_us, AS_DURATION},
+        {"max_timeout_us", cause->max_timeout_us, AS_DURATION},
+        {"period_us", cause->period_us, AS_DURATION},
+        {"needs_us", cause->needs_us, AS_DURATION},
+        {"took_us", cause->took_us, AS_SECONDS},
+        {"from", cause->time.from_us, AS_SECONDS},
+        {"until", cause->time.until_us, AS_SECONDS},
+    };
+    for (size_t i = 0; i < sizeof figures / sizeof *figures; i++) {
+        if (is(field, figures[i].name)) {
+            return figures[i];
+        }
+    }
+    return (struct figure){0};
+}
+
+static void add_figure(struct sim_text *text, struct figure figure)
 {
     char percent[SIM_PERCENT_SIZE];
-    if (form == 's') {
-        sim_text_put(text, sim_seconds(figure).text);
-    } else if (form == 'd') {
-        sim_text_put(text, sim_duration(figure).text);
-    } else if (form == '%') {
-        sim_text_put(text, sim_percent((uint32_t)figure, percent));
+    if (figure.form == AS_SECONDS) {
+        sim_text_put(text, sim_seconds(figure.value).text);
+    } else if (figure.form == AS_DURATION) {
+        sim_text_put(text, sim_duration(figure.value).text);
+    } else if (figure.form == AS_PERCENT) {
+        sim_text_put(text, sim_percent((uint32_t)figure.value, percent));
     } else {
-        sim_text_add(text, "%" PRIu64, figure);
+        sim_text_add(text, "%" PRIu64, figure.value);
     }
 }
 
@@ -75,29 +121,22 @@ static void add_field(struct sim_text *text, const struct sim_recorder *rec,
                       const struct sim_cause *cause, struct field field)
 {
     char waits[SIM_WAIT_TEXT_SIZE];
-    bool is_figure = field.name[0] >= '0' && field.name[0] <= '2';
-    uint64_t figure = is_figure ? cause->figures[field.name[0] - '0']
-                                : sim_set_count(&cause->nodes);
-    const char *choice = memchr(field.name, '?', (size_t)field.length);
-    if (choice != NULL) {
-        const char *word = figure == 1 ? choice + 1 : strchr(choice, '|') + 1;
+    struct figure figure = find_figure(cause, field);
+    const char *choice = field.name + field.length;
+    if (*choice == '?') {
+        assert(figure.name != NULL || is(field, "nodes"));
+        uint64_t count =
+            figure.name != NULL ? figure.value : sim_set_count(&cause->nodes);
+        const char *word = count == 1 ? choice + 1 : strchr(choice, '|') + 1;
         sim_text_add(text, "%.*s", (int)strcspn(word, "|}"), word);
-    } else if (is_figure) {
-        add_figure(text, figure, field.name[1]);
-    } else if (is(field, "node") || is(field, "other")) {
-        add_figure(text, is(field, "node") ? cause->node : cause->other, '}');
-    } else if (is(field, "from") || is(field, "until")) {
-        add_figure(text,
-                   is(field, "from") ? cause->time.from_us
-                                     : cause->time.until_us,
-                   's');
+    } else if (figure.name != NULL) {
+        add_figure(text, figure);
     } else if (is(field, "nodes")) {
         sim_rec_add_set(text, &cause->nodes);
-    } else if (is(field, "log") || is(field, "entry")) {
-        struct sim_position place = {.index = cause->figures[0],
-                                     .term = cause->figures[1]};
-        sim_text_put(text, is(field, "log") ? sim_words_end(place).text
-                                            : sim_words_entry(place).text);
+    } else if (is(field, "log")) {
+        sim_text_put(text, sim_words_end(cause->entry).text);
+    } else if (is(field, "entry")) {
+        sim_text_put(text, sim_words_entry(cause->entry).text);
     } else if (is(field, "way")) {
         add_way(text, cause);
     } else if (is(field, "message")) {
@@ -116,20 +155,20 @@ void why__add_causes(struct sim_text *text, const struct sim_recorder *rec,
 {
     for (size_t i = 0; i < diagnosis->count; i++) {
         const struct sim_cause *cause = &diagnosis->causes[i];
-        const char *rest = why__cause_words[cause->kind];
+        const char *rest = sentences[cause->kind];
         rest += i == 0 ? strspn(rest, ";:, ") : 0;
         for (const char *brace = strchr(rest, '{'); brace != NULL;
              brace = strchr(rest, '{')) {
-            struct field field = {brace + 1, (int)strcspn(brace + 1, "}")};
+            struct field field = {brace + 1, (int)strcspn(brace + 1, "?}")};
             sim_text_add(text, "%.*s", (int)(brace - rest), rest);
-            if (!is(field, "deed")) {
+            if (!is(field, "subject")) {
                 add_field(text, rec, cause, field);
             } else if (i > 0 || !in_line) {
                 sim_text_add(text, "at %s, node %" PRIu32 " ",
                              sim_seconds(cause->time.from_us).text,
                              cause->node);
             }
-            rest = field.name + field.length + 1;
+            rest = strchr(brace, '}') + 1;
         }
         sim_text_put(text, rest);
     }

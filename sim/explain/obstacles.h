@@ -13,10 +13,6 @@ void why__add_causes(struct sim_text *text, const struct sim_recorder *rec,
 /* The rule of the paper or the dissertation that they come from, or NULL. */
 const char *why__rule_of_causes(const struct sim_diagnosis *diagnosis);
 
-/* --- obstacle_words.c ----------------------------------------------------- */
-
-extern const char *const why__cause_words[SIM_CAUSE_KIND_COUNT];
-
 /* --- ballots.c ------------------------------------------------------------ */
 
 struct why_ballot_words {

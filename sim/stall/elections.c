@@ -54,32 +54,27 @@ bool stall__lost_rounds(struct stall *stall, uint32_t node,
     }
     const struct rec_record *last = sim_rec_get(stall->rec, tally.last[most]);
     if (tally.lost > 1) {
-        stall__add(stall, SIM_CAUSE_LOST_ROUNDS,
-                   (struct sim_cause){.ballot = most,
-                                      .figures = {tally.lost, tally.rounds}});
+        STALL_ADD(stall, SIM_CAUSE_LOST_ROUNDS, .ballot = most,
+                  .count = tally.lost, .total = tally.rounds);
     }
     for (enum sim_ballot i = SIM_BALLOT_GIVEN + 1; i < SIM_BALLOT_COUNT; i++) {
         if (tally.lost > 1 && i != most &&
             10 * tally.ballots[i] >= 9 * tally.ballots[most]) {
-            stall__add(stall, SIM_CAUSE_OTHER_BALLOTS,
-                       (struct sim_cause){.ballot = i});
+            STALL_ADD(stall, SIM_CAUSE_OTHER_BALLOTS, .ballot = i);
         }
     }
-    stall__add(stall, SIM_CAUSE_LOST_ROUND,
-               (struct sim_cause){.time = {last->time_us, last->time_us},
-                                  .node = last->node,
-                                  .record = tally.last[most],
-                                  .ballot = most});
+    STALL_ADD(stall, SIM_CAUSE_LOST_ROUND,
+              .time = {last->time_us, last->time_us}, .node = last->node,
+              .record = tally.last[most], .ballot = most);
     if (most == SIM_BALLOT_LATE) {
         const struct sim_node_options *options =
             stall__options(stall, last->node);
         uint64_t message_us =
             stall__traffic(stall, SIM_NONE, SIM_NONE, time).mean_us;
-        stall__add(
-            stall, SIM_CAUSE_SHORT_TIMEOUTS,
-            (struct sim_cause){.figures = {options->election_timeout_min_us,
-                                           options->election_timeout_max_us,
-                                           message_us}});
+        STALL_ADD(stall, SIM_CAUSE_SHORT_TIMEOUTS,
+                  .timeout_us = options->election_timeout_min_us,
+                  .max_timeout_us = options->election_timeout_max_us,
+                  .took_us = message_us);
     } else if (most == SIM_BALLOT_LOST || most == SIM_BALLOT_ANSWER_LOST) {
         stall__add_origin(stall, find_lost(stall, tally.last[most]));
     }
@@ -118,15 +113,13 @@ static bool leader_was_heard(struct stall *stall, struct sim_interval time)
     if (sim_set_is_empty(&hearers)) {
         return false;
     }
-    stall__add(
-        stall, SIM_CAUSE_LEADER_HEARD,
-        (struct sim_cause){.time = rest, .node = leader, .nodes = hearers});
+    STALL_ADD(stall, SIM_CAUSE_LEADER_HEARD, .time = rest, .node = leader,
+              .nodes = hearers);
     stall__add_faults(stall, SIM_CAUSE_FAULTS_MEANWHILE, sim_middle_us(rest),
                       NULL);
     if (!stall__options(stall, leader)->check_quorum &&
         !sim_configuration_is_quorum(&epoch->members, &heard)) {
-        stall__add(stall, SIM_CAUSE_NO_CHECK_QUORUM,
-                   (struct sim_cause){.node = leader});
+        STALL_ADD(stall, SIM_CAUSE_NO_CHECK_QUORUM, .node = leader);
     }
     return true;
 }
@@ -184,8 +177,7 @@ static void no_campaign(struct stall *stall, struct sim_interval time)
 {
     struct sim_interval quiet = find_quiet(stall, time);
     if (lacks_deadlines(stall->rec)) {
-        stall__add(stall, SIM_CAUSE_NO_DEADLINE,
-                   (struct sim_cause){.time = quiet});
+        STALL_ADD(stall, SIM_CAUSE_NO_DEADLINE, .time = quiet);
         return;
     }
     uint32_t at = sim_campaign_next(
@@ -195,18 +187,15 @@ static void no_campaign(struct stall *stall, struct sim_interval time)
     const struct sim_node_options *options = stall__options(stall, next);
     bool is_overdue = sim_length_us(quiet) > options->election_timeout_max_us &&
                       has_timeouts(stall->rec, quiet);
-    stall__add(
-        stall, is_overdue ? SIM_CAUSE_NO_CAMPAIGN : SIM_CAUSE_NO_TIMEOUT,
-        (struct sim_cause){.time = quiet,
-                           .figures = {options->election_timeout_min_us,
-                                       options->election_timeout_max_us}});
+    STALL_ADD(stall, is_overdue ? SIM_CAUSE_NO_CAMPAIGN : SIM_CAUSE_NO_TIMEOUT,
+              .time = quiet, .timeout_us = options->election_timeout_min_us,
+              .max_timeout_us = options->election_timeout_max_us);
     stall__add_faults(stall, SIM_CAUSE_FAULTS_MEANWHILE, sim_middle_us(quiet),
                       NULL);
     if (next != SIM_NONE) {
         uint64_t next_us = sim_rec_get(stall->rec, at)->time_us;
-        stall__add(
-            stall, SIM_CAUSE_NEXT_CAMPAIGN,
-            (struct sim_cause){.time = {next_us, next_us}, .node = next});
+        STALL_ADD(stall, SIM_CAUSE_NEXT_CAMPAIGN, .time = {next_us, next_us},
+                  .node = next);
     }
 }
 
@@ -220,10 +209,10 @@ static bool campaigns_failed(struct stall *stall, struct sim_interval time)
     for (uint32_t at = sim_campaign_next(stall->rec, cause.time, 0);
          at != REC_NONE;
          at = sim_campaign_next(stall->rec, cause.time, at + 1)) {
-        cause.figures[0] += sim_campaign_begins(stall->rec, at);
+        cause.count += sim_campaign_begins(stall->rec, at);
     }
-    if (cause.figures[0] < 2 || 2 * sim_length_us(find_quiet(stall, time)) >
-                                    sim_length_us(cause.time)) {
+    if (cause.count < 2 || 2 * sim_length_us(find_quiet(stall, time)) >
+                               sim_length_us(cause.time)) {
         return false;
     }
     stall__add(stall, SIM_CAUSE_FAILED_CAMPAIGNS, cause);

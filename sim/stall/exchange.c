@@ -200,34 +200,29 @@ static void add_count(struct stall *stall, enum sim_cause_kind kind,
                       uint64_t count)
 {
     if (count > 0) {
-        stall__add(stall, kind, (struct sim_cause){.figures = {count}});
+        STALL_ADD(stall, kind, .count = count);
     }
 }
 
 static void add_state(struct stall *stall, uint32_t record)
 {
     const struct rec_record *r = sim_rec_get(stall->rec, record);
-    stall__add(
-        stall, SIM_CAUSE_EXCHANGE_STATE,
-        (struct sim_cause){.node = r->node,
-                           .figures = {r->view.last.index, r->view.last.term,
-                                       r->view.commit_index}});
+    STALL_ADD(stall, SIM_CAUSE_EXCHANGE_STATE, .node = r->node,
+              .entry = r->view.last, .index = r->view.commit_index);
     sim_set_add(&stall->exchangers, r->node);
 }
 
 static void add_series(struct stall *stall, const struct series *series)
 {
     const struct rec_message *last = series->last;
-    stall__add(stall, SIM_CAUSE_EXCHANGE,
-               (struct sim_cause){.time = series->time,
-                                  .node = last->to,
-                                  .other = last->from,
-                                  .message = last->message.kind,
-                                  .figures = {series->count}});
+    STALL_ADD(stall, SIM_CAUSE_EXCHANGE, .time = series->time, .node = last->to,
+              .other = last->from, .message = last->message.kind,
+              .count = series->count);
     add_count(stall, SIM_CAUSE_EXCHANGE_EMPTY, series->purpose == FOR_COMMIT);
-    add_count(stall, SIM_CAUSE_EXCHANGE_ENTRIES,
-              series->purpose == FOR_ENTRIES ? last->message.place.index + 1
-                                             : 0);
+    if (series->purpose == FOR_ENTRIES) {
+        STALL_ADD(stall, SIM_CAUSE_EXCHANGE_ENTRIES,
+                  .index = last->message.place.index + 1);
+    }
     add_count(stall, SIM_CAUSE_EXCHANGE_ACCEPTED, series->accepted);
     add_count(stall,
               series->purpose == FOR_SNAPSHOT ? SIM_CAUSE_EXCHANGE_INCOMPLETE

@@ -27,9 +27,14 @@ struct stall stall__begin(const struct sim_watch *watch,
  * that none leads or campaigns. */
 bool stall__knows_leaders(const struct stall *stall);
 
-/* Causes beyond SIM_MAX_CAUSES are left out. */
-void stall__add(struct stall *stall, enum sim_cause_kind kind,
+/* Adds a cause, unless there are SIM_MAX_CAUSES already. Returns true, so that
+ * it can follow a condition after &&. */
+bool stall__add(struct stall *stall, enum sim_cause_kind kind,
                 struct sim_cause cause);
+
+/* Adds a cause with these fields: STALL_ADD(stall, kind, .count = 3). */
+#define STALL_ADD(stall, kind, ...)                                            \
+    stall__add(stall, kind, (struct sim_cause){__VA_ARGS__})
 
 /* Adds a cause of this kind if anything was wrong among the nodes then (NULL:
  * among all), unless it is there already. */

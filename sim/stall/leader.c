@@ -42,11 +42,9 @@ static void add_stuck(struct stall *stall, uint32_t leader, uint32_t node,
     }
     if (r->time_us <= sim_middle_us(time) &&
         led->view.last.index > r->view.last.index) {
-        stall__add(stall, SIM_CAUSE_LOG_STUCK,
-                   (struct sim_cause){
-                       .time = {r->time_us, time.until_us},
-                       .node = node,
-                       .figures = {r->view.last.index, r->view.last.term}});
+        STALL_ADD(stall, SIM_CAUSE_LOG_STUCK,
+                  .time = {r->time_us, time.until_us}, .node = node,
+                  .entry = r->view.last);
         stall__snapshots(stall, node, time.until_us);
     }
 }

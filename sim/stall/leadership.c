@@ -43,24 +43,22 @@ static uint32_t add_step_down(struct stall *stall, uint32_t record)
 {
     const struct rec_record *r = sim_rec_get(stall->rec, record);
     const struct rec_message *got = sim_rec_input(stall->rec, record);
-    stall__add(stall, SIM_CAUSE_LED_UNTIL,
-               (struct sim_cause){.time = moment(r->time_us), .node = r->node});
+    STALL_ADD(stall, SIM_CAUSE_LED_UNTIL, .time = moment(r->time_us),
+              .node = r->node);
     if (got == NULL ||
         got->message.term <=
             sim_rec_view_before(stall->rec, record).hard_state.term) {
         return SIM_NONE;
     }
-    stall__add(
-        stall, SIM_CAUSE_NEWER_TERM,
-        (struct sim_cause){.node = got->from, .figures = {got->message.term}});
+    STALL_ADD(stall, SIM_CAUSE_NEWER_TERM, .node = got->from,
+              .term = got->message.term);
     return got->from;
 }
 
 static void add_no_pre_vote(struct stall *stall, uint32_t candidate)
 {
     if (candidate != SIM_NONE && !stall__options(stall, candidate)->pre_vote) {
-        stall__add(stall, SIM_CAUSE_NO_PRE_VOTE,
-                   (struct sim_cause){.node = candidate});
+        STALL_ADD(stall, SIM_CAUSE_NO_PRE_VOTE, .node = candidate);
     }
 }
 
@@ -105,12 +103,11 @@ static void add_silence(struct stall *stall, const struct rec_record *campaign,
         stall__options(stall, heard->from)->heartbeat_interval_us;
     struct sim_interval silence = {heard_us, campaign->time_us};
     struct sim_set both = stall__pair(node, heard->from);
-    stall__add(stall, SIM_CAUSE_LAST_HEARD_LEADER,
-               (struct sim_cause){.time = silence, .node = heard->from});
+    STALL_ADD(stall, SIM_CAUSE_LAST_HEARD_LEADER, .time = silence,
+              .node = heard->from);
     if (2 * heartbeat_us > timeout_us) {
-        stall__add(stall, SIM_CAUSE_RARE_HEARTBEATS,
-                   (struct sim_cause){.node = node,
-                                      .figures = {heartbeat_us, timeout_us}});
+        STALL_ADD(stall, SIM_CAUSE_RARE_HEARTBEATS, .node = node,
+                  .period_us = heartbeat_us, .timeout_us = timeout_us);
     }
     if (!stall__add_faults(stall, SIM_CAUSE_FAULTS_MEANWHILE, silence.until_us,
                            &both) &&
@@ -140,23 +137,19 @@ void stall__many_elections(struct stall *stall, struct sim_interval time)
     const struct rec_message *order = sim_rec_input(rec, record);
     const struct rec_message *heard = last_from_leader(rec, record);
     uint32_t led = find_step_down(rec, record);
-    stall__add(stall, SIM_CAUSE_CAMPAIGN,
-               (struct sim_cause){.time = moment(r->time_us),
-                                  .node = r->node,
-                                  .figures = {term}});
+    STALL_ADD(stall, SIM_CAUSE_CAMPAIGN, .time = moment(r->time_us),
+              .node = r->node, .term = term);
     if (order != NULL && order->message.kind == SIM_MESSAGE_TIMEOUT_NOW) {
         struct sim_set both = stall__pair(r->node, order->from);
-        stall__add(stall, SIM_CAUSE_TOLD_TO_CAMPAIGN,
-                   (struct sim_cause){.time = moment(order->left_us),
-                                      .node = order->from});
+        STALL_ADD(stall, SIM_CAUSE_TOLD_TO_CAMPAIGN,
+                  .time = moment(order->left_us), .node = order->from);
         stall__add_faults(stall, SIM_CAUSE_FAULTS_MEANWHILE, r->time_us, &both);
     } else if (led != REC_NONE && (heard == NULL || heard->arrived < led)) {
         add_step_down(stall, led);
     } else if (heard != NULL) {
         add_silence(stall, r, heard, time);
     } else if (stall__knows_kinds(stall)) {
-        stall__add(stall, SIM_CAUSE_NEVER_HEARD_LEADER,
-                   (struct sim_cause){.node = r->node});
+        STALL_ADD(stall, SIM_CAUSE_NEVER_HEARD_LEADER, .node = r->node);
     }
 }
 
@@ -195,13 +188,13 @@ static bool lost_leadership(struct stall *stall, uint32_t node,
         add_no_pre_vote(stall, add_step_down(stall, led));
         return true;
     }
-    struct sim_cause cause = {
-        .time = moment(told_us),
-        .node = node,
-        .other = end->leader,
-        .figures = {priorities[end->leader - 1], priorities[node - 1]}};
+    struct sim_cause cause = {.time = moment(told_us),
+                              .node = node,
+                              .other = end->leader,
+                              .priority = priorities[node - 1],
+                              .other_priority = priorities[end->leader - 1]};
     stall__add(stall, SIM_CAUSE_HANDED_OVER, cause);
-    if (cause.figures[0] > cause.figures[1]) {
+    if (cause.other_priority > cause.priority) {
         stall__add(stall, SIM_CAUSE_HIGHER_PRIORITY, cause);
     }
     return true;
@@ -234,10 +227,9 @@ static void add_transfer(struct stall *stall, uint32_t node,
         const struct rec_record *r = sim_rec_get(stall->rec, at - 1);
         if (r->kind == REC_STEP && r->input == SIM_INPUT_TRANSFER &&
             r->accepted && r->rare->transfer_to == node) {
-            stall__add(stall, SIM_CAUSE_TRANSFER_FAILED,
-                       (struct sim_cause){.time = moment(r->time_us),
-                                          .node = node,
-                                          .other = r->node});
+            STALL_ADD(stall, SIM_CAUSE_TRANSFER_FAILED,
+                      .time = moment(r->time_us), .node = node,
+                      .other = r->node);
             stall__snapshots(stall, node, r->time_us);
             return;
         }
@@ -258,9 +250,8 @@ void stall__other_leader(struct stall *stall, uint32_t node,
         uint64_t since_us = led != REC_NONE
                                 ? sim_rec_get(stall->rec, led)->time_us
                                 : end->from_us;
-        stall__add(stall, SIM_CAUSE_OTHER_LEADER,
-                   (struct sim_cause){.time = {since_us, time.until_us},
-                                      .node = end->leader});
+        STALL_ADD(stall, SIM_CAUSE_OTHER_LEADER,
+                  .time = {since_us, time.until_us}, .node = end->leader);
     }
     if (node == SIM_NONE || node == end->leader) {
         return;
@@ -269,11 +260,11 @@ void stall__other_leader(struct stall *stall, uint32_t node,
     if (stall__knows_leaders(stall) &&
         !lost_leadership(stall, node, end, time)) {
         if (!sim_configuration_is_voter(members, node)) {
-            stall__add(stall,
-                       sim_set_has(&members->learners, node)
-                           ? SIM_CAUSE_LEARNER
-                           : SIM_CAUSE_NOT_MEMBER,
-                       (struct sim_cause){.node = node});
+            STALL_ADD(stall,
+                      sim_set_has(&members->learners, node)
+                          ? SIM_CAUSE_LEARNER
+                          : SIM_CAUSE_NOT_MEMBER,
+                      .node = node);
         } else if (!stall__lost_rounds(stall, node, time)) {
             add_last_campaign(stall, node, time.until_us);
         }
@@ -282,7 +273,7 @@ void stall__other_leader(struct stall *stall, uint32_t node,
     if (end->leader != SIM_NONE &&
         !stall__options(stall, end->leader)->priority_takeover &&
         members->priorities[node - 1] > members->priorities[end->leader - 1]) {
-        stall__add(stall, SIM_CAUSE_NO_TAKEOVER,
-                   (struct sim_cause){.node = node, .other = end->leader});
+        STALL_ADD(stall, SIM_CAUSE_NO_TAKEOVER, .node = node,
+                  .other = end->leader);
     }
 }

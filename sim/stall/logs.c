@@ -17,10 +17,8 @@ void stall__surroundings(struct stall *stall, uint32_t node,
         return;
     }
     if (there.in_flight > MANY_IN_FLIGHT) {
-        stall__add(stall, SIM_CAUSE_IN_FLIGHT,
-                   (struct sim_cause){.other = leader,
-                                      .node = node,
-                                      .figures = {there.in_flight}});
+        STALL_ADD(stall, SIM_CAUSE_IN_FLIGHT, .other = leader, .node = node,
+                  .count = there.in_flight);
     }
     if (there.in_flight > MANY_IN_FLIGHT ||
         there.mean_us > stall__options(stall, node)->election_timeout_min_us) {
@@ -40,17 +38,14 @@ void stall__straggler(struct stall *stall, uint32_t node,
         return;
     }
     if (!sim_set_has(&members, node)) {
-        stall__add(stall, SIM_CAUSE_NOT_MEMBER,
-                   (struct sim_cause){.node = node});
+        STALL_ADD(stall, SIM_CAUSE_NOT_MEMBER, .node = node);
         return;
     }
     const struct rec_record *r =
         sim_rec_last_before(stall->rec, node, time.until_us);
     if (r != NULL && !sim_set_has(&stall->exchangers, node)) {
-        stall__add(stall, SIM_CAUSE_LOG_END,
-                   (struct sim_cause){
-                       .node = node,
-                       .figures = {r->view.last.index, r->view.last.term}});
+        STALL_ADD(stall, SIM_CAUSE_LOG_END, .node = node,
+                  .entry = r->view.last);
     }
     stall__surroundings(stall, node, time);
     stall__snapshots(stall, node, time.until_us);
@@ -76,21 +71,18 @@ void stall__other_members(struct stall *stall, struct sim_interval time)
     uint32_t at = sim_rec_last_change(
         stall->rec, sim_rec_count_before(stall->rec, time.until_us));
     if (end->leader == SIM_NONE && stall__knows_leaders(stall)) {
-        stall__add(stall, SIM_CAUSE_LEADERLESS_AT_END,
-                   (struct sim_cause){.time = time});
+        STALL_ADD(stall, SIM_CAUSE_LEADERLESS_AT_END, .time = time);
     }
     if (at == REC_NONE) {
-        stall__add(stall, SIM_CAUSE_NO_CHANGE,
-                   (struct sim_cause){.time = time});
+        STALL_ADD(stall, SIM_CAUSE_NO_CHANGE, .time = time);
     } else {
         const struct rec_record *r = sim_rec_get(stall->rec, at);
         const struct sim_log_tree *tree = stall->rec->tree;
         struct sim_position entry = sim_log_tree_position(
             tree, sim_log_tree_configuration(tree, r->tip));
-        stall__add(stall, SIM_CAUSE_LAST_CHANGE,
-                   (struct sim_cause){.time = {r->time_us, time.until_us},
-                                      .node = r->node,
-                                      .figures = {entry.index, entry.term}});
+        STALL_ADD(stall, SIM_CAUSE_LAST_CHANGE,
+                  .time = {r->time_us, time.until_us}, .node = r->node,
+                  .entry = entry);
     }
     if (learner != SIM_NONE &&
         is_behind(stall, learner, end->leader, time.until_us)) {
@@ -99,8 +91,7 @@ void stall__other_members(struct stall *stall, struct sim_interval time)
         return;
     }
     if (learner != SIM_NONE) {
-        stall__add(stall, SIM_CAUSE_STILL_LEARNER,
-                   (struct sim_cause){.node = learner});
+        STALL_ADD(stall, SIM_CAUSE_STILL_LEARNER, .node = learner);
     }
     stall__add_faults(stall, SIM_CAUSE_FAULTS_AT_END, stall__last_us(time),
                       NULL);
@@ -124,16 +115,13 @@ void stall__other_log(struct stall *stall, const struct sim_question *question)
         stall__straggler(stall, node, question->time);
         return;
     }
-    struct sim_position place = sim_log_tree_position(rec->tree, entry);
+    struct sim_position position = sim_log_tree_position(rec->tree, entry);
     const struct rec_message *sent = sim_rec_input(rec, got);
-    stall__add(stall, SIM_CAUSE_HAS_ENTRY,
-               (struct sim_cause){.time = {sim_rec_get(rec, got)->time_us,
-                                           question->time.until_us},
-                                  .node = node,
-                                  .figures = {place.index, place.term}});
+    STALL_ADD(stall, SIM_CAUSE_HAS_ENTRY,
+              .time = {sim_rec_get(rec, got)->time_us, question->time.until_us},
+              .node = node, .entry = position);
     if (sent != NULL) {
-        stall__add(stall, SIM_CAUSE_FROM_LEADER,
-                   (struct sim_cause){.node = sent->from});
+        STALL_ADD(stall, SIM_CAUSE_FROM_LEADER, .node = sent->from);
     }
 }
 
@@ -150,10 +138,9 @@ void stall__many_commits(struct stall *stall,
         if (r->time_us < question->time.from_us) {
             before = r->view.commit_index;
         } else if (r->view.commit_index - before > question->count) {
-            stall__add(stall, SIM_CAUSE_EXTRA_COMMIT,
-                       (struct sim_cause){.time = {r->time_us, r->time_us},
-                                          .node = r->node,
-                                          .record = at});
+            STALL_ADD(stall, SIM_CAUSE_EXTRA_COMMIT,
+                      .time = {r->time_us, r->time_us}, .node = r->node,
+                      .record = at);
             return;
         }
     }

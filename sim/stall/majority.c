@@ -136,12 +136,12 @@ static void add_change(struct stall *stall, size_t number)
         struct sim_set added = sim_set_without(&now->members.voters, &had);
         struct sim_interval since = {after->from_us, now->from_us};
         if (!sim_set_is_empty(&removed)) {
-            stall__add(stall, SIM_CAUSE_VOTERS_REMOVED,
-                       (struct sim_cause){.time = since, .nodes = removed});
+            STALL_ADD(stall, SIM_CAUSE_VOTERS_REMOVED, .time = since,
+                      .nodes = removed);
         }
         if (!sim_set_is_empty(&added)) {
-            stall__add(stall, SIM_CAUSE_VOTERS_ADDED,
-                       (struct sim_cause){.time = since, .nodes = added});
+            STALL_ADD(stall, SIM_CAUSE_VOTERS_ADDED, .time = since,
+                      .nodes = added);
         }
         return;
     }
@@ -161,20 +161,19 @@ bool stall__no_majority(struct stall *stall, struct sim_interval time)
     struct sim_set members = sim_configuration_members(&epoch->members);
     bool witnesses =
         (epoch->of[SIM_NONE].states & SIM_STATE_ONLY_WITNESSES) != 0;
-    stall__add(stall,
-               witnesses ? SIM_CAUSE_NO_FULL_VOTER : SIM_CAUSE_NO_MAJORITY,
-               (struct sim_cause){.time = lack.longest, .nodes = members});
+    STALL_ADD(stall,
+              witnesses ? SIM_CAUSE_NO_FULL_VOTER : SIM_CAUSE_NO_MAJORITY,
+              .time = lack.longest, .nodes = members);
     stall__add_faults(stall, SIM_CAUSE_FAULTS, lack.longest.from_us, &members);
     add_change(stall, number);
     struct sim_set unaware = sim_epoch_nodes(epoch, SIM_STATE_NO_MEMBERS);
     unaware = sim_set_intersection(&epoch->members.voters, &unaware);
     if (!sim_set_is_empty(&unaware)) {
-        stall__add(stall, SIM_CAUSE_MEMBERS_FORGOTTEN,
-                   (struct sim_cause){.nodes = unaware});
+        STALL_ADD(stall, SIM_CAUSE_MEMBERS_FORGOTTEN, .nodes = unaware);
     }
     if (witnesses) {
-        stall__add(stall, SIM_CAUSE_WITNESSES,
-                   (struct sim_cause){.nodes = epoch->members.witnesses});
+        STALL_ADD(stall, SIM_CAUSE_WITNESSES,
+                  .nodes = epoch->members.witnesses);
     }
     return true;
 }

@@ -35,8 +35,7 @@ void stall__add_origin(struct stall *stall, const struct rec_message *lost)
     for (uint32_t i = 0; i < scenario->n_rules; i++) {
         if (scenario->rules[i].lost && matches(&scenario->rules[i], lost) &&
             sim_network_has_used(stall->cluster->network, i)) {
-            stall__add(stall, SIM_CAUSE_LOSSY_RULE,
-                       (struct sim_cause){.figures = {i}});
+            STALL_ADD(stall, SIM_CAUSE_LOSSY_RULE, .index = i);
             return;
         }
     }
@@ -44,9 +43,8 @@ void stall__add_origin(struct stall *stall, const struct rec_message *lost)
         const struct sim_link_override *link = &scenario->links[i - 1];
         if (link->has_drop &&
             sim_network_override_covers(link, lost->from, lost->to)) {
-            stall__add(stall, SIM_CAUSE_LOSSY_LINK,
-                       (struct sim_cause){
-                           .figures = {i - 1, link->settings.drop_ppm}});
+            STALL_ADD(stall, SIM_CAUSE_LOSSY_LINK, .index = i - 1,
+                      .ppm = link->settings.drop_ppm);
             return;
         }
     }
@@ -61,19 +59,20 @@ bool stall__losses(struct stall *stall, const struct stall_traffic *traffic)
         if (own->sent > 1 && own->lost == own->sent &&
             2 * own->lost > all->lost && all->lost < all->sent) {
             cause.message = (enum sim_message_kind)kind;
-            cause.figures[0] = own->sent;
+            cause.count = own->sent;
             stall__add(stall, SIM_CAUSE_KIND_LOST, cause);
             stall__add_origin(stall, own->sample);
             return true;
         }
     }
-    cause.figures[0] =
+    uint64_t percent =
         all->lost > 0 ? (100 * all->lost + all->sent / 2) / all->sent : 0;
-    if (cause.figures[0] > 0) {
+    cause.ppm = percent * 10000;
+    if (percent > 0) {
         stall__add(stall, SIM_CAUSE_MESSAGES_LOST, cause);
         stall__add_origin(stall, all->sample);
     }
-    return cause.figures[0] > 0;
+    return percent > 0;
 }
 
 void stall__add_message_time(struct stall *stall,
@@ -85,14 +84,11 @@ void stall__add_message_time(struct stall *stall,
             : sim_network_bandwidth(stall->cluster->network, traffic->from,
                                     traffic->to);
     if (traffic->all.arrived > 0) {
-        stall__add(stall, SIM_CAUSE_MESSAGE_TIME,
-                   (struct sim_cause){.other = traffic->from,
-                                      .node = traffic->to,
-                                      .figures = {traffic->mean_us}});
+        STALL_ADD(stall, SIM_CAUSE_MESSAGE_TIME, .other = traffic->from,
+                  .node = traffic->to, .took_us = traffic->mean_us);
     }
     if (bandwidth > 0) {
-        stall__add(stall, SIM_CAUSE_BANDWIDTH,
-                   (struct sim_cause){.figures = {bandwidth}});
+        STALL_ADD(stall, SIM_CAUSE_BANDWIDTH, .per_second = bandwidth);
     }
 }
 
@@ -107,14 +103,12 @@ bool stall__snapshots(struct stall *stall, uint32_t node, uint64_t until_us)
         (r != NULL && r->view.last.index >= last->message.place.index)) {
         return false;
     }
-    stall__add(stall, SIM_CAUSE_SNAPSHOT_INCOMPLETE,
-               (struct sim_cause){.time = {last->left_us, until_us},
-                                  .node = node,
-                                  .other = last->from,
-                                  .figures = {last->message.place.index}});
+    STALL_ADD(stall, SIM_CAUSE_SNAPSHOT_INCOMPLETE,
+              .time = {last->left_us, until_us}, .node = node,
+              .other = last->from, .index = last->message.place.index);
     if (traffic.snapshots > 1) {
-        stall__add(stall, SIM_CAUSE_SNAPSHOTS_OUTDATED,
-                   (struct sim_cause){.figures = {traffic.snapshots}});
+        STALL_ADD(stall, SIM_CAUSE_SNAPSHOTS_OUTDATED,
+                  .count = traffic.snapshots);
     }
     return true;
 }
@@ -126,14 +120,12 @@ void stall__no_message(struct stall *stall, const struct sim_question *question)
         stall__traffic(stall, trigger->from, trigger->to, question->time);
     const struct stall_counts *counts = &traffic.by_kind[trigger->message];
     if (counts->arrived == 0 && stall__knows_kinds(stall)) {
-        stall__add(stall,
-                   counts->sent > 0 ? SIM_CAUSE_KIND_NOT_ARRIVED
-                                    : SIM_CAUSE_KIND_NOT_SENT,
-                   (struct sim_cause){.time = question->time,
-                                      .other = trigger->from,
-                                      .node = trigger->to,
-                                      .message = trigger->message,
-                                      .figures = {counts->sent}});
+        STALL_ADD(stall,
+                  counts->sent > 0 ? SIM_CAUSE_KIND_NOT_ARRIVED
+                                   : SIM_CAUSE_KIND_NOT_SENT,
+                  .time = question->time, .other = trigger->from,
+                  .node = trigger->to, .message = trigger->message,
+                  .count = counts->sent);
         stall__add_origin(stall, counts->sample);
     }
 }

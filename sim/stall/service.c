@@ -52,8 +52,7 @@ static bool explain_gap(struct stall *stall, enum sim_topic topic,
         return false;
     }
     if (leader == SIM_NONE || led.us < sim_length_us(gap) / 2) {
-        stall__add(stall, SIM_CAUSE_LEADERLESS,
-                   (struct sim_cause){.time = gap});
+        STALL_ADD(stall, SIM_CAUSE_LEADERLESS, .time = gap);
         stall__few_elections(stall, gap);
         return true;
     }
@@ -77,8 +76,7 @@ static bool reads_were_logged(struct stall *stall,
         logged == 0 || logged + stall->cluster->reads < question->count) {
         return false;
     }
-    stall__add(stall, SIM_CAUSE_READS_THROUGH_LOG,
-               (struct sim_cause){.figures = {logged}});
+    STALL_ADD(stall, SIM_CAUSE_READS_THROUGH_LOG, .count = logged);
     return true;
 }
 
@@ -92,7 +90,7 @@ void stall__service(struct stall *stall, const struct sim_question *question)
                                   SIM_STATE_LEADER)
                   .us
             : 0;
-    struct sim_cause leaderless = {.figures = {leaderless_us}};
+    struct sim_cause leaderless = {.took_us = leaderless_us};
     bool by_gap = explains(question, &activity, sim_length_us(gap));
     if (!by_gap && leaderless_us > 0 &&
         explains(question, &activity, leaderless_us)) {

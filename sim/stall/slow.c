@@ -22,18 +22,11 @@ struct pace {
     uint64_t round_us; /* a message there and back, and a write */
 };
 
-static bool add(struct stall *stall, enum sim_cause_kind kind, uint64_t first,
-                uint64_t second, uint64_t third)
-{
-    stall__add(stall, kind,
-               (struct sim_cause){.figures = {first, second, third}});
-    return true;
-}
-
 static void add_commit_time(struct stall *stall, const struct pace *pace)
 {
     if (pace->activity->commit_us > 0) {
-        add(stall, SIM_CAUSE_COMMIT_TIME, pace->activity->commit_us, 0, 0);
+        STALL_ADD(stall, SIM_CAUSE_COMMIT_TIME,
+                  .took_us = pace->activity->commit_us);
     }
 }
 
@@ -56,8 +49,7 @@ static void add_speeds(struct stall *stall, const struct pace *pace)
     }
     stall__add_message_time(stall, &pace->traffic);
     if (longest_us > 0) {
-        slow.figures[0] =
-            sim_stall_write_us(stall->rec, &slow.nodes, pace->time);
+        slow.took_us = sim_stall_write_us(stall->rec, &slow.nodes, pace->time);
         stall__add(stall, SIM_CAUSE_WRITE_TIME, slow);
     }
 }
@@ -75,11 +67,12 @@ static bool commands_were_given_up(struct stall *stall, const struct pace *pace)
         return false;
     }
     if (2 * expired >= begun) {
-        return add(stall, SIM_CAUSE_SESSIONS_CLOSED, expired, begun,
-                   pace->options->max_sessions);
+        return STALL_ADD(stall, SIM_CAUSE_SESSIONS_CLOSED, .count = expired,
+                         .total = begun, .limit = pace->options->max_sessions);
     }
-    add(stall, SIM_CAUSE_CLIENTS_GAVE_UP, asked.given_up, begun,
-        stall->scenario->workload.give_up_us);
+    STALL_ADD(stall, SIM_CAUSE_CLIENTS_GAVE_UP, .count = asked.given_up,
+              .total = begun,
+              .timeout_us = stall->scenario->workload.give_up_us);
     add_commit_time(stall, pace);
     return true;
 }
@@ -90,8 +83,8 @@ static bool clients_are_impatient(struct stall *stall)
     const struct sim_workload *workload = &stall->scenario->workload;
     uint64_t needs_us = 2 * sim_pace_usual_us(&workload->delay);
     return needs_us >= workload->timeout_us &&
-           add(stall, SIM_CAUSE_CLIENTS_IMPATIENT, needs_us,
-               workload->timeout_us, 0);
+           STALL_ADD(stall, SIM_CAUSE_CLIENTS_IMPATIENT, .needs_us = needs_us,
+                     .timeout_us = workload->timeout_us);
 }
 
 /* Reads were to be answered by lease, and leases end before they can begin. */
@@ -103,7 +96,8 @@ static bool leases_are_short(struct stall *stall, const struct pace *pace)
     return pace->options->lease_reads && needs_us >= lease_us &&
            stall->scenario->workload.weights[SIM_OPERATION_READ_LEASE] > 0 &&
            stall->cluster->read_counts.by_way[SIM_WAY_LEASE] == 0 &&
-           add(stall, SIM_CAUSE_SHORT_LEASES, drift_ppm, lease_us, needs_us);
+           STALL_ADD(stall, SIM_CAUSE_SHORT_LEASES, .ppm = drift_ppm,
+                     .period_us = lease_us, .needs_us = needs_us);
 }
 
 static bool leaders_refuse(struct stall *stall, const struct pace *pace)
@@ -112,13 +106,14 @@ static bool leaders_refuse(struct stall *stall, const struct pace *pace)
     const struct stall_requests *reads = &pace->activity->reads;
     if (commands->refused > 0 && commands->refused >= commands->served &&
         pace->options->max_uncommitted_bytes <= FEW_BYTES) {
-        return add(stall, SIM_CAUSE_COMMANDS_REFUSED, commands->refused,
-                   pace->options->max_uncommitted_bytes, 0);
+        return STALL_ADD(stall, SIM_CAUSE_COMMANDS_REFUSED,
+                         .count = commands->refused,
+                         .limit = pace->options->max_uncommitted_bytes);
     }
     return reads->refused > 0 && 2 * reads->refused >= reads->served &&
            pace->options->max_pending_reads <= SIM_FEW_READS &&
-           add(stall, SIM_CAUSE_READS_REFUSED, reads->refused,
-               pace->options->max_pending_reads, 0);
+           STALL_ADD(stall, SIM_CAUSE_READS_REFUSED, .count = reads->refused,
+                     .limit = pace->options->max_pending_reads);
 }
 
 /* Entries wait for each other much longer than messages and disks take. */
@@ -128,8 +123,9 @@ static bool pipeline_is_narrow(struct stall *stall, const struct pace *pace)
         pace->activity->commit_us <= 3 * pace->round_us) {
         return false;
     }
-    add(stall, SIM_CAUSE_PIPELINE, pace->options->max_inflight_messages,
-        pace->options->max_entries_per_message, 0);
+    STALL_ADD(stall, SIM_CAUSE_PIPELINE,
+              .count = pace->options->max_inflight_messages,
+              .limit = pace->options->max_entries_per_message);
     add_commit_time(stall, pace);
     add_speeds(stall, pace);
     return true;
@@ -149,7 +145,8 @@ static void add_timeouts(struct stall *stall, const struct pace *pace)
     }
     if (timeouts * timeout_us >
         sim_length_us(pace->time) * pace->activity->n_clients / 4) {
-        add(stall, SIM_CAUSE_CLIENTS_TIMED_OUT, timeout_us, timeouts, 0);
+        STALL_ADD(stall, SIM_CAUSE_CLIENTS_TIMED_OUT, .timeout_us = timeout_us,
+                  .count = timeouts);
     }
 }
 
@@ -165,8 +162,10 @@ static bool clients_wait(struct stall *stall, const struct pace *pace)
         return true;
     }
     uint64_t mean_us = activity->waited_us / activity->operations;
-    add(stall, SIM_CAUSE_CLIENTS_WAIT, activity->n_clients, mean_us,
-        (activity->n_clients * MILLION + mean_us / 2) / mean_us);
+    STALL_ADD(stall, SIM_CAUSE_CLIENTS_WAIT, .count = activity->n_clients,
+              .took_us = mean_us,
+              .per_second =
+                  (activity->n_clients * MILLION + mean_us / 2) / mean_us);
     if (!stall__losses(stall, &pace->traffic) &&
         mean_us <= 4 * pace->round_us) {
         add_speeds(stall, pace);
@@ -181,13 +180,14 @@ static void add_demand(struct stall *stall, enum sim_topic topic,
 {
     const struct stall_activity *activity = pace->activity;
     if (topic != SIM_TOPIC_FEW_READS) {
-        add(stall, SIM_CAUSE_FEW_COMMANDS, activity->commands.asked,
-            activity->commands.served, 0);
+        STALL_ADD(stall, SIM_CAUSE_FEW_COMMANDS,
+                  .total = activity->commands.asked,
+                  .count = activity->commands.served);
         add_commit_time(stall, pace);
     }
     if (topic != SIM_TOPIC_FEW_COMMITS) {
-        add(stall, SIM_CAUSE_FEW_READS, activity->reads.asked,
-            activity->reads.served, 0);
+        STALL_ADD(stall, SIM_CAUSE_FEW_READS, .total = activity->reads.asked,
+                  .count = activity->reads.served);
     }
 }
 

@@ -21,13 +21,14 @@ bool stall__knows_leaders(const struct stall *stall)
            stall__knows_kinds(stall);
 }
 
-void stall__add(struct stall *stall, enum sim_cause_kind kind,
+bool stall__add(struct stall *stall, enum sim_cause_kind kind,
                 struct sim_cause cause)
 {
     cause.kind = kind;
     if (stall->diagnosis->count < SIM_MAX_CAUSES) {
         stall->diagnosis->causes[stall->diagnosis->count++] = cause;
     }
+    return true;
 }
 
 bool stall__add_faults(struct stall *stall, enum sim_cause_kind kind,
@@ -48,8 +49,7 @@ bool stall__add_faults(struct stall *stall, enum sim_cause_kind kind,
             return true;
         }
     }
-    stall__add(stall, kind,
-               (struct sim_cause){.time = {time_us, time_us}, .nodes = nodes});
+    STALL_ADD(stall, kind, .time = {time_us, time_us}, .nodes = nodes);
     return true;
 }
 
@@ -107,13 +107,13 @@ const struct sim_node_options *stall__options(const struct stall *stall,
 static void late_host(struct stall *stall, struct sim_interval time)
 {
     struct sim_cause cause = {
-        .figures = {stall->scenario->raft.heartbeat_interval_us / 10}};
+        .took_us = stall->scenario->raft.heartbeat_interval_us / 10};
     for (uint32_t node = 1; node <= stall->cluster->n; node++) {
         const struct sim_host *host = stall->cluster->machines[node].host;
         if (host != NULL && host->late_until_us > time.from_us &&
-            host->longest_us > cause.figures[0]) {
+            host->longest_us > cause.took_us) {
             cause.node = node;
-            cause.figures[0] = host->longest_us;
+            cause.took_us = host->longest_us;
         }
     }
     if (cause.node != SIM_NONE) {
@@ -123,19 +123,13 @@ static void late_host(struct stall *stall, struct sim_interval time)
 
 /* --- what the scenario did not bring about -------------------------------- */
 
-static void add_figures(struct stall *stall, enum sim_cause_kind kind,
-                        uint64_t first, uint64_t second)
-{
-    stall__add(stall, kind, (struct sim_cause){.figures = {first, second}});
-}
-
 static void few_snapshots(struct stall *stall, struct sim_interval time)
 {
     uint64_t every = stall->scenario->snapshots.every;
-    add_figures(stall,
-                every > 0 ? SIM_CAUSE_SNAPSHOT_INTERVAL
-                          : SIM_CAUSE_SNAPSHOTS_OFF,
-                every, stall__activity(stall, time).commands.served);
+    STALL_ADD(stall,
+              every > 0 ? SIM_CAUSE_SNAPSHOT_INTERVAL : SIM_CAUSE_SNAPSHOTS_OFF,
+              .limit = every,
+              .count = stall__activity(stall, time).commands.served);
 }
 
 static void few_installs(struct stall *stall, struct sim_interval time)
@@ -146,13 +140,13 @@ static void few_installs(struct stall *stall, struct sim_interval time)
             return;
         }
     }
-    add_figures(stall, SIM_CAUSE_NO_SNAPSHOT_NEEDED, 0, 0);
+    STALL_ADD(stall, SIM_CAUSE_NO_SNAPSHOT_NEEDED, 0);
     if (stall->scenario->snapshots.every == 0 ||
         stall->cluster->snapshots == 0) {
         few_snapshots(stall, (struct sim_interval){0, time.until_us});
     } else if (stall->scenario->snapshots.keep > 0) {
-        add_figures(stall, SIM_CAUSE_ENTRIES_KEPT,
-                    stall->scenario->snapshots.keep, 0);
+        STALL_ADD(stall, SIM_CAUSE_ENTRIES_KEPT,
+                  .limit = stall->scenario->snapshots.keep);
     }
 }
 
@@ -179,18 +173,18 @@ static void no_violation(struct stall *stall)
     const struct sim_scenario *scenario = stall->scenario;
     bool evaluated = sim_checker_evaluated(stall->cluster->checker,
                                            scenario->expect.property) > 0;
-    add_figures(stall,
-                evaluated ? SIM_CAUSE_PROPERTY_HELD
-                          : SIM_CAUSE_PROPERTY_NOT_EVALUATED,
-                0, 0);
+    STALL_ADD(stall,
+              evaluated ? SIM_CAUSE_PROPERTY_HELD
+                        : SIM_CAUSE_PROPERTY_NOT_EVALUATED,
+              0);
     if (scenario->expect.property != SIM_LINEARIZABILITY ||
         scenario->workload.weights[SIM_OPERATION_READ_LEASE] == 0) {
         return;
     }
     if (!scenario->raft.lease_reads) {
-        add_figures(stall, SIM_CAUSE_LEASES_OFF, 0, 0);
+        STALL_ADD(stall, SIM_CAUSE_LEASES_OFF, 0);
     } else if (are_leases_safe(stall)) {
-        add_figures(stall, SIM_CAUSE_LEASES_SAFE, 0, 0);
+        STALL_ADD(stall, SIM_CAUSE_LEASES_SAFE, 0);
     }
 }
 
@@ -208,8 +202,7 @@ void sim_stall_diagnose(const struct sim_watch *watch,
     stall.stalls = question->stalls;
     if ((stall__at_end(&stall, time)->of[node].states & SIM_STATE_REFUSING) !=
         0) {
-        stall__add(&stall, SIM_CAUSE_REFUSED_START,
-                   (struct sim_cause){.node = node});
+        STALL_ADD(&stall, SIM_CAUSE_REFUSED_START, .node = node);
         return;
     }
     if (question->stalls) {
@@ -246,7 +239,7 @@ void sim_stall_diagnose(const struct sim_watch *watch,
         stall__other_members(&stall, time);
         break;
     case SIM_TOPIC_NOT_JOINT:
-        add_figures(&stall, SIM_CAUSE_NOT_JOINT, 0, 0);
+        STALL_ADD(&stall, SIM_CAUSE_NOT_JOINT, 0);
         break;
     case SIM_TOPIC_LOG:
         stall__other_log(&stall, question);
@@ -266,22 +259,22 @@ void sim_stall_diagnose(const struct sim_watch *watch,
         few_installs(&stall, time);
         break;
     case SIM_TOPIC_MANY_INSTALLS:
-        add_figures(&stall, SIM_CAUSE_SNAPSHOT_NEEDED, 0, 0);
-        add_figures(&stall, SIM_CAUSE_ENTRIES_KEPT,
-                    stall.scenario->snapshots.keep, 0);
+        STALL_ADD(&stall, SIM_CAUSE_SNAPSHOT_NEEDED, 0);
+        STALL_ADD(&stall, SIM_CAUSE_ENTRIES_KEPT,
+                  .limit = stall.scenario->snapshots.keep);
         late_host(&stall, time);
         break;
     case SIM_TOPIC_FEW_WRITE_ERRORS:
-        add_figures(&stall, SIM_CAUSE_FEW_WRITE_ERRORS, cluster->write_errors,
-                    0);
+        STALL_ADD(&stall, SIM_CAUSE_FEW_WRITE_ERRORS,
+                  .count = cluster->write_errors);
         break;
     case SIM_TOPIC_FEW_TORN_RECORDS:
-        add_figures(&stall, SIM_CAUSE_FEW_TORN_RECORDS, cluster->crashes,
-                    cluster->restarts);
+        STALL_ADD(&stall, SIM_CAUSE_FEW_TORN_RECORDS, .count = cluster->crashes,
+                  .restarts = cluster->restarts);
         break;
     case SIM_TOPIC_FEW_REFUSED_STARTS:
-        add_figures(&stall, SIM_CAUSE_FEW_REFUSED_STARTS,
-                    cluster->restarts + cluster->n_refused, 0);
+        STALL_ADD(&stall, SIM_CAUSE_FEW_REFUSED_STARTS,
+                  .restarts = cluster->restarts + cluster->n_refused);
         break;
     case SIM_TOPIC_NO_VIOLATION:
         no_violation(&stall);

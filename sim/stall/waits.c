@@ -177,7 +177,6 @@ void stall__slow_answer(struct stall *stall,
         n_reasons += question->waits.late_by[i] > 0;
     }
     if (n_reasons > 1) {
-        stall__add(stall, SIM_CAUSE_LATE_ANSWERS,
-                   (struct sim_cause){.waits = &question->waits});
+        STALL_ADD(stall, SIM_CAUSE_LATE_ANSWERS, .waits = &question->waits);
     }
 }

@@ -9,12 +9,13 @@
 
 #define SEEDS 20u
 
-struct sim_simulation *run_to_end(const struct sim_scenario *scenario,
-                                  uint64_t seed, bool recorded)
+static struct sim_simulation *run_type(const struct sim_scenario *scenario,
+                                       const struct sim_node_type *type,
+                                       uint64_t seed, bool recorded)
 {
     struct sim_options options = {
         .seed = seed,
-        .node_type = &sim_raft_node_type,
+        .node_type = type != NULL ? type : &sim_raft_node_type,
         .checks = true,
         .explain = recorded,
         .max_steps = 5000000,
@@ -24,6 +25,12 @@ struct sim_simulation *run_to_end(const struct sim_scenario *scenario,
            SIM_VERDICT_RUNNING) {
     }
     return simulation;
+}
+
+struct sim_simulation *run_to_end(const struct sim_scenario *scenario,
+                                  uint64_t seed, bool recorded)
+{
+    return run_type(scenario, NULL, seed, recorded);
 }
 
 static bool begins_with(const char *text, const char *words)
@@ -114,7 +121,8 @@ static void expect_tale(const struct tale *tale)
     cr_assert(size > 0 && (size_t)size < sizeof text);
     for (unsigned seed = 1; seed <= SEEDS; seed++) {
         struct sim_scenario *scenario = harness_parse(text, seed);
-        struct sim_simulation *simulation = run_to_end(scenario, seed, true);
+        struct sim_simulation *simulation =
+            run_type(scenario, tale->type, seed, true);
         const struct sim_result *result = sim_simulation_result(simulation);
         uint32_t number = result->violated ? SIM_OBSTACLE_TO_PROGRESS : 0;
         if (result->verdict != SIM_VERDICT_AS_EXPECTED) {

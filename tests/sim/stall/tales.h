@@ -7,7 +7,8 @@
 #define MAX_LINES 6u
 
 struct tale {
-    const char *body; /* of the scenario, as harness_parse() */
+    const char *body;                 /* of the scenario, as harness_parse() */
+    const struct sim_node_type *type; /* NULL: raft/ */
 
     /* Of the first thing that is missed, with each of 20 seeds that misses one:
      */

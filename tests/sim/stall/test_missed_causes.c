@@ -1,7 +1,11 @@
 /* What was in the way is told with what to change: settings, links, members. */
 #include <criterion/criterion.h>
+#include <stdlib.h>
+#include <string.h>
 
 #include "tests/sim/stall/tales.h"
+#include "tests/support/broken_internal.h"
+#include "tests/support/sim_harness.h"
 
 Test(missed_causes, a_node_without_pre_vote_ends_a_reign)
 {
@@ -364,4 +368,178 @@ Test(missed_causes, a_stall_is_named_by_the_exchange_that_repeats)
          .lines = {"at this time, the clock of 2", "is follower of term 1"}},
     };
     EXPECT_TALES(tales);
+}
+
+Test(missed_causes, a_campaign_is_traced_to_what_the_node_had_heard)
+{
+    static const struct tale tales[] = {
+        {.body = "'duration': '400ms', 'raft': {'pre_vote': false, "
+                 "'election_timeout': '1s'}, 'faults': [{'at': '0s', "
+                 "'expire_timer': 1}, {'at': '100ms', 'cut': {'from': 1, 'to': "
+                 "3}, 'for': '200ms'}, {'at': '300ms', 'expire_timer': 3}], "
+                 "'expect': {'terms_at_most': 1, 'progress_within': 'never'}",
+         .causes = {SIM_CAUSE_LAST_HEARD_LEADER, SIM_CAUSE_FAULTS_BEFORE},
+         .words = "; just before, no message passes from 1 to 3"},
+        {.body = "'duration': '50ms', 'faults': [{'at': '0s', 'expire_timer': "
+                 "1}], 'expect': {'terms_at_most': 0}",
+         .causes = {SIM_CAUSE_CAMPAIGN, SIM_CAUSE_NEVER_HEARD_LEADER},
+         .words = "; it had never heard from a leader"},
+    };
+    EXPECT_TALES(tales);
+}
+
+Test(missed_causes, a_leader_that_is_idle_or_waits_is_told)
+{
+    static const struct tale tales[] = {
+        {.body = "'duration': '300ms', 'workload': {'operations': {'read': "
+                 "1}}, 'faults': [{'at': '0s', 'expire_timer': 1}], 'expect': "
+                 "{'during': [{'from': '200ms', 'commits_at_least': 50}]}",
+         .causes = {SIM_CAUSE_NO_COMMANDS},
+         .words = "leads, and no new command reaches it until 0.300000 s"},
+        {.body = "'duration': '500ms', 'raft': {'check_quorum': false}, "
+                 "'faults': [{'at': '0s', 'expire_timer': 1}, {'at': '100ms', "
+                 "'cut': {'from': [2, 3], 'to': 1}}], 'expect': {'during': "
+                 "[{'from': '200ms', 'answers_at_least': 5}]}",
+         .causes = {SIM_CAUSE_NO_SERVICE, SIM_CAUSE_SILENT_SINCE},
+         .by_chance = true,
+         .words = "leads, but nothing is committed or read until 0.500000 s"},
+        {.body =
+             "'duration': '700ms', 'snapshots': {'every': 5, 'restore': "
+             "'400ms'}, 'faults': [{'at': '0s', 'expire_timer': 1}, {'at': "
+             "'400ms', 'restart': 3}, {'at': '400ms', 'crash': 2}], 'expect': "
+             "{'during': [{'from': '500ms', 'commits_at_least': 50}]}",
+         .causes = {SIM_CAUSE_LATE_HOST},
+         .words = "the host of node 3 was late by up to 0.4",
+         .rule = "only by a majority"},
+    };
+    EXPECT_TALES(tales);
+}
+
+static bool has_no_entries(struct broken_node *self, struct sim_input *input)
+{
+    struct sim_message message = {0};
+    (void)self;
+    if (input->kind == SIM_INPUT_MESSAGE) {
+        broken__classify(input->message.bytes, input->message.size, &message);
+    }
+    return message.n_entries == 0;
+}
+
+extern const struct broken_type broken_ignores_entries;
+BROKEN_TYPE(ignores_entries, .input = has_no_entries);
+
+Test(missed_causes, an_exchange_is_told_with_its_requests_and_answers)
+{
+    static const struct tale tales[] = {
+        {.body = "'duration': '300ms', 'raft': {'check_quorum': false}, "
+                 "'network': {'messages': [{'kind': 'append_response', 'lost': "
+                 "true}]}, 'expect': {'progress_within': '1s'}",
+         .causes = {SIM_CAUSE_EXCHANGE_EMPTY, SIM_CAUSE_EXCHANGE_ACCEPTED},
+         .words = "messages from node 1, all without entries, and accepts #"},
+        {.body = "'duration': '300ms', 'expect': {'progress_within': '1s'}",
+         .type = &broken_ignores_entries.base,
+         .causes = {SIM_CAUSE_EXCHANGE_ENTRIES, SIM_CAUSE_EXCHANGE_UNANSWERED},
+         .words = ", the last with entries from 1 on, and answers none"},
+        {.body = "'duration': '400ms', 'snapshots': {'every': 5}, 'raft': "
+                 "{'max_bytes_per_message': 64}, 'network': {'messages': "
+                 "[{'kind': 'install_response', 'lost': true}]}, 'faults': "
+                 "[{'at': '0s', 'expire_timer': 1}, {'at': '0s', 'crash': 3, "
+                 "'for': '400ms'}], 'expect': {'progress_within': '1s'}",
+         .causes = {SIM_CAUSE_EXCHANGE, SIM_CAUSE_EXCHANGE_INCOMPLETE},
+         .words = ", and answers # without installing a snapshot"},
+        {.body =
+             "'duration': '200ms', 'raft': {'by_node': [{'nodes': [2, 3], "
+             "'election_timeout': '1h'}]}, 'network': {'messages': [{'from': "
+             "3, 'lost': true}]}, 'faults': [{'at': '0s', 'expire_timer': 1}, "
+             "{'at': '100ms', 'crash': 3, 'lost_writes': 'all', 'for': "
+             "'1ms'}], 'expect': {'progress_within': '1s'}",
+         .causes = {SIM_CAUSE_EXCHANGE, SIM_CAUSE_EXCHANGE_DECLINED},
+         .words = ", and declines #",
+         .rule = "if a disk loses it"},
+    };
+    EXPECT_TALES(tales);
+}
+
+static void wait_for_an_hour(struct sim_node_options *options)
+{
+    options->election_timeout_min_us = UINT64_C(3600000000);
+    options->election_timeout_max_us = UINT64_C(3600000000);
+}
+
+static void tick(struct broken_node *self, const struct sim_input *input)
+{
+    struct sim_output *timer = broken__output(self, SIM_OUTPUT_TIMER);
+    timer = timer != NULL ? timer : broken__add(self, SIM_OUTPUT_TIMER);
+    timer->timer.deadline_us = input->now_us + 10000;
+}
+
+extern const struct broken_type broken_never_campaigns;
+BROKEN_TYPE(never_campaigns, .options = wait_for_an_hour, .outputs = tick);
+
+static void drop_timer(struct broken_node *self, const struct sim_input *input)
+{
+    struct sim_output *timer = broken__output(self, SIM_OUTPUT_TIMER);
+    (void)input;
+    if (timer != NULL) {
+        broken__drop(self, timer);
+    }
+}
+
+extern const struct broken_type broken_sets_no_timer;
+BROKEN_TYPE(sets_no_timer, .options = wait_for_an_hour, .outputs = drop_timer);
+
+Test(missed_causes, timers_that_start_no_campaign_are_told)
+{
+    static const struct tale tales[] = {
+        {.body = "'duration': '500ms', 'expect': {'leader_within': '500ms', "
+                 "'progress_within': 'never'}",
+         .type = &broken_sets_no_timer.base,
+         .causes = {SIM_CAUSE_NO_DEADLINE},
+         .words = "no node ever set a deadline"},
+        {.body = "'duration': '500ms', 'expect': {'leader_within': '500ms', "
+                 "'progress_within': 'never'}",
+         .type = &broken_never_campaigns.base,
+         .causes = {SIM_CAUSE_NO_CAMPAIGN},
+         .words =
+             "but no node campaigned (\"election_timeout\" is 150ms to 300ms)"},
+    };
+    EXPECT_TALES(tales);
+}
+
+/* Returns whether a list of causes in the source text has the constant. */
+static bool is_listed(const char *source, const char *constant)
+{
+    for (const char *list = source; (list = strstr(list, ".causes =")) != NULL;
+         list++) {
+        const char *at = list;
+        while ((at = strstr(at + 1, constant)) != NULL &&
+               at < strchr(list, '}')) {
+            if (strchr(",}", at[strlen(constant)]) != NULL) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+/* A tale fails unless its runs reach the causes that it lists, so the lists say
+ * which are reached. They are read as text, because each test has its own
+ * process. */
+Test(missed_causes, each_cause_is_reached_by_a_tale)
+{
+    static const char *const constants[] = {
+#define CAUSE(constant, sentence) #constant,
+#include "sim/stall/causes.def"
+#undef CAUSE
+    };
+    char *one = harness_read_file("tests/sim/stall/test_missed.c", NULL);
+    char *other =
+        harness_read_file("tests/sim/stall/test_missed_causes.c", NULL);
+    for (size_t i = 0; i < sizeof constants / sizeof *constants; i++) {
+        cr_expect(
+            is_listed(one, constants[i]) || is_listed(other, constants[i]),
+            "no tale reaches %s: add one, or remove the cause", constants[i]);
+    }
+    free(one);
+    free(other);
 }

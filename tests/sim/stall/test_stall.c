@@ -185,7 +185,6 @@ Test(stall, each_kind_of_cause_has_words)
                         .record = round.record,
                         .ballot = SIM_BALLOT_DOWN,
                         .waits = &waits}}};
-        cr_assert_not_null(why__cause_words[kind], "%d", kind);
         why__add_causes(&text, rec, &diagnosis, false);
         cr_expect(text.size > 0 && strpbrk(words, "{|}") == NULL, "%d: %s",
                   kind, words);
