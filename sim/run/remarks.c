@@ -122,8 +122,7 @@ void sim_simulation_remark(struct sim_simulation *simulation,
         remark_chances(simulation, remarks);
         remark_host(simulation->cluster, remarks);
     }
-    if (simulation->ended && simulation->scenario->expect.despite_faults &&
-        !simulation->tolerance.is_demanded) {
+    if (simulation->result.no_fault_stayed) {
         sim_remarks_add(
             remarks, SIM_REMARK_NEVER_STRUCK, "/expect/despite_faults",
             "no fault stayed to the end, because there was none, or "

@@ -72,7 +72,7 @@ if gcov.found() and cc.get_id() == 'gcc' and cc.has_multi_arguments(counting_arg
     objects: command_objects,
     c_args: counting_args,
     link_args: '--coverage',
-    dependencies: [builtin, sim, cjson, zlib],
+    dependencies: [builtin, sim, command_libraries],
     override_options: ['optimization=0', 'b_lto=false'],
     build_by_default: false,
   )

@@ -3,9 +3,12 @@
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "sim/base/json_write.h"
 #include "sim/base/memory.h"
+#include "sim/base/text.h"
+#include "tools/cli/options.h"
 #include "tools/cli/terminal.h"
 
 const cJSON *json_member(const cJSON *object, const char *name)
@@ -32,6 +35,19 @@ bool json_number(const cJSON *item, uint64_t *number)
     }
     *number = (uint64_t)item->valuedouble;
     return true;
+}
+
+bool json_seed(const cJSON *item, uint64_t *seed)
+{
+    const char *text = cJSON_GetStringValue(item);
+    return text != NULL && options_number(text, seed);
+}
+
+bool json_hash(const cJSON *item, uint64_t *hash)
+{
+    const char *text = cJSON_GetStringValue(item);
+    return text != NULL && strlen(text) == 16 &&
+           options_number(sim_words("0x%s", text).text, hash);
 }
 
 /* Without an exponent up to 2^53, and with no more digits than it takes to read
@@ -78,7 +94,7 @@ char *json_print(const cJSON *tree)
 void json_put_if_any(struct sim_json_writer *json, const char *name,
                      const char *text)
 {
-    if (text[0] != '\0') {
+    if (text != NULL && text[0] != '\0') {
         sim_json_put_text(json, name, text);
     }
 }

@@ -19,13 +19,18 @@ const char *json_text_or_empty(const cJSON *object, const char *name);
 /* False unless it is a number from 0 to 2^53, above which digits are lost. */
 bool json_number(const cJSON *item, uint64_t *number);
 
+/* Read what sim_json_put_seed() and sim_json_put_hash() write, and return false
+ * for anything else. */
+bool json_seed(const cJSON *item, uint64_t *seed);
+bool json_hash(const cJSON *item, uint64_t *hash);
+
 /* Without spaces; to be freed. Each number keeps its value: cJSON's own printer
  * rounds whole numbers of 16 digits. */
 char *json_print(const cJSON *tree);
 
 struct sim_json_writer;
 
-/* Writes a string, unless it is empty. */
+/* Writes a string, unless it is NULL or empty. */
 void json_put_if_any(struct sim_json_writer *json, const char *name,
                      const char *text);
 

@@ -3,9 +3,8 @@
 #ifndef TOOLS_SELF_H
 #define TOOLS_SELF_H
 
-/* A path that can be executed, to be freed: `program` is the name by which it
- * was started, with a slash in it or found along PATH. NULL if there is none.
- */
+/* Returns the path of `program`, the name by which this command was started:
+ * the file that PATH leads to, or else the name itself. The caller frees it. */
 char *self_path(const char *program);
 
 /* The path of `name` in the folder of this program, to be freed. A build folder

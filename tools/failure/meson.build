@@ -4,6 +4,7 @@ command_sources += files(
   'artifact_write.c',
   'decided.c',
   'died.c',
+  'failed_run.c',
   'failure.c',
   'failure_text.c',
   'replay.c',

@@ -17,9 +17,9 @@
 /* A process. Callbacks may submit more and so move the array: across them, a
  * worker is known by its number. */
 struct driver_worker {
-    struct job *job;               /* NULL: none any more */
-    struct outcome_failure *death; /* whose last steps it finds; or NULL */
-    bool was_good;                 /* that run, alone */
+    struct job *job;          /* NULL: none any more */
+    struct failed_run *death; /* whose last steps it finds; or NULL */
+    bool was_good;            /* that run, alone */
     struct arguments words; /* of one that is shared, which reads its jobs from
                                its input; else empty */
     struct pool_limits limits;
@@ -124,7 +124,7 @@ static void resume(struct driver *driver, struct job *job)
 
 /* It prints its steps on standard error, of which the pool keeps the end. */
 static void ask_for_last_steps(struct driver *driver, struct job *job,
-                               struct outcome_failure *death, uint64_t seed)
+                               struct failed_run *death, uint64_t seed)
 {
     struct run_request request = run_request_single(
         &job->request, seed, run_request_is_twice(&job->request, seed));
@@ -246,6 +246,7 @@ static bool yield(struct driver *driver, uint32_t number,
     outcome->file = (uint32_t)(job->n_done % job->n_files);
     outcome->cpu_us = pool_cpu_us(driver->pool, number);
     if (failed) {
+        outcome->failure->seed = outcome->seed;
         memcpy(outcome->failure->draws, job->draws, DRAWS_SIZE);
     }
     bool is_last =
@@ -281,7 +282,7 @@ static void yield_death(struct driver *driver, uint32_t number,
 {
     struct job *job = driver->workers[number].job;
     struct outcome outcome = outcome_of_death(end, job->limits.silence_us);
-    struct outcome_failure *death = outcome.failure;
+    struct failed_run *death = outcome.failure;
     uint64_t seed = seeds_left(job).first;
     bool is_allowed = waive(job, &outcome, seed);
     yield(driver, number, &outcome);

@@ -4,4 +4,7 @@ command_sources += files(
   'plan.c',
   'plan_options.c',
   'progress.c',
+  'shards.c',
+  'start_from.c',
+  'subcommand.c',
 )

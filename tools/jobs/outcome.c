@@ -6,7 +6,6 @@
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
 #include "tools/cli/json_tree.h"
-#include "tools/cli/options.h"
 #include "tools/process/pool.h"
 #include "tools/report/features.h"
 #include "tools/report/remark_counts.h"
@@ -16,15 +15,28 @@
 /* So much of a worker's last line on standard error is quoted. */
 #define LAST_WORDS_SIZE 191
 
+/* Longer texts of a failure are cut off. */
+#define LINE_SIZE 512
+#define DETAIL_SIZE 1024
+
 enum failure_type outcome_type(const struct outcome *outcome)
 {
     return outcome->failure != NULL ? outcome->failure->id.type : FAILURE_NONE;
 }
 
+struct failed_run outcome_record(const struct outcome *outcome)
+{
+    struct failed_run run = failed_run_new();
+    run.seed = outcome->seed;
+    run.steps = outcome->steps;
+    memcpy(run.hash, outcome->hash, sizeof run.hash);
+    return run;
+}
+
 void outcome_clear(struct outcome *outcome)
 {
     if (outcome->failure != NULL) {
-        free(outcome->failure->last_steps);
+        failed_run_free(outcome->failure);
     }
     free(outcome->failure);
     outcome->failure = NULL;
@@ -44,12 +56,17 @@ static void copy_text(const cJSON *object, const char *key, char *text,
     snprintf(text, room, "%s", json_text_or_empty(object, key));
 }
 
-static void read_breaches(const cJSON *list, struct outcome_failure *failure)
+static char *read_text(const cJSON *object, const char *key, int room)
+{
+    return sim_format("%.*s", room - 1, json_text_or_empty(object, key));
+}
+
+static void read_breaches(const cJSON *list, struct failed_run *failure)
 {
     const cJSON *item;
     cJSON_ArrayForEach(item, list)
     {
-        struct outcome_breach breach = {.node = SIM_NONE};
+        struct run_breach breach = {.node = SIM_NONE};
         uint64_t node = SIM_NONE;
         copy_text(item, "rule", breach.rule, sizeof breach.rule);
         if (failure->n_breaches < SIM_MAX_BREACHES &&
@@ -63,7 +80,7 @@ static void read_breaches(const cJSON *list, struct outcome_failure *failure)
 }
 
 static bool read_failure(const cJSON *line, const char *verdict,
-                         struct outcome_failure *failure)
+                         struct failed_run *failure)
 {
     const cJSON *violation = json_member(line, "violation");
     const cJSON *difference = json_member(line, "difference");
@@ -77,14 +94,19 @@ static bool read_failure(const cJSON *line, const char *verdict,
     failure_read(&failure->id, what, json_text_or_empty(id, "check"),
                  json_text_or_empty(id, "kind"),
                  json_text_or_empty(id, "rule"));
-    copy_text(line, "problem", failure->problem, sizeof failure->problem);
-    copy_text(difference != NULL ? difference : violation, "text",
-              failure->detail, sizeof failure->detail);
-    copy_text(violation, "headline", failure->headline,
-              sizeof failure->headline);
     const cJSON *unmet = json_member(line, "unmet");
-    copy_text(cJSON_GetArrayItem(unmet, cJSON_GetArraySize(unmet) - 1), "text",
-              failure->unmet, sizeof failure->unmet);
+    failed_run_set(&failure->problem, read_text(line, "problem", LINE_SIZE));
+    failed_run_set(&failure->detail,
+                   read_text(difference != NULL ? difference : violation,
+                             "text", DETAIL_SIZE));
+    failed_run_set(
+        &failure->unmet,
+        read_text(cJSON_GetArrayItem(unmet, cJSON_GetArraySize(unmet) - 1),
+                  "text", LINE_SIZE));
+    if (failure->id.type == FAILURE_VIOLATION) {
+        failed_run_set(&failure->headline,
+                       read_text(violation, "headline", LINE_SIZE));
+    }
     read_breaches(json_member(line, "breaches"), failure);
     return failure->id.type != FAILURE_NONE && strlen(what) < FAILURE_WHAT_SIZE;
 }
@@ -145,7 +167,7 @@ static enum outcome_line read_line(const cJSON *line, struct outcome *outcome,
                                    struct sim_remarks *remarks, char *draws)
 {
     const char *verdict = json_text(line, "verdict");
-    if (!options_number(json_text_or_empty(line, "seed"), &outcome->seed)) {
+    if (!json_seed(json_member(line, "seed"), &outcome->seed)) {
         return OUTCOME_GARBAGE;
     }
     if (verdict == NULL && json_text(line, "draws") != NULL) {
@@ -166,8 +188,8 @@ static enum outcome_line read_line(const cJSON *line, struct outcome *outcome,
     outcome->replay = read_replay(json_member(line, "replay"));
     read_figures(line, &outcome->figures);
     read_remarks(json_member(line, "remarks"), remarks);
-    outcome->is_excused =
-        sim_remarks_find(remarks, "/expect/despite_faults") != NULL;
+    outcome->no_fault_stayed =
+        cJSON_IsTrue(json_member(line, "without_lasting_fault"));
     const cJSON *samples = json_member(line, "samples");
     if (samples != NULL) {
         outcome->samples = sim_calloc(1, sizeof *outcome->samples);
@@ -180,6 +202,7 @@ static enum outcome_line read_line(const cJSON *line, struct outcome *outcome,
         return OUTCOME_RESULT;
     }
     outcome->failure = sim_calloc(1, sizeof *outcome->failure);
+    *outcome->failure = outcome_record(outcome);
     return read_failure(line, verdict, outcome->failure) ? OUTCOME_RESULT
                                                          : OUTCOME_GARBAGE;
 }
@@ -231,8 +254,9 @@ static void add_last_words(struct sim_text *text, const char *complaint)
 struct outcome outcome_of_death(const struct child_end *end,
                                 uint64_t silence_us)
 {
-    struct outcome_failure *death = sim_calloc(1, sizeof *death);
-    struct sim_text how = sim_text_in(death->problem, sizeof death->problem);
+    struct failed_run *death = sim_calloc(1, sizeof *death);
+    struct sim_text how = {0};
+    *death = failed_run_new();
     failure_of_death(&death->id, end);
     if (end == NULL) {
         sim_text_put(&how, "printed something that is not a report");
@@ -243,14 +267,15 @@ struct outcome outcome_of_death(const struct child_end *end,
             sim_text_add(&how, " for %s", sim_seconds_cut(silence_us, 3).text);
         }
         add_last_words(&how, end->complaint);
-        clean(death->problem);
+        clean(how.bytes);
     }
+    failed_run_set(&death->problem, how.bytes);
     return (struct outcome){.failure = death, .replay.end = REPLAY_INTERRUPTED};
 }
 
 /* The first line may have lost its beginning, where there was more than is
  * kept, and the last one its end. */
-void outcome_add_last_steps(struct outcome_failure *death,
+void outcome_add_last_steps(struct failed_run *death,
                             const struct child_end *end, bool was_good)
 {
     const char *text = end->complaint;
@@ -262,10 +287,10 @@ void outcome_add_last_steps(struct outcome_failure *death,
         sim_text_put(&lines, "\n");
     }
     clean(lines.bytes);
-    death->last_steps = lines.bytes;
+    failed_run_set(&death->last_steps, lines.bytes);
     if (was_good) {
-        size_t size = strlen(death->problem);
-        snprintf(death->problem + size, sizeof death->problem - size,
-                 " (alone, the seed ended as expected)");
+        failed_run_set(&death->problem,
+                       sim_format("%s (alone, the seed ended as expected)",
+                                  death->problem));
     }
 }

@@ -5,39 +5,8 @@
 
 #include "sim/base/remarks.h"
 #include "sim/run/samples.h"
-#include "tools/failure/failure.h"
+#include "tools/failure/failed_run.h"
 #include "tools/failure/replay.h"
-#include "tools/run/draws.h"
-
-#define OUTCOME_PROBLEM_SIZE 512u
-#define OUTCOME_DETAIL_SIZE 1024u
-
-/* 16 digits. */
-#define OUTCOME_HASH_SIZE 17u
-
-/* When a rule was first broken, and by which node. */
-struct outcome_breach {
-    char rule[FAILURE_WHAT_SIZE];
-    uint64_t time_us;
-    uint32_t node;
-};
-
-/* A run that was not as expected. Texts are empty where they are not known. */
-struct outcome_failure {
-    struct failure id; /* a hang is a death too: failure_is_hang() */
-    int exit_code;     /* of the worker, with DEATH_EXIT */
-    char problem[OUTCOME_PROBLEM_SIZE];  /* "... was violated in step 8" */
-    char headline[OUTCOME_PROBLEM_SIZE]; /* of a violation */
-    char detail[OUTCOME_DETAIL_SIZE];    /* what the checker says of it; or how
-                                            two runs of it differ */
-    char unmet[OUTCOME_PROBLEM_SIZE];    /* the last unmet expectation, which is
-                                            the rule if one was broken */
-    char draws[DRAWS_SIZE];              /* as a request has them */
-    char *last_steps; /* before a death, lines; NULL: nobody has asked */
-    struct outcome_breach
-        breaches[SIM_MAX_BREACHES]; /* see struct sim_result */
-    uint32_t n_breaches;
-};
 
 /* See struct sim_result; all zero after a death. */
 struct outcome_figures {
@@ -58,17 +27,17 @@ struct outcome_replay {
 /* It is small: those of a long sweep may have to wait for their turn. */
 struct outcome {
     uint64_t seed;
-    uint32_t file;                   /* by its place in the job */
-    struct outcome_failure *failure; /* owned; NULL: as expected */
+    uint32_t file;              /* by its place in the job */
+    struct failed_run *failure; /* owned; NULL: as expected */
     uint64_t steps;
-    char hash[OUTCOME_HASH_SIZE]; /* over all steps; empty after a death */
-    uint64_t cpu_us;              /* of its worker, until then */
+    char hash[RUN_HASH_SIZE]; /* over all steps; empty after a death */
+    uint64_t cpu_us;          /* of its worker, until then */
     /* SIM_FEATURE_... that the node does not have, and that the scenario asks
      * for, or would make use of. */
     uint32_t lacks, is_without;
-    uint32_t rules_off; /* SIM_OFF_...; perhaps only those that its type does
-                           not tell */
-    bool is_excused;    /* it has "despite_faults", but no fault stayed */
+    uint32_t rules_off;   /* SIM_OFF_...; perhaps only those that its type does
+                             not tell */
+    bool no_fault_stayed; /* see struct sim_result */
     struct outcome_figures figures;
     struct outcome_replay replay;
     struct sim_samples *samples; /* owned; NULL: the line has none */
@@ -96,11 +65,14 @@ struct outcome outcome_of_death(const struct child_end *end,
 
 /* Completes a death by a worker that ran the seed alone and printed its steps.
  * `was_good`: that run was as expected. */
-void outcome_add_last_steps(struct outcome_failure *death,
+void outcome_add_last_steps(struct failed_run *death,
                             const struct child_end *end, bool was_good);
 
 /* FAILURE_NONE if it was as expected. */
 enum failure_type outcome_type(const struct outcome *outcome);
+
+/* Returns a record with the seed, steps and hash of the run, and no failure. */
+struct failed_run outcome_record(const struct outcome *outcome);
 
 void outcome_clear(struct outcome *outcome);
 

@@ -109,9 +109,7 @@ static struct job *begin_batch(struct planner *planner,
         .replays = item->replays,
         .limits = {.cpu_us = silence_us * n_seeds,
                    .silence_us = silence_us,
-                   .memory_bytes = plan->memory_bytes > 0
-                                       ? plan->memory_bytes
-                                       : WORKERS_MEMORY_BYTES},
+                   .memory_bytes = plan_memory_bytes(plan)},
         .shares_worker = !plan->is_foreign && !item->replays &&
                          (node_is_builtin(run_request_node(&item->request)) ||
                           program_stays_alive(item->type)),
@@ -213,4 +211,9 @@ enum driver_end plan_run(struct plan *plan)
                              plan->n_workers);
     }
     return end;
+}
+
+uint64_t plan_memory_bytes(const struct plan *plan)
+{
+    return plan->memory_bytes > 0 ? plan->memory_bytes : WORKERS_MEMORY_BYTES;
 }

@@ -72,4 +72,7 @@ struct plan {
  */
 enum driver_end plan_run(struct plan *plan);
 
+/* Returns the limit on the address space of each worker. */
+uint64_t plan_memory_bytes(const struct plan *plan);
+
 #endif

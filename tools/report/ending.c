@@ -9,7 +9,7 @@
 
 static size_t size_of(size_t capacity)
 {
-    return sizeof(struct ending) + capacity * sizeof(struct ending_failure);
+    return sizeof(struct ending) + capacity * sizeof(struct ending_entry);
 }
 
 struct ending *ending_new(size_t capacity)
@@ -23,7 +23,7 @@ void ending_add(struct ending *ending, const char *path, const char *title,
                 const char *problem, const char *command)
 {
     if (ending->count < ending->capacity) {
-        struct ending_failure *failure = &ending->failures[ending->count++];
+        struct ending_entry *failure = &ending->failures[ending->count++];
         failure->path = path;
         snprintf(failure->title, sizeof failure->title, "%s", title);
         snprintf(failure->problem, sizeof failure->problem, "%s", problem);
@@ -37,7 +37,7 @@ void ending_print(const struct ending *ending, FILE *out)
         fputs("\nFailures:\n", out);
     }
     for (size_t i = 0; i < ending->count; i++) {
-        const struct ending_failure *failure = &ending->failures[i];
+        const struct ending_entry *failure = &ending->failures[i];
         fprintf(out, "  %s%s%s: %s\n    %s\n", input_name(failure->path),
                 failure->title[0] != '\0' ? ", " : "", failure->title,
                 failure->problem, failure->command);
@@ -49,7 +49,7 @@ void ending_tell_github(const struct ending *ending, FILE *out)
     for (size_t i = 0;
          i < ending->count && i < GITHUB_MAX_ANNOTATIONS && github_is_reading();
          i++) {
-        const struct ending_failure *failure = &ending->failures[i];
+        const struct ending_entry *failure = &ending->failures[i];
         char *title =
             sim_format("raftsim%s%s", failure->title[0] != '\0' ? ": " : "",
                        failure->title);

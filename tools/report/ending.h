@@ -7,7 +7,7 @@
 #include <stdio.h>
 
 /* Longer texts are cut off. */
-struct ending_failure {
+struct ending_entry {
     const char *path; /* of the scenario */
     char title[32], problem[1280], command[16384];
 };
@@ -16,7 +16,7 @@ struct ending_failure {
  * even if a node then ends that process. */
 struct ending {
     size_t count, capacity;
-    struct ending_failure failures[];
+    struct ending_entry failures[];
 };
 
 /* With room for so many failures; more are dropped. */

@@ -2,6 +2,7 @@ command_sources += files(
   'ending.c',
   'explain_json.c',
   'features.c',
+  'files.c',
   'implementation.c',
   'junit.c',
   'origin.c',

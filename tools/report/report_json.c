@@ -316,6 +316,9 @@ static void put_end(struct sim_json_writer *json, const struct report *report)
     if (report->remarks != NULL) {
         result_json_put_remarks(json, "remarks", report->remarks);
     }
+    if (report->options->is_brief && result->no_fault_stayed) {
+        sim_json_put_bool(json, "without_lasting_fault", true);
+    }
     if (result->verdict == SIM_VERDICT_CONTRACT) {
         sim_json_put_text(json, "contract", result->contract);
     }

@@ -6,6 +6,7 @@
 #include "sim/faults/asks.h"
 #include "sim/node/traits.h"
 #include "sim/rules/rules.h"
+#include "tools/cli/json_tree.h"
 #include "tools/load/node.h"
 #include "tools/load/program.h"
 #include "tools/report/features.h"
@@ -224,11 +225,6 @@ void scope_put(struct sim_json_writer *json, const struct scope *scope)
     features_put(json, "declarable", scope->declarable);
 }
 
-static const cJSON *member(const cJSON *object, const char *name)
-{
-    return cJSON_GetObjectItemCaseSensitive(object, name);
-}
-
 static bool is_text(const cJSON *value, const char *text)
 {
     return cJSON_IsString(value) && strcmp(value->valuestring, text) == 0;
@@ -236,22 +232,22 @@ static bool is_text(const cJSON *value, const char *text)
 
 struct scope scope_read(const cJSON *object)
 {
-    const cJSON *declarable = member(object, "declarable");
+    const cJSON *declarable = json_member(object, "declarable");
     struct scope scope = {.declarable = declarable != NULL
                                             ? features_read(declarable)
                                             : UINT32_MAX};
     const cJSON *item;
-    cJSON_ArrayForEach(item, member(object, "not_tested"))
+    cJSON_ArrayForEach(item, json_member(object, "not_tested"))
     {
         for (size_t i = 0; i < N_PARTS; i++) {
             scope.untested |= is_text(item, parts[i].name) ? parts[i].bit : 0u;
         }
     }
-    cJSON_ArrayForEach(item, member(object, "rules_off"))
+    cJSON_ArrayForEach(item, json_member(object, "rules_off"))
     {
         const struct sim_off_reason *reason;
         for (size_t i = 0; (reason = sim_off_reason(i)) != NULL; i++) {
-            if (is_text(member(item, "reason"), reason->name)) {
+            if (is_text(json_member(item, "reason"), reason->name)) {
                 scope.rules_off |= reason->bit;
             }
         }

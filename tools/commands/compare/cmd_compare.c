@@ -199,7 +199,7 @@ static enum exit_code cmd_compare(const struct command_line *line)
         prepare(command, line) ? find_nodes(&command->compare) : EXIT_BAD_INPUT;
     if (code == EXIT_AS_EXPECTED) {
         char *path = self_path(line->program);
-        command->compare.executable = path != NULL ? path : line->program;
+        command->compare.executable = path;
         code = go(command);
         free(path);
     }

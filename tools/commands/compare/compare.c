@@ -82,7 +82,8 @@ static void note(struct compare *compare, size_t place,
         cell->first = *outcome;
         cell->first.failure = NULL;
         if (outcome->failure != NULL) {
-            cell->failure = *outcome->failure;
+            failed_run_free(&cell->failure);
+            cell->failure = failed_run_copy(outcome->failure);
         }
     }
     cell->n_worst += end == cell->worst ? 1 : 0;
@@ -146,6 +147,7 @@ void compare_free(struct compare *compare)
         (size_t)compare->options.n_scenarios * compare->options.n_nodes;
     for (size_t i = 0; i < n_cells; i++) {
         free(compare->cells[i].runs);
+        failed_run_free(&compare->cells[i].failure);
     }
     free(compare->cells);
     free(compare->violations);

@@ -45,7 +45,7 @@ struct compare_cell {
     enum compare_end worst;
     uint64_t n_worst, n_run;
     struct outcome first;           /* of the worst, without its failure, */
-    struct outcome_failure failure; /* which is here */
+    struct failed_run failure;      /* which is here */
 };
 
 struct compare_node {

@@ -394,7 +394,7 @@ static enum exit_code cmd_hunt(const struct command_line *line)
     hunt->only_general = command->scenarios.count > 0;
     hunt->starts = (uint32_t)command->starts;
     if (hunt->control == NULL) {
-        hunt->control = self != NULL ? self : line->program;
+        hunt->control = self;
     }
     enum exit_code code =
         command->mutants != NULL ? hunt_corpus(line) : hunt_mechanical(line);

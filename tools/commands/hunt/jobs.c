@@ -84,7 +84,7 @@ void hunt__name(const struct outcome *outcome, char what[FAILURE_WHAT_SIZE])
         [DEATH_CPU_LIMIT] = "hang",  [DEATH_LONG_LINE] = "garbage",
         [DEATH_GARBAGE] = "garbage",
     };
-    const struct outcome_failure *failure = outcome->failure;
+    const struct failed_run *failure = outcome->failure;
     if (failure == NULL) {
         what[0] = '\0';
     } else if (failure->id.death == DEATH_EXIT) {
@@ -98,7 +98,7 @@ void hunt__name(const struct outcome *outcome, char what[FAILURE_WHAT_SIZE])
 
 bool hunt__has_left(const struct outcome *outcome)
 {
-    const struct outcome_failure *failure = outcome->failure;
+    const struct failed_run *failure = outcome->failure;
     return failure != NULL && failure->id.death == DEATH_EXIT &&
            failure->exit_code == 0;
 }

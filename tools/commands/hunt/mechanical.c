@@ -123,7 +123,7 @@ bool mechanical_init(struct mechanical *hunt,
         init_mutant(&hunt->mutants[hunt->n_mutants++], hunt, at);
     }
     init_mutant(&hunt->control, hunt, NULL);
-    hunt->hashes = sim_calloc((size_t)options->runs, OUTCOME_HASH_SIZE);
+    hunt->hashes = sim_calloc((size_t)options->runs, RUN_HASH_SIZE);
     return true;
 }
 
@@ -173,7 +173,7 @@ static void note_control(struct mechanical *hunt, const struct outcome *outcome)
     }
     hunt->heard_us = now_us;
     memcpy(hunt->hashes[hunt->control.job.n_done - 1], outcome->hash,
-           OUTCOME_HASH_SIZE);
+           RUN_HASH_SIZE);
 }
 
 static bool take_outcome(struct job *self, struct outcome *outcome)

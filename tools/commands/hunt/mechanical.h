@@ -54,8 +54,8 @@ struct mechanical {
     uint64_t possible; /* mutants that there are to draw from */
     struct mechanical_mutant control, *mutants;
     size_t n_mutants, n_begun, n_ended;
-    char (*hashes)[OUTCOME_HASH_SIZE]; /* of the control's runs */
-    uint64_t heard_us, longest_us;     /* of those, by the wall clock */
+    char (*hashes)[RUN_HASH_SIZE]; /* of the control's runs */
+    uint64_t heard_us, longest_us; /* of those, by the wall clock */
     enum driver_end end;
 };
 

@@ -271,7 +271,7 @@ static enum exit_code cmd_measure(const struct command_line *line)
     measurement->program = line->program;
     measurement->operand = line->operands[0];
     measurement->path = shipped_find(measurement->operand);
-    measurement->plan.executable = self != NULL ? self : line->program;
+    measurement->plan.executable = self;
     enum exit_code code = prepare(command);
     if (code == EXIT_AS_EXPECTED) {
         code = go(command);

@@ -66,12 +66,12 @@ static void put_failure(struct sim_json_writer *json,
     json_put_if_any(json, "check", failure->first.id.check);
     json_put_if_any(json, "rule", failure->first.id.rule);
     sim_json_put_number(json, "runs", failure->count);
-    sim_json_put_seed(json, "seed", failure->seed);
+    sim_json_put_seed(json, "seed", failure->first.seed);
     sim_json_put_text(json, "problem", failure->first.problem);
     put_taken(json, "repeat",
-              measure_run_command(measurement, row, failure->seed));
-    if (failure->saved != NULL) {
-        sim_json_put_text(json, "saved", failure->saved);
+              measure_run_command(measurement, row, failure->first.seed));
+    if (failure->first.saved != NULL) {
+        sim_json_put_text(json, "saved", failure->first.saved);
     }
     sim_json_close_object(json);
 }

@@ -104,25 +104,20 @@ static char *folder_of(const struct measurement *measurement,
                       (size_t)(row - measurement->rows) % n_nodes + 1);
 }
 
-/* Returns the path, to be freed; NULL if it could not be written. */
-static char *save(const struct measurement *measurement, const struct row *row,
-                  const struct outcome *outcome)
+static void save(const struct measurement *measurement, const struct row *row,
+                 struct failed_run *run)
 {
-    const struct outcome_failure *failure = outcome->failure;
     const struct input_text text = {row->text, strlen(row->text)};
-    const struct runner_options limits = {
-        .simulation = run_request_simulation(&row->request),
-        .node = row->request.node};
+    struct run_request request = row->request;
     char *folder = folder_of(measurement, row);
-    char *path = artifact_path(folder, measurement->path, &text, outcome->seed,
-                               failure->id.what);
-    if (!artifact_keep_told(folder, measurement->path, &text, outcome->seed,
-                            &limits, &failure->id, failure->problem, "")) {
-        free(path);
-        path = NULL;
+    char *path = artifact_path(folder, measurement->path, &text, run->seed,
+                               run->id.what);
+    request.failures = folder;
+    if (failed_run_save(run, &request, measurement->path, &text)) {
+        run->saved = sim_strdup(path);
     }
+    free(path);
     free(folder);
-    return path;
 }
 
 static void take_failure(const struct measurement *measurement, struct row *row,
@@ -137,11 +132,9 @@ static void take_failure(const struct measurement *measurement, struct row *row,
     }
     row->failures = sim_grow(row->failures, &row->failures_capacity,
                              row->n_failures + 1, sizeof *row->failures);
-    row->failures[row->n_failures++] =
-        (struct row_failure){.first = *outcome->failure,
-                             .seed = outcome->seed,
-                             .count = 1,
-                             .saved = save(measurement, row, outcome)};
+    struct row_failure *failure = &row->failures[row->n_failures++];
+    *failure = (struct row_failure){failed_run_copy(outcome->failure), 1};
+    save(measurement, row, &failure->first);
 }
 
 static void take_samples(struct row *row, struct origin origin,
@@ -285,7 +278,7 @@ void measure_clear(struct measurement *measurement)
             free(row->summaries[k].masses);
         }
         for (size_t k = 0; k < row->n_failures; k++) {
-            free(row->failures[k].saved);
+            failed_run_free(&row->failures[k].first);
         }
         free(row->failures);
         free(row->text);

@@ -32,10 +32,8 @@ extern const char *const statistic_names[STATISTIC_COUNT];
 
 /* The runs of a row that failed in the same way. */
 struct row_failure {
-    struct outcome_failure first; /* without its last steps */
-    uint64_t seed;                /* of that one */
+    struct failed_run first;
     uint64_t count;
-    char *saved; /* its file; NULL: there is none */
 };
 
 struct row {

@@ -378,9 +378,10 @@ static void put_failures(struct page *page)
             put_text(page, " <span class=\"bad\">",
                      sim_count(failure->count, "run").text, ", the first: ");
             put_text(page, "", failure->first.problem, "</span></p>");
-            put_taken(page, "<code>",
-                      measure_run_command(measurement, row, failure->seed),
-                      "</code></div>\n");
+            put_taken(
+                page, "<code>",
+                measure_run_command(measurement, row, failure->first.seed),
+                "</code></div>\n");
         }
     }
     put(page, "</section>\n");

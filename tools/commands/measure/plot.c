@@ -1,5 +1,7 @@
 #include "tools/commands/measure/plot.h"
 
+#include <math.h>
+
 /* Both sides of each SVG, in its own units. */
 #define SIDE 1000
 
@@ -22,32 +24,13 @@ static const int gaps[] = {290, 190, 140, 90};
 
 /* --- the axis ------------------------------------------------------------- */
 
-/* To the base 2, bit by bit, to do without libm; x is at least 1. */
-static double logarithm(double x)
-{
-    double sum = 0;
-    double bit = 1;
-    while (x >= 2) {
-        x /= 2;
-        sum += 1;
-    }
-    for (int i = 0; i < 16; i++) {
-        x *= x;
-        bit /= 2;
-        sum += x >= 2 ? bit : 0;
-        x /= x >= 2 ? 2 : 1;
-    }
-    return sum;
-}
-
 static int x_of(const struct plot_axis *axis, uint64_t value)
 {
     double low = (double)axis->low;
     double high = (double)axis->high;
     double own = value < axis->low ? low : (double)value;
-    double share = axis->is_logarithmic
-                       ? logarithm(own / low) / logarithm(high / low)
-                       : (own - low) / (high - low);
+    double share = axis->is_logarithmic ? log2(own / low) / log2(high / low)
+                                        : (own - low) / (high - low);
     return MARGIN + (int)((share < 1 ? share : 1) * (SIDE - 2 * MARGIN) + 0.5);
 }
 

@@ -221,13 +221,14 @@ static void print_failure(const struct measurement *measurement,
 {
     char *label = measure_label(measurement, row);
     print_plain(sim_format("%s: %s failed like seed %" PRIu64 ": %s", label,
-                           sim_count(failure->count, "run").text, failure->seed,
-                           failure->first.problem),
+                           sim_count(failure->count, "run").text,
+                           failure->first.seed, failure->first.problem),
                 out);
     fputs("  To reproduce it: ", out);
-    print_plain(measure_run_command(measurement, row, failure->seed), out);
-    if (failure->saved != NULL) {
-        print_plain(sim_format("  Saved in: %s", failure->saved), out);
+    print_plain(measure_run_command(measurement, row, failure->first.seed),
+                out);
+    if (failure->first.saved != NULL) {
+        print_plain(sim_format("  Saved in: %s", failure->first.saved), out);
     }
     free(label);
 }

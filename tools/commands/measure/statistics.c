@@ -1,5 +1,6 @@
 #include "tools/commands/measure/statistics.h"
 
+#include <math.h>
 #include <stdlib.h>
 
 #include "sim/base/memory.h"
@@ -97,16 +98,6 @@ struct walk {
     double limit; /* of the squared sum of scores, over their squares */
 };
 
-/* By Newton, to do without libm; x is at least 1. */
-static double root(double x)
-{
-    double guess = x;
-    for (int i = 0; i < 32; i++) {
-        guess = (guess + x / guess) / 2;
-    }
-    return guess;
-}
-
 static struct walk begin_walk(const struct pile *pile)
 {
     struct walk walk = {.pile = pile, .weight = 1};
@@ -119,7 +110,7 @@ static struct walk begin_walk(const struct pile *pile)
         group->left = group->all;
         walk.all += (double)pile->entries[i].count;
     }
-    double limit = Z + 1 / root(n_groups);
+    double limit = Z + 1 / sqrt(n_groups);
     walk.left = walk.all;
     walk.limit = limit * limit;
     return walk;

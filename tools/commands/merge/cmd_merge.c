@@ -3,30 +3,30 @@
 
 #include "tools/cli/help.h"
 #include "tools/cli/input.h"
-#include "tools/commands/sweep/files.h"
+#include "tools/commands/sweep/report.h"
 #include "tools/commands/test/verdict.h"
 #include "tools/failure/alike.h"
 #include "tools/run/request.h"
 
 struct command {
-    struct sweep_files files;
+    struct report_files files;
     struct run_request request;
 };
 
 static const struct option_row options[] = {
-    {.group = sweep_files_rows, .offset = offsetof(struct command, files)},
+    {.group = report_files_rows, .offset = offsetof(struct command, files)},
     {.group = run_request_rows, .offset = offsetof(struct command, request)},
     {0},
 };
 
 /* Something missing is not known to be as expected. */
 static enum exit_code tell(const struct sweep_report *all, const char *program,
-                           const struct sweep_files *files, uint64_t max_alike)
+                           const struct report_files *files, uint64_t max_alike)
 {
     const struct sweep_summary summary = {
         .program = program, .max_alike = max_alike, .strict = files->strict};
     struct alike alike = {0};
-    FILE *out = sweep_files_out(files);
+    FILE *out = report_files_out(files);
     enum exit_code code = sweep_report_code(all);
     for (size_t i = 0; i < all->corpus.count; i++) {
         sweep_kept_print(&all->corpus.items[i], out);
@@ -34,7 +34,7 @@ static enum exit_code tell(const struct sweep_report *all, const char *program,
     for (uint32_t i = 0; i < all->n_scenarios; i++) {
         const struct sweep_scenario *scenario = &all->scenarios[i];
         for (size_t k = 0; k < scenario->n_failures; k++) {
-            const struct sweep_failure *failure = &scenario->failures[k];
+            const struct failed_run *failure = &scenario->failures[k];
             if (alike_add(&alike, scenario->path, &failure->id,
                           failure->seed) <= max_alike) {
                 sweep_print_failure(scenario, failure, out);
@@ -51,7 +51,7 @@ static enum exit_code tell(const struct sweep_report *all, const char *program,
     if (files->strict) {
         code = sweep_judge_idle(all, code, out);
     }
-    if (!sweep_files_write(files, all) && code < EXIT_BAD_INPUT) {
+    if (!sweep_publish(files, all) && code < EXIT_BAD_INPUT) {
         code = EXIT_BAD_INPUT;
     }
     return code;
@@ -139,8 +139,8 @@ static enum exit_code merge_tests(const struct command *command,
     }
     enum exit_code code = EXIT_BAD_INPUT;
     if (good) {
-        all.is_missing_shards = all.shards > 1;
-        test_print(&all, program, sweep_files_out(&command->files));
+        all.is_missing_shards = all.shards.count > 1;
+        test_print(&all, program, report_files_out(&command->files));
         if (test_publish(&all, &command->files, program)) {
             code = test_verdict_code(&all);
         }
@@ -158,8 +158,8 @@ static enum exit_code cmd_merge(const struct command_line *line)
     command->files.merged = true;
     read_next(&reports);
     bool is_test = reports.is_test;
-    if (sweep_files_check(&command->files,
-                          is_test ? FILE_VERDICT : FILE_REPORT)) {
+    if (report_files_check(&command->files,
+                           is_test ? FILE_VERDICT : FILE_REPORT)) {
         code = is_test ? merge_tests(command, &reports)
                        : merge_sweeps(command, &reports);
     }

@@ -4,18 +4,19 @@
 #include <string.h>
 
 #include "tools/cli/arguments.h"
+#include "tools/cli/github.h"
 #include "tools/cli/help.h"
 #include "tools/cli/quoting.h"
 #include "tools/cli/scenario_files.h"
 #include "tools/cli/self.h"
-#include "tools/commands/sweep/files.h"
-#include "tools/commands/sweep/pictures.h"
-#include "tools/commands/sweep/start_from.h"
 #include "tools/commands/sweep/stream.h"
 #include "tools/commands/sweep/sweep.h"
 #include "tools/failure/artifact.h"
 #include "tools/jobs/plan_options.h"
+#include "tools/jobs/start_from.h"
+#include "tools/jobs/subcommand.h"
 #include "tools/process/jobs_option.h"
+#include "tools/report/files.h"
 
 struct command {
     struct sweep_options sweep;
@@ -24,11 +25,9 @@ struct command {
     const char *corpus;  /* a directory; NULL: none */
     const char *command; /* of the workers, as typed; NULL: this one */
     struct arguments scenarios;
-    struct sweep_files files;
+    struct report_files files;
     const char *pages; /* a directory; NULL: none are made */
 };
-
-static const char *const starts[] = {"git", NULL};
 
 static const struct option_row options[] = {
     {.name = "seeds",
@@ -53,7 +52,7 @@ static const struct option_row options[] = {
      .value = "git|SEED",
      .type = &start_from_type,
      .offset = offsetof(struct command, start),
-     .choices = starts,
+     .choices = start_from_choices,
      .help = "Begin at this seed; 'git' derives it from the hash of the "
              "checked-out commit. Each commit tests different seeds, and "
              "always the same "
@@ -88,7 +87,7 @@ static const struct option_row options[] = {
      .hint = HINT_DIRECTORY,
      .help = "Save failures in DIR instead of that of --failures, and replay "
              "those that are already there before the first seed."},
-    {.group = sweep_files_rows, .offset = offsetof(struct command, files)},
+    {.group = report_files_rows, .offset = offsetof(struct command, files)},
     {.name = "html",
      .value = "DIR",
      .type = &option_text,
@@ -182,39 +181,30 @@ static bool prepare(struct command *command, const struct command_line *line)
     command->sweep.scenarios = command->scenarios.argv;
     command->sweep.n_scenarios = (uint32_t)command->scenarios.count;
     return check_scenarios(&command->sweep) && place_seeds(command) &&
-           sweep_files_check(&command->files, FILE_REPORT) &&
-           (command->pages == NULL || sweep_pages_check(command->pages));
+           report_files_check(&command->files, FILE_REPORT) &&
+           (command->pages == NULL || subcommand_prepare_pages(command->pages));
 }
 
-static bool can_shrink(const struct sweep_failure *failure)
+static bool can_shrink(const struct failed_run *failure)
 {
     return failure_unshrinkable(&failure->id, false) == NULL;
 }
 
-static bool can_explain(const struct sweep_failure *failure)
+static bool can_explain(const struct failed_run *failure)
 {
     return failure->id.type != FAILURE_NOT_REPEATABLE;
 }
 
 /* The command for the file of the first failure that it can work on. */
 static void print_command(const struct sweep *sweep, const char *word,
-                          bool (*can)(const struct sweep_failure *failure),
+                          bool (*can)(const struct failed_run *failure),
                           FILE *out)
 {
-    const struct sweep_report *report = &sweep->report;
-    for (uint32_t i = 0; i < report->n_scenarios; i++) {
-        const struct sweep_scenario *scenario = &report->scenarios[i];
-        for (size_t k = 0; k < scenario->n_failures; k++) {
-            const struct sweep_failure *failure = &scenario->failures[k];
-            if (failure->saved == NULL || !can(failure)) {
-                continue;
-            }
-            char *command =
-                quoting_command(sweep->options.program, word, failure->saved);
-            fprintf(out, "To %s the first failure: %s\n", word, command);
-            free(command);
-            return;
-        }
+    const char *path = sweep_first_saved(sweep, can);
+    if (path != NULL) {
+        char *command = quoting_command(sweep->options.program, word, path);
+        fprintf(out, "To %s the first failure: %s\n", word, command);
+        free(command);
     }
 }
 
@@ -284,7 +274,7 @@ static bool draw_failures(struct sweep *sweep, const char *pages)
     if (pages != NULL) {
         good = sweep_make_pages(sweep, pages);
     }
-    if (sweep_has_github_summary()) {
+    if (github_summary_path() != NULL) {
         sweep->report.diagram = sweep_draw_first(sweep);
     }
     return good;
@@ -303,10 +293,10 @@ static enum exit_code run_sweep(const struct command *command, bool *failed)
             code = judge_idle(&sweep, code);
         }
         bool drawn = draw_failures(&sweep, command->pages);
-        struct sweep_files files = command->files;
+        struct report_files files = command->files;
         files.strict =
             command->sweep.request.strict && sweep.end != DRIVER_INTERRUPTED;
-        bool written = sweep_files_write(&files, &sweep.report);
+        bool written = sweep_publish(&files, &sweep.report);
         if ((sweep.end == DRIVER_GIVEN_UP || !written || !drawn) &&
             code < EXIT_BAD_INPUT) {
             code = EXIT_BAD_INPUT;
@@ -345,8 +335,8 @@ static enum exit_code cmd_sweep(const struct command_line *line)
         sweep->program =
             command->command != NULL ? command->command : line->program;
         char *path = self_path(sweep->program);
-        sweep->plan.executable = path != NULL ? path : sweep->program;
-        sweep->out = sweep_files_out(&command->files);
+        sweep->plan.executable = path;
+        sweep->out = report_files_out(&command->files);
         code = go(command);
         free(path);
     }

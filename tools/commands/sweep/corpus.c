@@ -178,15 +178,17 @@ static void take_replay(struct plan *self, const struct plan_batch *batch,
     if (batch->n_outcomes == 0) {
         return;
     }
-    struct sweep_kept kept = {
-        .file = sim_strdup(old->name),
-        .content = old->content,
-        .was = sim_strdup(old->was),
-        .end = outcome->replay.end,
-        .parted = outcome->replay.parted,
-        .parted_at = outcome->replay.parted_at,
-        .run = sweep_failure_of(outcome, quoting_command(sweep->options.program,
-                                                         "replay", old->path))};
+    struct sweep_kept kept = {.file = sim_strdup(old->name),
+                              .content = old->content,
+                              .was = sim_strdup(old->was),
+                              .end = outcome->replay.end,
+                              .parted = outcome->replay.parted,
+                              .parted_at = outcome->replay.parted_at,
+                              .run = outcome->failure != NULL
+                                         ? failed_run_copy(outcome->failure)
+                                         : outcome_record(outcome)};
+    failed_run_set(&kept.run.repeat, quoting_command(sweep->options.program,
+                                                     "replay", old->path));
     if (outcome_type(outcome) == FAILURE_DIED) {
         kept.end = failure_equal(&kept.run.id, &old->failure) ? REPLAY_SAME
                                                               : REPLAY_OTHER;

@@ -19,7 +19,7 @@
 #define MAX_SUMMARY_BYTES (1024L * 1024L)
 
 static void annotate(const struct sweep_scenario *scenario,
-                     const struct sweep_failure *failure, FILE *out)
+                     const struct failed_run *failure, FILE *out)
 {
     struct sim_words title = sim_words("raftsim: seed %" PRIu64, failure->seed);
     github_annotate(scenario->path, title.text, failure->problem,
@@ -170,11 +170,6 @@ static void add_summary(const struct sweep_report *report, const char *path)
         fprintf(stderr, "raftsim: cannot add to the summary %s: %s\n", path,
                 strerror(errno));
     }
-}
-
-bool sweep_has_github_summary(void)
-{
-    return github_summary_path() != NULL;
 }
 
 void sweep_tell_github(const struct sweep_report *report, FILE *out)

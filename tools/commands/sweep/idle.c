@@ -6,7 +6,7 @@
 static bool has_no_run(const struct sweep_report *report,
                        const struct sweep_scenario *scenario)
 {
-    return report->shards == 1 && ranges_size(&scenario->done) == 0;
+    return report->shards.count == 1 && ranges_size(&scenario->done) == 0;
 }
 
 bool sweep_scenario_is_idle(const struct sweep_report *report,

@@ -18,8 +18,7 @@
     "(--strict)"
 
 /* One failure among those of a test case. */
-static void add_failure(struct sim_text *text,
-                        const struct sweep_failure *failure)
+static void add_failure(struct sim_text *text, const struct failed_run *failure)
 {
     sim_text_add(text, "seed %" PRIu64 ": ", failure->seed);
     junit_add_escaped(text, failure->problem, false);
@@ -58,7 +57,7 @@ static void add_remarks(struct sim_text *text,
 static void add_failures(struct sim_text *text,
                          const struct sweep_scenario *scenario, bool idle)
 {
-    const struct sweep_failure *first = &scenario->failures[0];
+    const struct failed_run *first = &scenario->failures[0];
     sim_text_put(text, ">\n      <failure type=\"");
     if (scenario->n_failures > 0) {
         junit_add_escaped(text, failure_name(&first->id), true);

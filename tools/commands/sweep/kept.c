@@ -70,7 +70,7 @@ static void free_kept(struct sweep_kept *kept)
 {
     free(kept->file);
     free(kept->was);
-    sweep_failure_free(&kept->run);
+    failed_run_free(&kept->run);
 }
 
 /* --- all ------------------------------------------------------------------ */
@@ -186,7 +186,7 @@ static bool same_end(const struct sweep_kept *a, const struct sweep_kept *b)
 {
     return a->end == b->end && a->parted == b->parted &&
            a->parted_at == b->parted_at &&
-           sweep_failure_same_end(&a->run, &b->run);
+           failed_run_same_end(&a->run, &b->run);
 }
 
 static void describe(const char *where, const struct sweep_kept *kept)
@@ -232,7 +232,7 @@ static struct sweep_kept copy_kept(const struct sweep_kept *kept)
     struct sweep_kept copy = *kept;
     copy.file = sim_strdup(kept->file);
     copy.was = sim_strdup(kept->was);
-    copy.run = sweep_failure_copy(&kept->run);
+    copy.run = failed_run_copy(&kept->run);
     return copy;
 }
 
@@ -244,7 +244,7 @@ void sweep_corpus_join(struct sweep_corpus *corpus,
         const struct sweep_kept *two = &other->items[i];
         struct sweep_kept *one = sweep_corpus_find(corpus, two->file);
         if (one != NULL) {
-            sweep_failure_join(&one->run, &two->run);
+            failed_run_join(&one->run, &two->run);
         } else {
             sweep_corpus_add(corpus, copy_kept(two));
         }

@@ -17,7 +17,7 @@
 #include <stdio.h>
 
 #include "tools/cli/command.h"
-#include "tools/commands/sweep/failure.h"
+#include "tools/failure/failed_run.h"
 #include "tools/failure/replay.h"
 
 enum sweep_kept_state {
@@ -35,8 +35,8 @@ struct sweep_kept {
     enum replay_end end; /* not REPLAY_INTERRUPTED */
     bool parted;
     uint64_t parted_at;       /* the first step that is not the recorded one */
-    struct sweep_failure run; /* as it ended now. Its `what` and `problem` are
-                                 empty if nothing goes wrong */
+    struct failed_run run;    /* as it ended now. Its `what` and `problem` are
+                                    empty if nothing goes wrong */
 };
 
 /* All zero: there is no corpus. */

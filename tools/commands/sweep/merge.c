@@ -93,8 +93,8 @@ static bool fits(const struct sweep_report *report,
                       "--seeds",
                       "");
     }
-    if (report->shards != other->shards && report->shards > 1 &&
-        other->shards > 1) {
+    if (report->shards.count != other->shards.count &&
+        report->shards.count > 1 && other->shards.count > 1) {
         return refuse(
             path, "it has another number of shards than the other reports", "");
     }
@@ -103,16 +103,27 @@ static bool fits(const struct sweep_report *report,
 
 /* --- whether they contradict each other ----------------------------------- */
 
+/* Prints how the run ended according to a report; NULL means as expected. */
+static void describe(const char *where, const struct failed_run *failure)
+{
+    fprintf(stderr, "    %s: %s", where,
+            failure != NULL ? failure->problem : "as expected");
+    if (failure != NULL && failure->hash[0] != '\0') {
+        fprintf(stderr, " (hash %s)", failure->hash);
+    }
+    fputc('\n', stderr);
+}
+
 /* What failed in `a`, held against `b`. */
 static bool contradicts(const struct sweep_scenario *a,
                         const struct sweep_scenario *b, const char *a_name,
                         const char *b_name)
 {
     for (size_t i = 0; i < a->n_failures; i++) {
-        const struct sweep_failure *one = &a->failures[i];
-        const struct sweep_failure *two = sweep_scenario_failure(b, one->seed);
+        const struct failed_run *one = &a->failures[i];
+        const struct failed_run *two = sweep_scenario_failure(b, one->seed);
         if (!ranges_hold(&b->done, one->seed) ||
-            (two != NULL && sweep_failure_same_end(one, two))) {
+            (two != NULL && failed_run_same_end(one, two))) {
             continue;
         }
         fprintf(stderr,
@@ -120,8 +131,8 @@ static bool contradicts(const struct sweep_scenario *a,
                 ": the same run ended in two ways, so it is not "
                 "reproducible:\n",
                 a->path, one->seed);
-        sweep_failure_describe(a_name, one);
-        sweep_failure_describe(b_name, two);
+        describe(a_name, one);
+        describe(b_name, two);
         return true;
     }
     return false;
@@ -175,21 +186,21 @@ static void join_failures(struct sweep_scenario *scenario,
                           const struct sweep_scenario *other)
 {
     size_t room = scenario->n_failures + other->n_failures, n = 0, i = 0, k = 0;
-    struct sweep_failure *all = sim_calloc(room + 1, sizeof *all);
+    struct failed_run *all = sim_calloc(room + 1, sizeof *all);
     while (i < scenario->n_failures || k < other->n_failures) {
-        struct sweep_failure *a =
+        struct failed_run *a =
             i < scenario->n_failures ? &scenario->failures[i] : NULL;
-        const struct sweep_failure *b =
+        const struct failed_run *b =
             k < other->n_failures ? &other->failures[k] : NULL;
         if (a != NULL && (b == NULL || a->seed <= b->seed)) {
             if (b != NULL && a->seed == b->seed) {
-                sweep_failure_join(a, b);
+                failed_run_join(a, b);
                 k++;
             }
             all[n++] = *a;
             i++;
         } else if (b != NULL) {
-            all[n++] = sweep_failure_copy(b);
+            all[n++] = failed_run_copy(b);
             k++;
         }
     }
@@ -238,23 +249,11 @@ static void join_remarks(struct sweep_scenario *scenario,
 static void join_shards(struct sweep_report *report,
                         const struct sweep_report *other)
 {
-    uint32_t most =
-        report->shards > other->shards ? report->shards : other->shards;
-    uint32_t least =
-        report->shards < other->shards ? report->shards : other->shards;
-    /* By time, one that is not shared is all that there is. */
-    uint32_t shards = report->by_time && least == 1 ? 1 : most;
-    bool *present = sim_calloc(shards, sizeof *present);
-    for (uint32_t i = 0; i < shards; i++) {
-        present[i] =
-            shards == 1 ||
-            (i < report->shards && report->present != NULL &&
-             report->present[i]) ||
-            (i < other->shards && other->present != NULL && other->present[i]);
+    bool one_is_whole = report->shards.count == 1 || other->shards.count == 1;
+    shards_join(&report->shards, &other->shards);
+    if (report->by_time && one_is_whole) { /* it has all that there is */
+        report->shards = shards_one(1, 1);
     }
-    free(report->present);
-    report->present = present;
-    report->shards = shards;
 }
 
 /* As `other`, but with no seed run. */
@@ -264,7 +263,6 @@ static void begin(struct sweep_report *report, const struct sweep_report *other)
     report->guided = other->guided;
     report->single = other->single;
     report->shards = other->shards;
-    report->present = sim_calloc(other->shards, sizeof *report->present);
     report->max_steps = other->max_steps;
     report->max_time_us = other->max_time_us;
     report->double_check = other->double_check;

@@ -1,8 +1,6 @@
 command_sources += files(
   'cmd_sweep.c',
   'corpus.c',
-  'failure.c',
-  'files.c',
   'github.c',
   'help.c',
   'idle.c',
@@ -14,7 +12,6 @@ command_sources += files(
   'read.c',
   'report.c',
   'scenarios.c',
-  'start_from.c',
   'stream.c',
   'summary.c',
   'sweep.c',

@@ -9,7 +9,6 @@
 #include "tools/cli/file_kind.h"
 #include "tools/cli/input.h"
 #include "tools/cli/json_tree.h"
-#include "tools/cli/options.h"
 #include "tools/cli/quoting.h"
 #include "tools/commands/sweep/report.h"
 #include "tools/load/node.h"
@@ -21,20 +20,6 @@
 /* Some hundred million seeds. */
 #define MAX_BYTES ((size_t)1 << 30)
 
-static bool read_seed(const cJSON *item, uint64_t *seed)
-{
-    const char *text = cJSON_GetStringValue(item);
-    return text != NULL && options_number(text, seed);
-}
-
-/* 16 hexadecimal digits. */
-static bool read_hash(const cJSON *item, uint64_t *hash)
-{
-    const char *text = cJSON_GetStringValue(item);
-    return text != NULL && strlen(text) == OUTCOME_HASH_SIZE - 1 &&
-           options_number(sim_words("0x%s", text).text, hash);
-}
-
 static bool read_ranges(const cJSON *list, struct ranges *ranges)
 {
     const cJSON *item;
@@ -45,8 +30,8 @@ static bool read_ranges(const cJSON *list, struct ranges *ranges)
     {
         struct seeds seeds;
         if (cJSON_GetArraySize(item) != 2 ||
-            !read_seed(cJSON_GetArrayItem(item, 0), &seeds.first) ||
-            !read_seed(cJSON_GetArrayItem(item, 1), &seeds.last) ||
+            !json_seed(cJSON_GetArrayItem(item, 0), &seeds.first) ||
+            !json_seed(cJSON_GetArrayItem(item, 1), &seeds.last) ||
             seeds.first > seeds.last) {
             return false;
         }
@@ -73,13 +58,13 @@ static bool is_word(const char *text, size_t room, const char *letters)
 
 /* A run, of which nothing is to be freed if it is not good; `fails`: something
  * went wrong in it. */
-static bool read_run(struct sweep_failure *run, const cJSON *item, bool fails)
+static bool read_run(struct failed_run *run, const cJSON *item, bool fails)
 {
     const char *what = json_text(item, "what");
     const char *rule = json_text(item, "rule");
     const char *hash = json_text(item, "hash");
-    *run = (struct sweep_failure){0};
-    if (!read_seed(json_member(item, "seed"), &run->seed) ||
+    struct failed_run read = {.seed = 0};
+    if (!json_seed(json_member(item, "seed"), &read.seed) ||
         (what != NULL) != fails ||
         (what != NULL && !is_word(what, FAILURE_WHAT_SIZE, NAME_LETTERS)) ||
         (rule != NULL && !is_word(rule, FAILURE_WHAT_SIZE, NAME_LETTERS)) ||
@@ -87,29 +72,30 @@ static bool read_run(struct sweep_failure *run, const cJSON *item, bool fails)
         !quoting_is_repeat(json_text(item, "repeat")) ||
         (json_text(item, "problem") != NULL) != fails ||
         (hash != NULL &&
-         (!is_word(hash, sizeof run->hash, HASH_DIGITS) ||
-          !json_number(json_member(item, "steps"), &run->steps)))) {
+         (!is_word(hash, sizeof read.hash, HASH_DIGITS) ||
+          !json_number(json_member(item, "steps"), &read.steps)))) {
         return false;
     }
-    failure_from(&run->id, fails ? what : "", json_text_or_empty(item, "kind"),
+    failure_from(&read.id, fails ? what : "", json_text_or_empty(item, "kind"),
                  rule != NULL ? rule : "");
-    snprintf(run->hash, sizeof run->hash, "%s", hash != NULL ? hash : "");
-    run->problem = copy_text(item, "problem");
-    run->detail = copy_text(item, "detail");
-    run->repeat = copy_text(item, "repeat");
-    run->last_steps = copy_text(item, "last_steps");
+    snprintf(read.hash, sizeof read.hash, "%s", hash != NULL ? hash : "");
+    read.problem = cJSON_GetStringValue(json_member(item, "problem"));
+    read.detail = cJSON_GetStringValue(json_member(item, "detail"));
+    read.repeat = cJSON_GetStringValue(json_member(item, "repeat"));
+    read.last_steps = cJSON_GetStringValue(json_member(item, "last_steps"));
+    *run = failed_run_copy(&read);
     return true;
 }
 
 static bool read_failure(struct sweep_scenario *scenario, const cJSON *item)
 {
-    struct sweep_failure failure;
+    struct failed_run failure;
     if (!read_run(&failure, item, true)) {
         return false;
     }
     if (!ranges_hold(&scenario->done, failure.seed) ||
         sweep_scenario_failure(scenario, failure.seed) != NULL) {
-        sweep_failure_free(&failure);
+        failed_run_free(&failure);
         return false;
     }
     sweep_scenario_add(scenario, failure);
@@ -126,7 +112,7 @@ static bool read_kept(struct sweep_corpus *corpus, const cJSON *item)
     kept.parted = parted != NULL;
     if (file == NULL || was == NULL ||
         sweep_corpus_find(corpus, file) != NULL ||
-        !read_hash(json_member(item, "content"), &kept.content) ||
+        !json_hash(json_member(item, "content"), &kept.content) ||
         kept.end == REPLAY_INTERRUPTED ||
         (parted != NULL && !json_number(parted, &kept.parted_at)) ||
         !read_run(&kept.run, item, kept.end != REPLAY_FIXED)) {
@@ -161,8 +147,8 @@ static bool read_digests(struct sweep_scenario *scenario, const cJSON *list,
     {
         uint64_t seed = 0;
         struct sweep_digest digest = {0};
-        if (!read_seed(cJSON_GetArrayItem(item, 0), &seed) ||
-            !read_hash(cJSON_GetArrayItem(item, 1), &digest.value)) {
+        if (!json_seed(cJSON_GetArrayItem(item, 0), &seed) ||
+            !json_hash(cJSON_GetArrayItem(item, 1), &digest.value)) {
             return false;
         }
         digest.batch = batch_of(seed, size);
@@ -185,7 +171,7 @@ static bool read_remarks(struct sweep_scenario *scenario, const cJSON *list)
         const char *text = json_text(item, "text");
         if (id == NULL || pointer == NULL || text == NULL ||
             !json_number(json_member(item, "seeds"), &seeds) || seeds == 0 ||
-            !read_seed(json_member(item, "first"), &first)) {
+            !json_seed(json_member(item, "first"), &first)) {
             return false;
         }
         if (remark_kind_of(id, &kind)) {
@@ -203,7 +189,7 @@ static bool read_scenario(struct sweep_scenario *scenario, const cJSON *item,
     const cJSON *failure;
     const char *path = json_text(item, "path");
     if (path == NULL ||
-        !read_hash(json_member(item, "hash"), &scenario->hash) ||
+        !json_hash(json_member(item, "hash"), &scenario->hash) ||
         !read_ranges(json_member(item, "done"), &scenario->done) ||
         !cJSON_IsArray(failures)) {
         return false;
@@ -221,28 +207,6 @@ static bool read_scenario(struct sweep_scenario *scenario, const cJSON *item,
     }
     return read_remarks(scenario, json_member(item, "remarks")) &&
            read_digests(scenario, json_member(item, "batches"), size);
-}
-
-static bool read_shards(struct sweep_report *report, const cJSON *object)
-{
-    uint64_t shards = 0;
-    uint64_t shard = 0;
-    const cJSON *present = json_member(object, "present");
-    const cJSON *item;
-    if (!json_number(json_member(object, "of"), &shards) || shards < 1 ||
-        shards > SHARDS_MAX || !cJSON_IsArray(present)) {
-        return false;
-    }
-    report->shards = (uint32_t)shards;
-    report->present = sim_calloc(shards, sizeof *report->present);
-    cJSON_ArrayForEach(item, present)
-    {
-        if (!json_number(item, &shard) || shard < 1 || shard > shards) {
-            return false;
-        }
-        report->present[shard - 1] = true;
-    }
-    return true;
 }
 
 /* A limit that is not there is none. */
@@ -266,11 +230,10 @@ static bool read_report(struct sweep_report *report, const cJSON *object)
     report->single = cJSON_IsTrue(json_member(object, "single"));
     report->max_steps = SIM_UNLIMITED;
     if (!read_ranges(json_member(object, "seeds"), &report->seeds) ||
-        report->seeds.count == 0 ||
-        !read_shards(report, json_member(object, "shards")) ||
+        report->seeds.count == 0 || !shards_read(&report->shards, object) ||
         !read_limit(limits, "steps", &report->max_steps) ||
         !read_limit(limits, "virtual_time_us", &report->max_time_us) ||
-        (twice != NULL && !read_seed(twice, &report->double_check)) ||
+        (twice != NULL && !json_seed(twice, &report->double_check)) ||
         !read_corpus(&report->corpus, json_member(object, "corpus")) ||
         !implementation_read_substituted(object, &report->substituted) ||
         !cJSON_IsArray(scenarios)) {

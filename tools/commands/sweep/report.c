@@ -25,7 +25,7 @@ static size_t failure_place(const struct sweep_scenario *scenario,
 }
 
 void sweep_scenario_add(struct sweep_scenario *scenario,
-                        struct sweep_failure failure)
+                        struct failed_run failure)
 {
     size_t at = failure_place(scenario, failure.seed);
     scenario->failures =
@@ -37,7 +37,7 @@ void sweep_scenario_add(struct sweep_scenario *scenario,
     scenario->n_failures++;
 }
 
-const struct sweep_failure *
+const struct failed_run *
 sweep_scenario_failure(const struct sweep_scenario *scenario, uint64_t seed)
 {
     size_t at = failure_place(scenario, seed);
@@ -119,7 +119,7 @@ static bool has_some(const struct sweep_report *report, struct seeds seeds,
     uint32_t size = sweep_report_batch(report);
     uint64_t first = batch_of(seeds.first, size);
     uint64_t last = batch_of(seeds.last, size);
-    return last - first >= batch_ahead(first, shard, report->shards);
+    return last - first >= batch_ahead(first, shard, report->shards.count);
 }
 
 static bool has_seeds(const struct sweep_report *report,
@@ -139,7 +139,7 @@ bool sweep_report_has(const struct sweep_report *report, uint32_t shard)
 {
     bool has = true;
     if (report->by_time) {
-        return report->shards == 1 || report->present[shard - 1];
+        return report->shards.count == 1 || report->shards.has[shard];
     }
     for (uint32_t i = 0; i < report->n_scenarios; i++) {
         has = has && has_seeds(report, &report->scenarios[i], shard);
@@ -149,7 +149,7 @@ bool sweep_report_has(const struct sweep_report *report, uint32_t shard)
 
 bool sweep_report_is_complete(const struct sweep_report *report)
 {
-    for (uint32_t shard = 1; shard <= report->shards; shard++) {
+    for (uint32_t shard = 1; shard <= report->shards.count; shard++) {
         if (!sweep_report_has(report, shard)) {
             return false;
         }
@@ -174,17 +174,15 @@ enum exit_code sweep_report_code(const struct sweep_report *report)
 
 void sweep_report_settle(struct sweep_report *report)
 {
-    if (report->shards > 1 && sweep_report_is_complete(report)) {
-        report->shards = 1;
-        free(report->present);
-        report->present = NULL;
+    if (report->shards.count > 1 && sweep_report_is_complete(report)) {
+        report->shards = shards_one(1, 1);
     }
 }
 
 static void clear_scenario(struct sweep_scenario *scenario)
 {
     for (size_t i = 0; i < scenario->n_failures; i++) {
-        sweep_failure_free(&scenario->failures[i]);
+        failed_run_free(&scenario->failures[i]);
     }
     free(scenario->failures);
     remark_counts_clear(&scenario->remarks);
@@ -203,7 +201,6 @@ void sweep_report_clear(struct sweep_report *report)
     free(report->scenarios);
     free(report->node);
     arguments_free(&report->substituted);
-    free(report->present);
     free(report->diagram);
     ranges_clear(&report->seeds);
     *report = (struct sweep_report){0};

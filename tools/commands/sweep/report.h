@@ -18,9 +18,11 @@
 
 #include "tools/cli/arguments.h"
 #include "tools/cli/command.h"
-#include "tools/commands/sweep/failure.h"
 #include "tools/commands/sweep/kept.h"
 #include "tools/commands/sweep/ranges.h"
+#include "tools/failure/failed_run.h"
+#include "tools/jobs/shards.h"
+#include "tools/report/files.h"
 #include "tools/report/remark_counts.h"
 
 #define SWEEP_FORMAT "raftsim sweep"
@@ -37,7 +39,7 @@ struct sweep_scenario {
     char *shrunk_with; /* that key of the file, or NULL */
     struct ranges done;
     uint32_t lacks; /* SIM_FEATURE_... that its runs wanted in vain */
-    struct sweep_failure *failures; /* by seed */
+    struct failed_run *failures; /* by seed */
     size_t n_failures, failures_capacity;
     struct sweep_digest *digests; /* by batch */
     size_t n_digests, digests_capacity;
@@ -49,8 +51,7 @@ struct sweep_report {
     struct ranges seeds;  /* that were wanted. By time: from the first to the
                              end of all seeds */
     bool by_time;         /* as many of them as there was time for */
-    uint32_t shards;      /* in so many parts; 1: not shared, or all is there */
-    bool *present;        /* by_time: the parts that are in it, from 0 */
+    struct shards shards; /* `has` matters only with `by_time` */
     uint64_t max_steps;   /* SIM_UNLIMITED: no limit */
     uint64_t max_time_us; /* virtual; 0: no limit */
     uint64_t double_check; /* seeds that it divides were run twice; 0: none */
@@ -70,10 +71,10 @@ uint32_t sweep_report_batch(const struct sweep_report *report);
 
 /* Puts a failure, which it takes over, in its place by seed. */
 void sweep_scenario_add(struct sweep_scenario *scenario,
-                        struct sweep_failure failure);
+                        struct failed_run failure);
 
 /* The failure of a seed; NULL if there is none. */
-const struct sweep_failure *
+const struct failed_run *
 sweep_scenario_failure(const struct sweep_scenario *scenario, uint64_t seed);
 
 /* Puts a digest in its place, unless one is there. */
@@ -140,7 +141,7 @@ enum exit_code sweep_report_merge(struct sweep_report *report,
 
 /* The line of a failure: "FILE, seed 7: ..." (summary.c). */
 void sweep_print_failure(const struct sweep_scenario *scenario,
-                         const struct sweep_failure *failure, FILE *out);
+                         const struct failed_run *failure, FILE *out);
 
 /* How a summary is printed. */
 struct sweep_summary {
@@ -183,8 +184,10 @@ void sweep_print_missing(const struct sweep_report *report, FILE *out);
 char *sweep_report_junit(const struct sweep_report *report, bool strict,
                          bool merged);
 
-/* Whether GitHub wants a summary of this step (github.c). */
-bool sweep_has_github_summary(void);
+/* Writes the files, and reports to GitHub if that runs the command. Returns
+ * false, after printing the reason, if a file cannot be written (write.c). */
+bool sweep_publish(const struct report_files *files,
+                   const struct sweep_report *report);
 
 /* Tells GitHub where it runs the command: annotations to `out`, and a summary
  * into the file that it names, or a line on stderr if that cannot be written

@@ -37,7 +37,7 @@ bool sweep_init(struct sweep *sweep, const struct sweep_options *options)
     *sweep = (struct sweep){.options = *options};
     struct sweep_report *report = &sweep->report;
     report->by_time = options->by_time;
-    report->shards = options->plan.shards;
+    report->shards = shards_one(options->plan.shard, options->plan.shards);
     report->max_steps = run_request_simulation(&options->request).max_steps;
     report->max_time_us = options->request.max_time_us;
     report->double_check = options->request.double_check;
@@ -49,8 +49,6 @@ bool sweep_init(struct sweep *sweep, const struct sweep_options *options)
     report->n_scenarios = options->n_scenarios;
     report->scenarios =
         sim_calloc(options->n_scenarios, sizeof *report->scenarios);
-    report->present = sim_calloc(options->plan.shards, sizeof *report->present);
-    report->present[options->plan.shard - 1] = true;
     ranges_add(&report->seeds, options->seeds);
     sweep->texts = sim_calloc(options->n_scenarios, sizeof *sweep->texts);
     for (uint32_t i = 0; i < options->n_scenarios; i++) {

@@ -39,7 +39,7 @@ static char *ranges_text(const struct ranges *ranges, size_t most)
 }
 
 void sweep_print_failure(const struct sweep_scenario *scenario,
-                         const struct sweep_failure *failure, FILE *out)
+                         const struct failed_run *failure, FILE *out)
 {
     fprintf(out, "%s, seed %" PRIu64 ": %s\n", scenario->path, failure->seed,
             failure->problem);
@@ -87,10 +87,9 @@ static void print_scenario(const struct sweep_scenario *scenario, bool guided,
 }
 
 /* The failure that a sweep one seed at a time would have come to first. */
-static const struct sweep_failure *
-first_failure(const struct sweep_report *report)
+static const struct failed_run *first_failure(const struct sweep_report *report)
 {
-    const struct sweep_failure *first = NULL;
+    const struct failed_run *first = NULL;
     for (uint32_t i = 0; i < report->n_scenarios; i++) {
         const struct sweep_scenario *scenario = &report->scenarios[i];
         if (scenario->n_failures > 0 &&
@@ -109,7 +108,7 @@ static void print_alike(const struct sweep_report *report,
     for (uint32_t i = 0; i < report->n_scenarios; i++) {
         const struct sweep_scenario *scenario = &report->scenarios[i];
         for (size_t k = 0; k < scenario->n_failures; k++) {
-            const struct sweep_failure *failure = &scenario->failures[k];
+            const struct failed_run *failure = &scenario->failures[k];
             alike_add(alike, scenario->path, &failure->id, failure->seed);
         }
     }
@@ -165,7 +164,7 @@ void sweep_print_summary(const struct sweep_report *report,
 
 void sweep_print_first(const struct sweep_report *report, FILE *out)
 {
-    const struct sweep_failure *first = first_failure(report);
+    const struct failed_run *first = first_failure(report);
     if (first != NULL) {
         fprintf(out, "To reproduce the first failure: %s\n", first->repeat);
     }
@@ -176,15 +175,16 @@ void sweep_print_first(const struct sweep_report *report, FILE *out)
 static void print_shards(const struct sweep_report *report, FILE *out)
 {
     struct ranges missing = {0};
-    for (uint32_t shard = 1; shard <= report->shards; shard++) {
+    for (uint32_t shard = 1; shard <= report->shards.count; shard++) {
         if (!sweep_report_has(report, shard)) {
             ranges_add(&missing, (struct seeds){shard, shard});
         }
     }
-    if (report->shards > 1 && missing.count > 0) {
+    if (report->shards.count > 1 && missing.count > 0) {
         char *text = ranges_text(&missing, missing.count);
         fprintf(out, "Missing: shard%s %s of %" PRIu32 "\n",
-                ranges_size(&missing) == 1 ? "" : "s", text, report->shards);
+                ranges_size(&missing) == 1 ? "" : "s", text,
+                report->shards.count);
         free(text);
     }
     ranges_clear(&missing);

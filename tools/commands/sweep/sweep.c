@@ -42,17 +42,13 @@ static void save(struct sweeper *sweeper, size_t item,
                  const struct outcome *outcome)
 {
     const struct run_request *request = &sweeper->sweep->options.request;
-    const struct outcome_failure *failure = outcome->failure;
-    const struct runner_options limits = {
-        .simulation = run_request_simulation(request), .node = request->node};
+    const struct failed_run *failure = outcome->failure;
     struct input_text text =
         draws_make(&sweeper->sweep->texts[item], outcome->seed, failure->draws);
     sweeper->cannot_save =
         sweeper->cannot_save ||
-        !artifact_keep_told(
-            request->failures, sweeper->plan.items[item].path, &text,
-            outcome->seed, &limits, &failure->id, failure->problem,
-            failure->last_steps != NULL ? failure->last_steps : "");
+        !failed_run_save(failure, request, sweeper->plan.items[item].path,
+                         &text);
     free((char *)text.bytes);
 }
 
@@ -72,7 +68,7 @@ static void save_death(struct plan *self, size_t item,
 static char *settle_file(struct sweeper *sweeper, size_t item,
                          const struct outcome *outcome, bool is_surplus)
 {
-    const struct outcome_failure *failure = outcome->failure;
+    const struct failed_run *failure = outcome->failure;
     struct input_text text =
         draws_make(&sweeper->sweep->texts[item], outcome->seed, failure->draws);
     char *path = artifact_path(sweeper->sweep->options.request.failures,
@@ -112,8 +108,9 @@ static void take_failure(struct sweeper *sweeper, size_t item,
 {
     const struct sweep_options *options = &sweeper->sweep->options;
     struct sweep_scenario *scenario = &sweeper->sweep->report.scenarios[item];
-    struct sweep_failure failure =
-        sweep_failure_of(outcome, repeat_of(options, scenario->path, outcome));
+    struct failed_run failure = failed_run_copy(outcome->failure);
+    failed_run_set(&failure.repeat,
+                   repeat_of(options, scenario->path, outcome));
     uint64_t count =
         alike_add(&sweeper->alike, scenario->path, &failure.id, failure.seed);
     bool is_surplus = count > options->request.max_alike;
@@ -211,4 +208,19 @@ void sweep_run(struct sweep *sweep)
     alike_clear(&sweeper.alike);
     arguments_free(&sweeper.before);
     free(items);
+}
+
+const char *sweep_first_saved(const struct sweep *sweep,
+                              bool (*fits)(const struct failed_run *failure))
+{
+    for (uint32_t i = 0; i < sweep->report.n_scenarios; i++) {
+        const struct sweep_scenario *scenario = &sweep->report.scenarios[i];
+        for (size_t k = 0; k < scenario->n_failures; k++) {
+            const struct failed_run *failure = &scenario->failures[k];
+            if (failure->saved != NULL && fits(failure)) {
+                return failure->saved;
+            }
+        }
+    }
+    return NULL;
 }

@@ -48,6 +48,19 @@ bool sweep_init(struct sweep *sweep, const struct sweep_options *options);
  * terminal, and now and then a line on stderr elsewhere. */
 void sweep_run(struct sweep *sweep);
 
+/* Returns the file of the first saved failure that `fits`, or NULL. */
+const char *sweep_first_saved(const struct sweep *sweep,
+                              bool (*fits)(const struct failed_run *failure));
+
+/* Writes a page into `folder` for each saved failure that can be replayed.
+ * Returns false, after printing the reason, if one cannot be made (pictures.c).
+ */
+bool sweep_make_pages(const struct sweep *sweep, const char *folder);
+
+/* Returns the first such failure as a Mermaid diagram, which the caller frees,
+ * or NULL (pictures.c). */
+char *sweep_draw_first(const struct sweep *sweep);
+
 void sweep_free(struct sweep *sweep);
 
 /* --- inside the sweep ----------------------------------------------------- */

@@ -25,16 +25,11 @@ static void put_ranges(struct sim_json_writer *writer, const char *name,
 static void put_shards(struct sim_json_writer *writer,
                        const struct sweep_report *report)
 {
-    sim_json_open_object(writer, "shards");
-    sim_json_put_number(writer, "of", report->shards);
-    sim_json_open_list(writer, "present");
-    for (uint32_t shard = 1; shard <= report->shards; shard++) {
-        if (sweep_report_has(report, shard)) {
-            sim_json_put_number(writer, NULL, shard);
-        }
+    struct shards whole = report->shards;
+    for (uint32_t shard = 1; shard <= whole.count; shard++) {
+        whole.has[shard] = sweep_report_has(report, shard);
     }
-    sim_json_close_list(writer);
-    sim_json_close_object(writer);
+    shards_put(writer, &whole);
 }
 
 static void put_limits(struct sim_json_writer *writer,
@@ -53,7 +48,7 @@ static void put_limits(struct sim_json_writer *writer,
 /* Of one that died, neither steps nor a hash are known; of one that does not
  * fail any more, not what went wrong. */
 static void put_run(struct sim_json_writer *writer,
-                    const struct sweep_failure *failure)
+                    const struct failed_run *failure)
 {
     sim_json_put_seed(writer, "seed", failure->seed);
     if (failure->id.type != FAILURE_NONE) {
@@ -189,4 +184,19 @@ char *sweep_report_json(const struct sweep_report *report)
     sim_json_end_line(&writer);
     sim_json_put_end(&writer);
     return writer.text;
+}
+
+bool sweep_publish(const struct report_files *files,
+                   const struct sweep_report *report)
+{
+    bool good = files->json == NULL ||
+                report_files_put(files->json, sweep_report_json(report));
+    if (files->junit != NULL) {
+        good = report_files_put(
+                   files->junit,
+                   sweep_report_junit(report, files->strict, files->merged)) &&
+               good;
+    }
+    sweep_tell_github(report, report_files_out(files));
+    return good;
 }

@@ -107,7 +107,7 @@ static char *print_if_valid(cJSON *tree, uint64_t seed, uint64_t duration_us)
 }
 
 char *test_attack_graft(const char *base, uint64_t seed,
-                        const struct outcome_breach *breach, const char *attack,
+                        const struct run_breach *breach, const char *attack,
                         uint32_t rival)
 {
     struct sim_scenario *scenario = parse(base, seed);

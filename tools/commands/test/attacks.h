@@ -39,7 +39,7 @@ bool test_attack_is_for(const struct test_attack *attack, const char *rule);
  * breach, from 0; a single node is its own rival. Returns NULL if there are not
  * so many, or if the attack does not fit into the scenario. */
 char *test_attack_graft(const char *base, uint64_t seed,
-                        const struct outcome_breach *breach, const char *attack,
+                        const struct run_breach *breach, const char *attack,
                         uint32_t rival);
 
 #endif

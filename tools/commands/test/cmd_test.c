@@ -12,12 +12,12 @@
 #include "tools/cli/self.h"
 #include "tools/cli/shipped.h"
 #include "tools/cli/wall_clock.h"
-#include "tools/commands/sweep/pictures.h"
-#include "tools/commands/sweep/start_from.h"
 #include "tools/commands/test/help.h"
 #include "tools/commands/test/stage.h"
 #include "tools/failure/artifact.h"
 #include "tools/jobs/plan_options.h"
+#include "tools/jobs/start_from.h"
+#include "tools/jobs/subcommand.h"
 #include "tools/load/launch.h"
 #include "tools/load/node.h"
 #include "tools/load/program.h"
@@ -25,8 +25,6 @@
 #include "tools/report/implementation.h"
 
 #define USUAL_TIME_US UINT64_C(60000000)
-
-static const char *const starts[] = {"git", NULL};
 
 static const struct option_row options[] = {
     {.group = run_request_rows, .offset = offsetof(struct test, request)},
@@ -50,7 +48,7 @@ static const struct option_row options[] = {
      .value = "git|SEED",
      .type = &start_from_type,
      .offset = offsetof(struct test, start),
-     .choices = starts,
+     .choices = start_from_choices,
      .help = "Begin the swarms at this seed; 'git' derives it from the hash of "
              "the checked-out commit. The topics keep their seeds."},
     {.group = plan_rows, .offset = offsetof(struct test, plan)},
@@ -150,8 +148,8 @@ static bool check(const struct test *test, const struct command_line *line)
     return has_scenarios(test) &&
            (test->request.set.count == 0 || fits_all(test)) &&
            artifact_probe(test->request.failures) &&
-           sweep_files_check(&test->files, FILE_VERDICT) &&
-           (test->pages == NULL || sweep_pages_check(test->pages)) &&
+           report_files_check(&test->files, FILE_VERDICT) &&
+           (test->pages == NULL || subcommand_prepare_pages(test->pages)) &&
            driver_can_afford(test->plan.n_workers);
 }
 
@@ -217,11 +215,9 @@ static void begin(struct test *test)
     verdict->unchecked = hidden_properties(test->type);
     verdict->rules = test->request.rules;
     verdict->settings = hash_settings(test);
-    verdict->shards = test->plan.shards;
-    verdict->present = sim_calloc(verdict->shards, sizeof *verdict->present);
-    verdict->present[test->plan.shard - 1] = true;
+    verdict->shards = shards_one(test->plan.shard, test->plan.shards);
     test->progress = (struct progress){
-        .n_runs = test_share(test->runs, test->plan.shard, verdict->shards),
+        .n_runs = test_share(test->runs, test->plan.shard, test->plan.shards),
         .time_us = test->time_us,
         .has_lines = true};
 }
@@ -266,7 +262,7 @@ static enum exit_code go(struct test *test)
         progress_print_total(&test->progress, &test->bar, test->plan.n_workers);
     }
     advise_on_time(test);
-    test_print(verdict, program, sweep_files_out(&test->files));
+    test_print(verdict, program, report_files_out(&test->files));
     good = test_publish(verdict, &test->files, program) && good;
     return runner_is_interrupted() ? EXIT_INTERRUPTED
            : good                  ? test_verdict_code(verdict)
@@ -286,7 +282,7 @@ static enum exit_code cmd_test(const struct command_line *line)
     struct test *test = line->values;
     char *path = self_path(line->program);
     test->program = line->program;
-    test->plan.executable = path != NULL ? path : line->program;
+    test->plan.executable = path;
     progress_bar_start(&test->bar); /* loading a program takes time too */
     test->folder = shipped_folder();
     enum exit_code code =

@@ -14,6 +14,7 @@
 #include "tools/cli/wall_clock.h"
 #include "tools/commands/test/stage.h"
 #include "tools/failure/artifact.h"
+#include "tools/jobs/subcommand.h"
 #include "tools/load/node.h"
 
 /* Files and pages are wanted even if the time is up: they get so much more. */
@@ -47,17 +48,17 @@ static void show_progress(struct test *test, const char *doing)
 struct saver {
     struct plan plan;
     struct test *test;
-    char *last_steps; /* of a death */
+    struct failed_run *run; /* gets the last steps of a death */
 };
 
 static void take_again(struct plan *self, const struct plan_batch *batch,
                        struct driver *driver)
 {
-    const struct outcome_failure *failure = batch->outcomes[0].failure;
+    const struct failed_run *failure = batch->outcomes[0].failure;
     (void)driver;
-    if (batch->n_outcomes > 0 && failure != NULL &&
-        failure->last_steps != NULL) {
-        ((struct saver *)self)->last_steps = sim_strdup(failure->last_steps);
+    if (batch->n_outcomes > 0 && failure != NULL) {
+        failed_run_set(&((struct saver *)self)->run->last_steps,
+                       sim_strdup(failure->last_steps));
     }
 }
 
@@ -75,13 +76,14 @@ static void watch_saver(struct plan *self, struct driver *driver)
 static bool save(struct test *test, struct test_finding *finding)
 {
     struct test_example *example = &finding->example;
+    struct failed_run *run = &example->run;
     const char *directory = test->request.failures;
     const struct test_source source = {example->place, example->scenario,
                                        example->file};
     struct plan_item item = test_item(test, &source);
-    struct saver saver = {.plan = test->plan, .test = test};
+    struct saver saver = {test->plan, test, run};
     struct input_text text;
-    item.request.seeds.range = (struct seeds){example->seed, example->seed};
+    item.request.seeds.range = (struct seeds){run->seed, run->seed};
     item.request.failures = directory;
     saver.plan.items = &item;
     saver.plan.n_items = 1;
@@ -95,20 +97,15 @@ static bool save(struct test *test, struct test_finding *finding)
     if (good && !failure_is_hang(&finding->id)) {
         plan_run(&saver.plan);
     }
-    char *path = good ? artifact_path(directory, item.path, &text,
-                                      example->seed, finding->id.what)
+    char *path = good ? artifact_path(directory, item.path, &text, run->seed,
+                                      finding->id.what)
                       : NULL;
     if (good && (finding->id.type == FAILURE_DIED || access(path, F_OK) != 0)) {
-        const struct runner_options limits = {
-            .simulation = run_request_simulation(&item.request),
-            .node = item.request.node};
-        good = artifact_keep_told(
-            directory, item.path, &text, example->seed, &limits, &finding->id,
-            example->text, saver.last_steps != NULL ? saver.last_steps : "");
+        failed_run_set(&run->problem, sim_strdup(example->text));
+        good = failed_run_save(run, &item.request, item.path, &text);
     }
-    example->saved = good ? sim_strdup(path) : NULL;
+    run->saved = good ? sim_strdup(path) : NULL;
     free(path);
-    free(saver.last_steps);
     free((char *)text.bytes);
     free((char *)item.path);
     return good;
@@ -116,34 +113,16 @@ static bool save(struct test *test, struct test_finding *finding)
 
 /* --- other commands ------------------------------------------------------- */
 
-struct errand {
-    struct pool_client client;
+struct watched_subcommand {
+    struct subcommand base;
     struct test *test;
     const char *doing;
-    struct sim_text output;
-    bool succeeded;
 };
 
-static void take_line(struct pool_client *self, uint32_t job, const char *line,
-                      size_t size)
+static void watch_subcommand(struct pool_client *client)
 {
-    (void)job;
-    (void)size;
-    sim_text_put(&((struct errand *)self)->output, line);
-}
-
-static void take_end(struct pool_client *self, uint32_t job,
-                     const struct child_end *end)
-{
-    (void)job;
-    ((struct errand *)self)->succeeded =
-        end->kind == CHILD_EXITED && end->code == EXIT_AS_EXPECTED;
-}
-
-static void watch_errand(struct pool_client *self)
-{
-    struct errand *errand = (struct errand *)self;
-    show_progress(errand->test, errand->doing);
+    struct watched_subcommand *self = (struct watched_subcommand *)client;
+    show_progress(self->test, self->doing);
 }
 
 /* Runs COMMAND OPTION... on a saved failure, for no longer than `limit_us`.
@@ -151,37 +130,30 @@ static void watch_errand(struct pool_client *self)
 static char *ask(struct test *test, const char *const *words, const char *saved,
                  uint64_t limit_us, const char *doing)
 {
-    const struct pool_options options = {
-        .workers = 1, .is_interrupted = runner_is_interrupted};
     uint64_t patience_us = node_patience_us(test->type) + MAX_SHRINK_US;
-    const struct pool_limits limits = {
-        .silence_us = limit_us < patience_us ? limit_us : patience_us,
-        .memory_bytes = test->plan.memory_bytes > 0 ? test->plan.memory_bytes
-                                                    : WORKERS_MEMORY_BYTES};
-    struct errand errand = {
-        {take_line, take_end, watch_errand}, test, .doing = doing};
+    struct watched_subcommand command = {
+        {.client.turn = watch_subcommand,
+         .plan = &test->plan,
+         .silence_us = limit_us < patience_us ? limit_us : patience_us},
+        test,
+        doing};
     struct arguments argv = {0};
     if (limit_us == 0 || saved == NULL || runner_is_interrupted()) {
         return NULL;
     }
-    arguments_add(&argv, "%s", test->plan.executable);
     for (; *words != NULL; words++) {
         arguments_add(&argv, "%s", *words);
     }
     arguments_add(&argv, "--node=%s", test->request.node);
-    arguments_add(&argv, "--");
-    arguments_add(&argv, "%s", saved);
-    sim_text_put(&errand.output, "");
-    struct pool *pool = pool_new(&options, &errand.client);
-    pool_submit(pool, argv.argv, &limits);
-    pool_run(pool);
-    pool_free(pool);
+    sim_text_put(&command.base.output, "");
+    subcommand_add(&command.base, argv.argv, saved);
+    subcommand_run(&command.base);
     arguments_free(&argv);
-    if (!errand.succeeded) {
-        free(errand.output.bytes);
+    if (command.base.n_good == 0) {
+        free(command.base.output.bytes);
         return NULL;
     }
-    return errand.output.bytes;
+    return command.base.output.bytes;
 }
 
 /* Without a breach on the way to the failure, 'explain' names the first one of
@@ -204,21 +176,12 @@ static char *rule_to_blame(const cJSON *explanation)
 static void explain(struct test *test, struct test_example *example)
 {
     static const char *const words[] = {"explain", "--json", NULL};
-    char *output = ask(test, words, example->saved, test_left_us(test) / 2,
+    char *output = ask(test, words, example->run.saved, test_left_us(test) / 2,
                        "explaining failures");
     cJSON *explanation = cJSON_Parse(output);
     example->rule = rule_to_blame(explanation);
     cJSON_Delete(explanation);
     free(output);
-}
-
-/* FOLDER/NAME + ending, after the saved failure; to be freed. */
-static char *path_in(const char *folder, const struct test_example *example,
-                     const char *ending)
-{
-    size_t size;
-    const char *name = artifact_name(example->saved, &size);
-    return sim_format("%s/%.*s%s", folder, (int)size, name, ending);
 }
 
 /* Takes over `path`, which a command was to write, and its output. */
@@ -243,11 +206,11 @@ static void shrink(struct test *test, struct test_example *example,
     snprintf(jobs, sizeof jobs, "%" PRIu32, test->plan.n_workers);
     if (time_us >= MIN_SHRINK_US &&
         (mkdir(folder, 0777) == 0 || errno == EEXIST)) {
-        char *path = path_in(folder, example, ".json");
+        char *path = failed_run_path_in(&example->run, folder, ".json");
         const char *words[] = {"shrink",  "--jobs",   jobs, "--time",
                                time.text, "--output", path, NULL};
         example->shrunk =
-            if_written(path, ask(test, words, example->saved,
+            if_written(path, ask(test, words, example->run.saved,
                                  time_us + GRACE_US, "shrinking failures"));
     }
     free(folder);
@@ -255,10 +218,10 @@ static void shrink(struct test *test, struct test_example *example,
 
 static void draw(struct test *test, struct test_example *example)
 {
-    char *path = path_in(test->pages, example, ".html");
+    char *path = failed_run_path_in(&example->run, test->pages, ".html");
     const char *words[] = {"view", "--output", path, NULL};
     const char *file =
-        example->shrunk != NULL ? example->shrunk : example->saved;
+        example->shrunk != NULL ? example->shrunk : example->run.saved;
     example->page =
         if_written(path, ask(test, words, file, left_with_grace_us(test),
                              "drawing failures"));
@@ -269,7 +232,7 @@ static void draw(struct test *test, struct test_example *example)
 static bool is_saved_cause(const struct test *test,
                            const struct test_finding *finding)
 {
-    return finding->example.saved != NULL &&
+    return finding->example.run.saved != NULL &&
            test_cause_of(&test->verdict, finding) == finding;
 }
 

@@ -26,7 +26,7 @@
 struct lead {
     uint64_t place, seed;
     char name[64]; /* of its scenario */
-    struct outcome_breach breach;
+    struct run_breach breach;
 };
 
 /* A rule that runs have broken. Only the first that a run breaks makes a
@@ -56,7 +56,7 @@ struct pursuit {
 /* Adds the run, unless there is no room or its scenario has a lead. */
 static void add_lead(struct lead *leads, uint32_t *count, uint32_t room,
                      const struct test_source *source, uint64_t seed,
-                     const struct outcome_breach *breach)
+                     const struct run_breach *breach)
 {
     struct lead lead = {source->place, seed, .breach = *breach};
     bool is_new = snprintf(lead.name, sizeof lead.name, "%s", source->name) <
@@ -81,18 +81,6 @@ static struct test_finding *finding_of(const struct test *test,
         }
     }
     return NULL;
-}
-
-/* Returns whether --allow waives the rule. */
-static bool is_waived(const struct test *test, const char *rule)
-{
-    const struct arguments *allow = &test->request.allow;
-    for (size_t i = 0; i < allow->count; i++) {
-        if (strcmp(allow->argv[i], rule) == 0) {
-            return true;
-        }
-    }
-    return false;
 }
 
 /* Returns the suspicion about a rule, which it adds if there is none. A rule
@@ -122,10 +110,10 @@ static struct test_suspicion *suspicion_of(struct test *test, const char *rule,
 void test_note_breaches(struct test *test, const struct test_source *source,
                         const struct outcome *outcome)
 {
-    const struct outcome_failure *failure = outcome->failure;
+    const struct failed_run *failure = outcome->failure;
     for (uint32_t i = 0; i < failure->n_breaches; i++) {
-        const struct outcome_breach *breach = &failure->breaches[i];
-        if (!is_waived(test, breach->rule)) {
+        const struct run_breach *breach = &failure->breaches[i];
+        if (!failure_is_rule_allowed(breach->rule, &test->request.allow)) {
             struct test_suspicion *suspicion =
                 suspicion_of(test, breach->rule, failure->id.rule);
             add_lead(suspicion->leads, &suspicion->n_leads,
@@ -263,7 +251,7 @@ static bool take_attack(struct test_stage *self,
                         const struct outcome *outcome)
 {
     struct pursuit *pursuit = (struct pursuit *)self;
-    const struct outcome_failure *failure = outcome->failure;
+    const struct failed_run *failure = outcome->failure;
     struct outcome counted = *outcome;
     enum test_result result =
         failure != NULL ? test_result_of(&failure->id) : TEST_PASSED;

@@ -9,20 +9,11 @@
 #include "tools/commands/test/verdict.h"
 #include "tools/report/features.h"
 #include "tools/report/implementation.h"
-#include "tools/run/batches.h"
 
 #define FORMAT "raftsim test"
 #define FORMAT_VERSION 1u
 
 /* --- writing -------------------------------------------------------------- */
-
-static void put_known(struct sim_json_writer *json, const char *name,
-                      const char *text)
-{
-    if (text != NULL && text[0] != '\0') {
-        sim_json_put_text(json, name, text);
-    }
-}
 
 static void put_topic(struct sim_json_writer *json,
                       const struct test_verdict *verdict, uint32_t topic)
@@ -41,7 +32,7 @@ static void put_topic(struct sim_json_writer *json,
         sim_json_put_number(json, "without_lasting_fault",
                             verdict->excused[topic]);
     }
-    put_known(json, "reason", reason.bytes);
+    json_put_if_any(json, "reason", reason.bytes);
     sim_json_close_object(json);
     free(reason.bytes);
 }
@@ -56,7 +47,7 @@ static void put_finding(struct sim_json_writer *json,
     sim_json_put_text(json, "check", failure_check_name(&finding->id));
     sim_json_put_text(json, "what", finding->id.what);
     sim_json_put_text(json, "kind", failure_exactly(&finding->id));
-    put_known(json, "rule", example->rule);
+    json_put_if_any(json, "rule", example->rule);
     sim_json_put_bool(json, "allowed", finding->is_allowed);
     sim_json_put_bool(json, "fails", test_finding_fails(verdict, finding));
     sim_json_put_number(json, "runs", test_sum(finding->runs));
@@ -70,18 +61,18 @@ static void put_finding(struct sim_json_writer *json,
     sim_json_close_object(json);
     sim_json_put_text(json, "scenario", example->scenario);
     sim_json_put_number(json, "place", example->place);
-    sim_json_put_seed(json, "seed", example->seed);
-    sim_json_put_number(json, "steps", example->steps);
-    put_known(json, "headline", example->headline);
+    sim_json_put_seed(json, "seed", example->run.seed);
+    sim_json_put_number(json, "steps", example->run.steps);
+    json_put_if_any(json, "headline", example->run.headline);
     sim_json_put_text(json, "text", example->text);
-    put_known(json, "saved", example->saved);
-    put_known(json, "shrunk", example->shrunk);
-    put_known(json, "page", example->page);
+    json_put_if_any(json, "saved", example->run.saved);
+    json_put_if_any(json, "shrunk", example->shrunk);
+    json_put_if_any(json, "page", example->page);
     if (finding->result == TEST_DEVIATES) {
         sim_json_open_object(json, "follow_up");
         sim_json_put_number(json, "runs", finding->follow_up.runs);
         sim_json_put_bool(json, "finished", finding->follow_up.is_over);
-        put_known(json, "harm", finding->follow_up.harm);
+        json_put_if_any(json, "harm", finding->follow_up.harm);
         sim_json_close_object(json);
     }
     sim_json_close_object(json);
@@ -113,16 +104,7 @@ static void put_settings(struct sim_json_writer *json,
     }
     sim_json_put_bool(json, "rules", verdict->rules);
     sim_json_put_hash(json, "settings", verdict->settings);
-    sim_json_open_object(json, "shards");
-    sim_json_put_number(json, "of", verdict->shards);
-    sim_json_open_list(json, "present");
-    for (uint32_t i = 0; i < verdict->shards; i++) {
-        if (verdict->present[i]) {
-            sim_json_put_number(json, NULL, i + 1);
-        }
-    }
-    sim_json_close_list(json);
-    sim_json_close_object(json);
+    shards_put(json, &verdict->shards);
 }
 
 char *test_verdict_json(const struct test_verdict *verdict)
@@ -144,7 +126,7 @@ char *test_verdict_json(const struct test_verdict *verdict)
     sim_json_close_object(json);
     struct sim_text doubt = {0};
     test_add_doubt(&doubt, verdict);
-    put_known(json, "reason", doubt.bytes);
+    json_put_if_any(json, "reason", doubt.bytes);
     free(doubt.bytes);
     sim_json_put_hash(json, "digest", verdict->digest);
     sim_json_put_bool(json, "cut_short", verdict->is_cut_short);
@@ -178,14 +160,6 @@ static char *copy_of(const cJSON *object, const char *name)
     return copy;
 }
 
-static bool read_hash(const cJSON *object, const char *name, uint64_t *hash)
-{
-    char number[24];
-    const char *digits = json_text_or_empty(object, name);
-    snprintf(number, sizeof number, "0x%.20s", digits);
-    return options_number(number, hash);
-}
-
 static bool read_finding(struct test_verdict *verdict, const cJSON *item)
 {
     struct test_finding finding = {
@@ -201,8 +175,8 @@ static bool read_finding(struct test_verdict *verdict, const cJSON *item)
     if (finding.id.type == FAILURE_NONE || json_text(item, "text") == NULL ||
         json_text(item, "scenario") == NULL ||
         !json_number(json_member(item, "place"), &example->place) ||
-        !json_number(json_member(item, "steps"), &example->steps) ||
-        !options_number(json_text_or_empty(item, "seed"), &example->seed)) {
+        !json_number(json_member(item, "steps"), &example->run.steps) ||
+        !json_seed(json_member(item, "seed"), &example->run.seed)) {
         return false;
     }
     for (uint32_t topic = 0; topic < test_n_topics; topic++) {
@@ -211,10 +185,11 @@ static bool read_finding(struct test_verdict *verdict, const cJSON *item)
             &finding.runs[topic]);
     }
     example->scenario = copy_of(item, "scenario");
-    example->headline = copy_of(item, "headline");
+    example->run = failed_run_copy(&example->run);
+    failed_run_set(&example->run.headline, copy_of(item, "headline"));
     example->text = copy_of(item, "text");
     example->rule = copy_of(item, "rule");
-    example->saved = copy_of(item, "saved");
+    example->run.saved = copy_of(item, "saved");
     example->shrunk = copy_of(item, "shrunk");
     example->page = copy_of(item, "page");
     const cJSON *follow_up = json_member(item, "follow_up");
@@ -224,27 +199,6 @@ static bool read_finding(struct test_verdict *verdict, const cJSON *item)
     finding.follow_up.harm = copy_of(follow_up, "harm");
     test_verdict_add(verdict, finding);
     return true;
-}
-
-static bool read_shards(struct test_verdict *verdict, const cJSON *object)
-{
-    uint64_t shards = 0;
-    uint64_t shard = 0;
-    const cJSON *item;
-    if (!json_number(json_member(object, "of"), &shards) || shards < 1 ||
-        shards > SHARDS_MAX) {
-        return false;
-    }
-    verdict->shards = (uint32_t)shards;
-    verdict->present = sim_calloc(shards, sizeof *verdict->present);
-    cJSON_ArrayForEach(item, json_member(object, "present"))
-    {
-        if (!json_number(item, &shard) || shard < 1 || shard > shards) {
-            return false;
-        }
-        verdict->present[shard - 1] = true;
-    }
-    return shard > 0;
 }
 
 static uint32_t read_properties(const cJSON *list)
@@ -303,9 +257,10 @@ static bool read_verdict(struct test_verdict *verdict, const cJSON *object)
         verdict->node != NULL && cJSON_IsArray(findings) &&
         cJSON_GetArraySize(topics) > 0 &&
         implementation_read_substituted(object, &verdict->substituted) &&
-        read_hash(object, "digest", &verdict->digest) &&
-        read_hash(object, "settings", &verdict->settings) &&
-        read_shards(verdict, json_member(object, "shards"));
+        json_hash(json_member(object, "digest"), &verdict->digest) &&
+        json_hash(json_member(object, "settings"), &verdict->settings) &&
+        shards_read(&verdict->shards, object) &&
+        shards_present(&verdict->shards) > 0;
     cJSON_ArrayForEach(item, topics)
     {
         good = good && read_topic(verdict, item);

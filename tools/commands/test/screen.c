@@ -86,7 +86,7 @@ static char *command_for(const struct test_verdict *verdict,
     const struct run_request request = {.node = verdict->node};
     return run_request_command(&request, program, command,
                                example->shrunk != NULL ? example->shrunk
-                                                       : example->saved);
+                                                       : example->run.saved);
 }
 
 static void print_fact(const char *label, const char *value, FILE *out)
@@ -110,10 +110,10 @@ static void print_files(const struct test_verdict *verdict,
                         FILE *out)
 {
     const struct test_example *example = &cause->example;
-    if (example->saved == NULL) {
+    if (example->run.saved == NULL) {
         return;
     }
-    print_fact("saved", example->saved, out);
+    print_fact("saved", example->run.saved, out);
     print_fact("shrunk", example->shrunk, out);
     print_fact("page", example->page, out);
     if (cause->id.type == FAILURE_NOT_REPEATABLE ||
@@ -164,9 +164,9 @@ void test_print_cause(const struct test_verdict *verdict,
             result == TEST_DEVIATES ? " from the paper" : "",
             failure_check_name(&cause->id), text.bytes);
     text.size = 0;
-    if (cause->example.headline != NULL) {
+    if (cause->example.run.headline[0] != '\0') {
         fputs("    ", out);
-        terminal_print(out, TERMINAL_TITLE, cause->example.headline);
+        terminal_print(out, TERMINAL_TITLE, cause->example.run.headline);
         fputc('\n', out);
     }
     sim_text_put(&text, cause->example.text);
@@ -215,7 +215,7 @@ void test_add_reason(struct sim_text *text, const struct test_verdict *verdict,
         sim_text_put(text, "the report has no run of it");
     } else if (topic != TEST_SWARMS && verdict->floor[topic] == 0) {
         sim_text_put(text, "the node does not run in a cluster of that size");
-    } else if (verdict->shards > 1) {
+    } else if (verdict->shards.count > 1) {
         sim_text_put(text, "this shard made no run of it");
     } else if (topic == TEST_SWARMS) {
         sim_text_put(text, "no budget was left for them");
@@ -345,16 +345,16 @@ static void print_scope(const struct test_verdict *verdict, FILE *out)
 static void print_shards(const struct test_verdict *verdict, FILE *out)
 {
     const char *before = "This covers shard ";
-    if (verdict->shards == 1) {
+    if (verdict->shards.count == 1) {
         return;
     }
-    for (uint32_t i = 0; i < verdict->shards; i++) {
-        if (verdict->present[i]) {
+    for (uint32_t i = 0; i < verdict->shards.count; i++) {
+        if (verdict->shards.has[i + 1]) {
             fprintf(out, "%s%" PRIu32, before, i + 1);
             before = ", ";
         }
     }
-    fprintf(out, " of %" PRIu32 " only.%s\n", verdict->shards,
+    fprintf(out, " of %" PRIu32 " only.%s\n", verdict->shards.count,
             verdict->is_missing_shards
                 ? ""
                 : " 'raftsim merge' gives the verdict of all.");
@@ -380,7 +380,7 @@ void test_add_doubt(struct sim_text *text, const struct test_verdict *verdict)
         break;
     case TEST_FLOOR_UNFINISHED:
         sim_text_add(text, "A pass needs a floor of %" PRIu64 " runs", floor);
-        if (verdict->shards > 1) {
+        if (verdict->shards.count > 1) {
             sim_text_add(text, ", %" PRIu64 " of them here",
                          test_floor_due(verdict));
         }
@@ -428,7 +428,7 @@ static void print_end(const struct test_verdict *verdict, FILE *out)
                       test_cause_of(verdict, finding) == finding;
     }
     for (uint32_t topic = 0; topic < test_n_topics; topic++) {
-        unreached += verdict->runs[topic] == 0 && verdict->shards == 1 &&
+        unreached += verdict->runs[topic] == 0 && verdict->shards.count == 1 &&
                      verdict->floor[topic] > 0;
     }
     sim_text_put(&text, ": ");
@@ -440,7 +440,7 @@ static void print_end(const struct test_verdict *verdict, FILE *out)
         terminal_print(out, TERMINAL_CAUTION, "UNDECIDED");
     } else {
         terminal_print(out, TERMINAL_GOOD,
-                       verdict->shards > 1 ? "SHARD PASSED" : "PASSED");
+                       verdict->shards.count > 1 ? "SHARD PASSED" : "PASSED");
     }
     add_count(&text, test_verdict_runs(verdict), "run");
     add_remark(&text, deviations, "deviation", "from the paper");
@@ -451,7 +451,7 @@ static void print_end(const struct test_verdict *verdict, FILE *out)
         sim_text_put(&text, " early");
     }
     add_remark(&text, unreached, "topic", "not reached");
-    if (verdict->runs[TEST_MINORITY_DOWN] > 0 && verdict->shards == 1 &&
+    if (verdict->runs[TEST_MINORITY_DOWN] > 0 && verdict->shards.count == 1 &&
         test_topic_result(verdict, TEST_MINORITY_DOWN) == TEST_NOT_TESTED) {
         sim_text_put(&text, "; fault tolerance was not tested");
     }
@@ -525,17 +525,17 @@ static void add_summary(const struct test_verdict *verdict, const char *program,
 }
 
 bool test_publish(const struct test_verdict *verdict,
-                  const struct sweep_files *files, const char *program)
+                  const struct report_files *files, const char *program)
 {
     bool good = files->json == NULL ||
-                sweep_files_put(files->json, test_verdict_json(verdict));
+                report_files_put(files->json, test_verdict_json(verdict));
     if (files->junit != NULL) {
-        good = sweep_files_put(files->junit,
-                               test_verdict_junit(verdict, program)) &&
+        good = report_files_put(files->junit,
+                                test_verdict_junit(verdict, program)) &&
                good;
     }
     if (github_is_reading()) {
-        annotate(verdict, program, sweep_files_out(files));
+        annotate(verdict, program, report_files_out(files));
     }
     if (github_summary_path() != NULL) {
         add_summary(verdict, program, github_summary_path());

@@ -42,7 +42,7 @@ struct plan_item test_item(const struct test *test,
 
 static char *sentence_of(const struct outcome *outcome)
 {
-    const struct outcome_failure *failure = outcome->failure;
+    const struct failed_run *failure = outcome->failure;
     enum failure_type type = failure->id.type;
     if (type == FAILURE_VIOLATION) {
         return sim_strdup(failure->detail);
@@ -87,7 +87,8 @@ void test_take_run(struct test *test, const struct test_source *source,
     uint32_t topic = test_topic_at(source->place);
     verdict->runs[topic]++;
     verdict->scope.rules_off |= outcome->rules_off;
-    verdict->excused[topic] += outcome->is_excused && topic != TEST_FOLLOW_UP;
+    verdict->excused[topic] +=
+        outcome->no_fault_stayed && topic != TEST_FOLLOW_UP;
     verdict->digest +=
         topic != TEST_FOLLOW_UP ? hash_of(source->name, outcome) : 0;
     if (outcome->failure == NULL) {
@@ -98,16 +99,12 @@ void test_take_run(struct test *test, const struct test_source *source,
         .id = *id,
         .result = test_result_of(id),
         .is_allowed = failure_is_allowed(id, &test->request.allow),
-        .example = {.place = source->place,
-                    .steps = outcome->steps,
-                    .seed = outcome->seed,
+        .example = {.run = failed_run_copy(outcome->failure),
+                    .place = source->place,
                     .scenario = sim_strdup(source->name),
                     .text = sentence_of(outcome),
                     .rule = id->rule[0] != '\0' ? sim_strdup(id->rule) : NULL,
                     .file = source->file}};
-    if (id->type == FAILURE_VIOLATION) {
-        finding.example.headline = sim_strdup(outcome->failure->headline);
-    }
     if (test_topics[topic].note != NULL) {
         char *sentence = finding.example.text;
         finding.example.text =

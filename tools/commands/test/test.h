@@ -16,7 +16,7 @@ struct test {
     struct option_number start; /* the first seed of the swarms */
     uint64_t stop_after;        /* so many runs that fail; 0: never */
     bool no_shrink;
-    struct sweep_files files;
+    struct report_files files;
     const char *pages; /* a directory; NULL: none are made */
 
     const char *program; /* as this command was called */

@@ -34,10 +34,9 @@ enum test_result test_result_of(const struct failure *failure)
 static void free_example(struct test_example *example)
 {
     free(example->scenario);
-    free(example->headline);
+    failed_run_free(&example->run);
     free(example->text);
     free(example->rule);
-    free(example->saved);
     free(example->shrunk);
     free(example->page);
 }
@@ -50,9 +49,10 @@ static int compare_numbers(uint64_t a, uint64_t b)
 static int compare_examples(const struct test_example *a,
                             const struct test_example *b)
 {
-    return a->place != b->place   ? compare_numbers(a->place, b->place)
-           : a->steps != b->steps ? compare_numbers(a->steps, b->steps)
-                                  : compare_numbers(a->seed, b->seed);
+    return a->place != b->place ? compare_numbers(a->place, b->place)
+           : a->run.steps != b->run.steps
+               ? compare_numbers(a->run.steps, b->run.steps)
+               : compare_numbers(a->run.seed, b->run.seed);
 }
 
 /* failure_equal() alone takes a refused input for any crash, for the sake of
@@ -131,7 +131,6 @@ void test_verdict_clear(struct test_verdict *verdict)
     arguments_free(&verdict->substituted);
     arguments_free(&verdict->set);
     free(verdict->findings);
-    free(verdict->present);
     free(verdict->node);
     *verdict = (struct test_verdict){.node = NULL};
 }
@@ -158,14 +157,13 @@ static const char *misfit(const struct test_verdict *verdict,
                "--rules, "
                "--allow) than those of the other reports";
     }
-    if (verdict->shards != other->shards) {
+    if (verdict->shards.count != other->shards.count) {
         return "it has another number of shards than the other reports";
     }
-    for (uint32_t i = 0; i < verdict->shards; i++) {
-        if (verdict->present[i] && other->present[i]) {
-            return "one of its shards is in another report too; give each "
-                   "shard once";
-        }
+    struct shards both = verdict->shards;
+    if (shards_join(&both, &other->shards) > 0) {
+        return "one of its shards is in another report too; give each shard "
+               "once";
     }
     return NULL;
 }
@@ -174,16 +172,14 @@ bool test_verdict_merge(struct test_verdict *verdict,
                         struct test_verdict *other, const char *path)
 {
     const char *problem = misfit(verdict, other);
-    bool is_whole = true;
     if (problem != NULL) {
         fprintf(stderr, "raftsim: %s: %s\n", path, problem);
         return false;
     }
-    for (uint32_t i = 0; i < verdict->shards; i++) {
-        verdict->present[i] = verdict->present[i] || other->present[i];
-        is_whole = is_whole && verdict->present[i];
+    shards_join(&verdict->shards, &other->shards);
+    if (shards_present(&verdict->shards) == verdict->shards.count) {
+        verdict->shards = shards_one(1, 1);
     }
-    verdict->shards = is_whole ? 1 : verdict->shards;
     verdict->is_cut_short = verdict->is_cut_short || other->is_cut_short;
     verdict->digest += other->digest;
     verdict->floor_made += other->floor_made;
@@ -308,9 +304,10 @@ uint64_t test_share(uint64_t runs, uint32_t shard, uint32_t shards)
 uint64_t test_floor_due(const struct test_verdict *verdict)
 {
     uint64_t due = 0;
-    for (uint32_t i = 0; i < verdict->shards; i++) {
-        if (verdict->present[i]) {
-            due += test_share(test_sum(verdict->floor), i + 1, verdict->shards);
+    for (uint32_t i = 1; i <= verdict->shards.count; i++) {
+        if (verdict->shards.has[i]) {
+            due +=
+                test_share(test_sum(verdict->floor), i, verdict->shards.count);
         }
     }
     return due;

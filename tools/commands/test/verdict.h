@@ -13,9 +13,10 @@
 
 #include <stdio.h>
 
-#include "tools/commands/sweep/files.h"
 #include "tools/commands/test/topics.h"
-#include "tools/failure/failure.h"
+#include "tools/failure/failed_run.h"
+#include "tools/jobs/shards.h"
+#include "tools/report/files.h"
 #include "tools/report/scope.h"
 
 /* From harmless to worst. */
@@ -34,13 +35,12 @@ enum test_result {
 /* The run that stands for a finding: the shortest one of the easiest scenario.
  * Texts are owned; those that are not known are NULL. */
 struct test_example {
-    uint64_t place; /* of the scenario in the plan */
-    uint64_t steps, seed;
-    char *scenario;              /* its name */
-    char *headline;              /* of a violation */
-    char *text;                  /* one sentence */
-    char *rule;                  /* whose breach led there */
-    char *saved, *shrunk, *page; /* paths */
+    struct failed_run run;
+    uint64_t place;      /* of the scenario in the plan */
+    char *scenario;      /* its name */
+    char *text;          /* one sentence */
+    char *rule;          /* whose breach led there */
+    char *shrunk, *page; /* paths */
     /* The scenario, if an attack made it. It is not owned, and in no report. */
     const char *file;
 };
@@ -72,8 +72,7 @@ struct test_verdict {
     uint64_t election_timeout_us; /* that times were scaled to; 0: none */
     bool rules;                   /* a deviation fails */
     uint64_t settings; /* a hash of the options that shards have to share */
-    uint32_t shards;   /* 1: it is whole */
-    bool *present;     /* by shard, from 0 */
+    struct shards shards;
     bool is_missing_shards; /* they were to be there; in no file */
     bool is_cut_short;      /* by an interrupt or an error */
     uint64_t runs[TEST_MAX_TOPICS];
@@ -184,7 +183,7 @@ void test_add_reason(struct sim_text *text, const struct test_verdict *verdict,
 /* Writes the reports, and tells GitHub where it runs the command. False, after
  * saying so on stderr, if one could not be written. */
 bool test_publish(const struct test_verdict *verdict,
-                  const struct sweep_files *files, const char *program);
+                  const struct report_files *files, const char *program);
 
 /* --- for programs (json.c, junit.c) --------------------------------------- */
 

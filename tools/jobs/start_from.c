@@ -1,4 +1,4 @@
-#include "tools/commands/sweep/start_from.h"
+#include "tools/jobs/start_from.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -62,3 +62,4 @@ static bool read_start(const struct option_row *row, const char *text,
 }
 
 const struct option_type start_from_type = {.read = read_start};
+const char *const start_from_choices[] = {"git", NULL};

@@ -11,6 +11,7 @@
  * that is checked out in the current directory, so that each commit looks at
  * other seeds, and always at the same. */
 extern const struct option_type start_from_type;
+extern const char *const start_from_choices[];
 
 /* The start of a commit: the first 52 bits of its hash, rounded down, and 1:
  * there a batch begins. False if that is no hash. */

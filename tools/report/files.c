@@ -1,4 +1,4 @@
-#include "tools/commands/sweep/files.h"
+#include "tools/report/files.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -8,11 +8,11 @@
 #include "tools/cli/option_types.h"
 #include "tools/cli/output.h"
 
-const struct option_row sweep_files_rows[] = {
+const struct option_row report_files_rows[] = {
     {.name = "json",
      .value = "FILE",
      .type = &option_text,
-     .offset = offsetof(struct sweep_files, json),
+     .offset = offsetof(struct report_files, json),
      .hint = HINT_FILE,
      .help = "Write the report as JSON, for programs and for 'raftsim merge'. "
              "'-' is standard output; the text for people then goes to "
@@ -20,7 +20,7 @@ const struct option_row sweep_files_rows[] = {
     {.name = "junit",
      .value = "FILE",
      .type = &option_text,
-     .offset = offsetof(struct sweep_files, junit),
+     .offset = offsetof(struct report_files, junit),
      .hint = HINT_FILE,
      .help = "Write the report as JUnit XML, with a test case for each "
              "scenario, and for each failure of the corpus."},
@@ -38,7 +38,8 @@ static bool check(const char *option, const char *path, enum file_kind kind)
            (output_may_replace(option, path, kind) && atomic_file_probe(path));
 }
 
-bool sweep_files_check(const struct sweep_files *files, enum file_kind of_json)
+bool report_files_check(const struct report_files *files,
+                        enum file_kind of_json)
 {
     if (files->json != NULL && files->junit != NULL &&
         (strcmp(files->json, files->junit) == 0 ||
@@ -53,12 +54,12 @@ bool sweep_files_check(const struct sweep_files *files, enum file_kind of_json)
            check("--junit", files->junit, FILE_JUNIT);
 }
 
-FILE *sweep_files_out(const struct sweep_files *files)
+FILE *report_files_out(const struct report_files *files)
 {
     return is_stdout(files->json) || is_stdout(files->junit) ? stderr : stdout;
 }
 
-bool sweep_files_put(const char *path, char *text)
+bool report_files_put(const char *path, char *text)
 {
     bool good = true;
     if (is_stdout(path)) {
@@ -67,22 +68,5 @@ bool sweep_files_put(const char *path, char *text)
         good = atomic_file_write(path, text, strlen(text));
     }
     free(text);
-    return good;
-}
-
-bool sweep_files_write(const struct sweep_files *files,
-                       const struct sweep_report *report)
-{
-    bool good = true;
-    if (files->json != NULL) {
-        good = sweep_files_put(files->json, sweep_report_json(report));
-    }
-    if (files->junit != NULL) {
-        good = sweep_files_put(
-                   files->junit,
-                   sweep_report_junit(report, files->strict, files->merged)) &&
-               good;
-    }
-    sweep_tell_github(report, sweep_files_out(files));
     return good;
 }
