@@ -148,10 +148,14 @@ bool rules__lacks_own_commit(const struct rule_step *s)
 /* --- followers ----------------------------------------------------------- */
 
 /* How far a message of its leader lets a follower go. A request that does not
- * fit to its log, by the entry before, lets it go nowhere. */
+ * fit to its log, by the entry before, lets it go nowhere. A message that
+ * cannot be read may let it go anywhere. */
 static uint64_t covered(const struct sim_recorder *rec, uint32_t record)
 {
     const struct rec_message *sent = sim_rec_input(rec, record);
+    if (sent != NULL && sent->message.kind == SIM_MESSAGE_OTHER) {
+        return UINT64_MAX;
+    }
     if (sent == NULL ||
         sent->message.term != sim_rec_get(rec, record)->view.hard_state.term) {
         return 0;

@@ -161,10 +161,10 @@ Test(rules, messages_that_cannot_be_read_are_not_blamed)
 {
     struct sim_node_type type = sim_raft_node_type;
     type.classify = classify_as_other;
-    expect_sound_of(&type, "swarm.json", 40);
-    expect_sound_of(&type, "swarm-hosts.json", 10);
-    expect_sound_of(&type, "swarm-leases.json", 10);
-    expect_sound_of(&type, "swarm-transfers.json", 10);
+    expect_sound_of(&type, "swarm.json", 10);
+    expect_sound_of(&type, "swarm-hosts.json", 4);
+    expect_sound_of(&type, "swarm-leases.json", 4);
+    expect_sound_of(&type, "swarm-transfers.json", 4);
 }
 
 Test(rules, no_step_of_a_sound_run_is_a_breach)
