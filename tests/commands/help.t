@@ -30,13 +30,13 @@ The command tells what it is, what it takes, and what was wrong with a line.
 ## Each option on a page is known to its command
 
 A command refuses an option that is on its page and that it does not know, but says
-nothing: no other mistake is silent.
+nothing: no other mistake is silent. The last word keeps a command from starting.
 
   $ for command in $(raftsim help --complete -- '' | cut -f1); do
   >   for option in $(raftsim help --complete -- $command -- | cut -f1); do
   >     count=$((count + 1))
-  >     said=$(raftsim $command $option=x 2>&1)
-  >     case $said in *'takes no argument'*) said=$(raftsim $command $option 2>&1) ;; esac
+  >     said=$(raftsim $command $option=x --nonsense 2>&1)
+  >     case $said in *'takes no argument'*) said=$(raftsim $command $option --nonsense 2>&1) ;; esac
   >     [ -n "$said" ] || echo "$command $option: not known"
   >   done
   > done
