@@ -11,8 +11,8 @@
 #include "sim/builtin/raft_node.h"
 #include "tools/jobs/plan.h"
 
-/* A run takes as many steps as --max-steps allows. The scenario "slow" is, and
- * seed 27 of "dies" ends the process. */
+/* A run takes as many steps as --max-steps allows. The scenario "slow" sleeps,
+ * and seed 27 of "dies" ends the process. A job is "SEEDS/N SCENARIO". */
 static const char worker[] =
     "#!/usr/bin/env bash\n"
     "steps=0\n"
@@ -26,7 +26,7 @@ static const char worker[] =
     "'\"steps\":'$steps'}'\n"
     "done; }\n"
     "[ $seeds = - ] || { run $seeds $word; exit; }\n"
-    "while read -r -d '' job; do run $job; done\n";
+    "while read -r -d '' job; do run ${job%%/*} ${job#* }; done\n";
 
 struct listener {
     struct plan plan;

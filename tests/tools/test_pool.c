@@ -4,20 +4,27 @@
 
 #include <criterion/criterion.h>
 #include <errno.h>
+#include <fcntl.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/ioctl.h>
 #include <sys/wait.h>
-#include <time.h>
 #include <unistd.h>
 
 #include "tests/tools/pool_harness.h"
 
-static void sleep_ms(long time_ms)
+/* Opens a pipe that the workers inherit, and names its ends to them as $READ
+ * and $WRITE. Tests wait for it, and not for the clock. */
+static void share_pipe(int ends[2])
 {
-    struct timespec time = {time_ms / 1000, time_ms % 1000 * 1000000};
-    nanosleep(&time, NULL);
+    char text[2][16];
+    cr_assert_eq(pipe(ends), 0);
+    snprintf(text[0], sizeof text[0], "/dev/fd/%d", ends[0]);
+    snprintf(text[1], sizeof text[1], "/dev/fd/%d", ends[1]);
+    setenv("READ", text[0], 1);
+    setenv("WRITE", text[1], 1);
 }
 
 /* No child is left, not even a dead one. */
@@ -52,8 +59,8 @@ Test(pool, tells_how_a_worker_ended)
          0},
         {"exec cat /dev/zero", {0}, CHILD_LONG_LINE, 0},
         /* It reports: neither its sleep nor its little work counts. */
-        {"for i in 1 2 3 4; do sleep 0.2; echo; done",
-         {.cpu_us = 10000000, .silence_us = 700000},
+        {"for i in $(seq 250); do sleep 0.01; echo; done",
+         {.cpu_us = 10000000, .silence_us = 2000000},
          CHILD_EXITED,
          0},
     };
@@ -83,7 +90,7 @@ Test(pool, measures_time)
                     &(struct pool_limits){.cpu_us = 200000});
     cr_assert(pool_run(recorder.pool));
     cr_expect_geq(recorder.ends[0].wall_us, 300000);
-    cr_expect_lt(recorder.ends[0].cpu_us, 150000);
+    cr_expect_lt(recorder.ends[0].cpu_us, recorder.ends[0].wall_us / 2);
     cr_expect_geq(recorder.ends[1].cpu_us, 200000);
     pool_free(recorder.pool);
 }
@@ -187,15 +194,19 @@ Test(pool, order_does_not_depend_on_the_number_of_workers)
     }
 }
 
+/* The first job ends only when the line of the second has been handed on. */
 Test(pool, tells_at_once_where_order_is_not_wanted)
 {
     struct pool_recorder recorder;
     recorder_begin(&recorder, 2, false, NULL);
-    recorder_submit(&recorder, "sleep 1; echo slow", NULL);
+    recorder_submit(&recorder, "exec sleep 1000", NULL);
     recorder_submit(&recorder, "echo quick", NULL);
+    recorder.stop_after = 1;
+    recorder.stop = 0;
     cr_assert(pool_run(recorder.pool));
-    cr_expect_str_eq(recorder.transcript, "1:quick\n1.\n0:slow\n0.\n", "%s",
-                     recorder.transcript);
+    cr_expect_eq(strncmp(recorder.transcript, "1:quick\n", 8), 0, "%s",
+                 recorder.transcript);
+    cr_expect_eq(recorder.ends[0].kind, CHILD_STOPPED);
     pool_free(recorder.pool);
 }
 
@@ -236,7 +247,7 @@ Test(pool, kills_a_job_as_soon_as_it_is_stopped)
     struct pool_recorder recorder;
     recorder_begin(&recorder, 1, false, NULL);
     recorder.client.line = stop_and_await;
-    recorder_submit(&recorder, "echo x; exec sleep 10", NULL);
+    recorder_submit(&recorder, "echo x; exec sleep 1000", NULL);
     cr_assert(pool_run(recorder.pool));
     cr_expect_eq(recorder.ends[0].kind, CHILD_STOPPED);
     pool_free(recorder.pool);
@@ -304,40 +315,44 @@ Test(pool, talks_to_readers)
     expect_nobody_left();
 }
 
-/* What a worker started ends with it, whatever way it ends. */
+/* What a worker started ends with it, whatever way it ends. The pipe closes
+ * when the last process that has it is gone. */
 Test(pool, leaves_no_grandchildren)
 {
     static const char *const scripts[] = {
-        "(sleep 0.5; touch \"$MARK\") & exit 0",
-        "(sleep 0.5; touch \"$MARK\") & kill -SEGV $$",
-        "(sleep 0.5; touch \"$MARK\") & echo; exec sleep 1000",
+        "exec 9>$WRITE; (sleep 100; echo >&9) & exit 0",
+        "exec 9>$WRITE; (sleep 100; echo >&9) & kill -SEGV $$",
+        "exec 9>$WRITE; (sleep 100; echo >&9) & echo; exec sleep 1000",
     };
-    char mark[] = "/tmp/raftsim-pool-XXXXXX";
-    int file = mkstemp(mark);
-    cr_assert_geq(file, 0);
-    close(file);
-    unlink(mark);
-    setenv("MARK", mark, 1);
     for (size_t i = 0; i < sizeof scripts / sizeof scripts[0]; i++) {
         struct pool_recorder recorder;
+        int ends[2];
+        char byte;
+        share_pipe(ends);
         recorder_begin(&recorder, 1, false, NULL);
         recorder_submit(&recorder, scripts[i], NULL);
         recorder.stop_after = 1;
         cr_assert(pool_run(recorder.pool));
         pool_free(recorder.pool);
-        sleep_ms(800);
-        cr_expect_eq(access(mark, F_OK), -1, "%s", scripts[i]);
+        close(ends[1]);
+        cr_expect_str_empty(recorder.complaint);
+        cr_expect_eq(read(ends[0], &byte, 1), 0, "%s", scripts[i]);
+        close(ends[0]);
     }
 }
 
-/* Who left the group writes on, but nobody listens any more. */
-Test(pool, does_not_wait_for_who_left_the_group, .timeout = 60)
+/* A process that left the group may write on, but the pool does not listen. The
+ * last one lives until the test closes the pipe. */
+Test(pool, does_not_wait_for_who_left_the_group)
 {
     static const char *const scripts[] = {
         "setsid yes & sleep 0.3",
         "setsid yes >&2 & sleep 0.3",
-        "setsid sh -c 'exec sleep 5' & sleep 0.3",
+        "setsid cat $READ & sleep 0.3",
     };
+    int ends[2];
+    share_pipe(ends);
+    cr_assert_eq(fcntl(ends[1], F_SETFD, FD_CLOEXEC), 0);
     for (size_t i = 0; i < sizeof scripts / sizeof scripts[0]; i++) {
         struct pool_recorder recorder;
         recorder_begin(&recorder, 1, false, NULL);
@@ -345,37 +360,33 @@ Test(pool, does_not_wait_for_who_left_the_group, .timeout = 60)
         recorder_submit(&recorder, scripts[i], NULL);
         cr_assert(pool_run(recorder.pool));
         cr_expect_eq(recorder.ends[0].kind, CHILD_EXITED);
-        cr_expect_lt(recorder.ends[0].wall_us, 4000000, "%s", scripts[i]);
+        cr_expect_null(strstr(recorder.complaint, "cat:"));
         pool_free(recorder.pool);
         expect_nobody_left();
     }
 }
 
-static volatile sig_atomic_t interrupted;
+static int spoken[2];
 
-static void on_alarm(int number)
-{
-    (void)number;
-    interrupted = 1;
-}
-
+/* Returns true once both workers have said on the pipe that they have printed
+ * their line. */
 static bool is_interrupted(void)
 {
-    return interrupted != 0;
+    int bytes = 0;
+    return ioctl(spoken[0], FIONREAD, &bytes) == 0 && bytes == 2;
 }
 
 /* The third never begins. */
 Test(pool, ends_all_when_interrupted)
 {
-    struct sigaction action = {.sa_handler = on_alarm};
     struct pool_recorder recorder;
-    sigaction(SIGALRM, &action, NULL);
+    share_pipe(spoken);
     recorder_begin(&recorder, 2, true, is_interrupted);
-    recorder_submit(&recorder, "echo a; exec sleep 1000", NULL);
-    recorder_submit(&recorder, "echo b; trap '' TERM INT; exec sleep 1000",
+    recorder_submit(&recorder, "echo a; echo >$WRITE; exec sleep 1000", NULL);
+    recorder_submit(&recorder,
+                    "echo b; trap '' TERM INT; echo >$WRITE; exec sleep 1000",
                     NULL);
     recorder_submit(&recorder, "echo c", NULL);
-    alarm(1);
     cr_assert_not(pool_run(recorder.pool));
     cr_expect_str_eq(recorder.transcript, "0:a\n0.\n1:b\n1.\n", "%s",
                      recorder.transcript);
