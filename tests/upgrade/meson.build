@@ -1,37 +1,32 @@
 # The first release and today's raft/ in one cluster, where the release is in this
 # clone.
-release = import('fs').read('../../tools/lint').split('\nrelease=')[1].split('\n')[0]
+releases = import('fs').read('../released/releases.txt').split()
 git = find_program('git', required: false)
 upgrade_missing = ''
-paces = []
+libraries = []
 if not git.found()
   upgrade_missing = 'git is missing'
 elif run_command(git, '-C', meson.project_source_root(), 'cat-file', '-e',
-    release + '^{commit}', check: false).returncode() != 0
+    releases[0] + '^{commit}', check: false).returncode() != 0
   upgrade_missing = 'the first release is not in this clone'
 endif
 
 if upgrade_missing == ''
-  released = custom_target('released',
-    input: 'released.sh',
-    output: 'released.so',
-    build_by_default: true,
-    command: ['sh', '@INPUT@', meson.project_source_root(), release, '@OUTPUT@',
-      meson.get_compiler('c').cmd_array()],
-  )
+  foreach release : releases
+    name = release == releases[0] ? 'released' : release.substring(0, 7)
+    libraries += custom_target(name,
+      input: 'released.sh',
+      output: name + '.so',
+      command: ['sh', '@INPUT@', meson.project_source_root(), release, '@OUTPUT@',
+        meson.get_compiler('c').cmd_array()],
+    )
+  endforeach
+  released = libraries[0]
   today = shared_module('today', builtin_sources,
     name_prefix: '',
     c_args: '-Dsim_raft_node_type=raftsim_node_type',
     dependencies: [sim, raft],
   )
-  second = custom_target('second',
-    input: 'released.sh',
-    output: 'second.so',
-    command: ['sh', '@INPUT@', meson.project_source_root(), '30b4cc7bab583aac30b4175a0a4d57e0164c2e46', '@OUTPUT@',
-      meson.get_compiler('c').cmd_array()],
-  )
-  paces = [today, released, second]
-
   # What a server runs at first, and after a restart.
   upgrades = {
     'upgrade': [released, today],
@@ -64,19 +59,17 @@ if upgrade_missing == ''
   endforeach
 endif
 
-# Without the releases, today's library is held to its share alone.
-pace_nodes = paces.length() > 0 ? [] : ['builtin']
-foreach node : paces
-  pace_nodes += node.full_path()
+# The quick test compares today's library with the last release, and the whole one with
+# all. Without the releases, today's library is held to its share alone.
+foreach name, whole : sanitizes ? {} : {'pace': false, 'pace_whole': true}
+  nodes = ['builtin']
+  if libraries != []
+    nodes = [today, whole ? libraries : libraries[-1]]
+  endif
+  test(name, find_program('pace.py'),
+    args: [whole ? '--whole' : [], raftsim, nodes],
+    priority: 5,
+    suite: whole ? ['upgrade_long', 'long'] : 'upgrade',
+    timeout: 1800,
+  )
 endforeach
-if get_option('b_sanitize') == 'none'
-  foreach name, options : {'pace': [], 'pace_whole': ['--whole']}
-    test(name, find_program('pace.py'),
-      args: options + [raftsim] + pace_nodes,
-      depends: paces,
-      priority: 5,
-      suite: name == 'pace' ? 'upgrade' : ['upgrade_long', 'long'],
-      timeout: 1800,
-    )
-  endforeach
-endif
