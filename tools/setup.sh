@@ -129,8 +129,12 @@ why_unavailable() { # PACKAGE[=VERSIONS]...
 
 # --- installing ---------------------------------------------------------------
 
-# sudo asks for a password here, once, and not into a log.
+# Succeeds if commands may be run as root, and leaves in $not_root why not. sudo asks
+# for a password here, once, and not into a log.
 can_be_root() {
+    not_root="--no-install was given"
+    [ -z "${RAFTSIM_NO_INSTALL-}" ] || return 1
+    not_root="this user is not root and cannot use sudo"
     [ "$(id -u)" = 0 ] ||
         { command -v sudo >/dev/null 2>&1 && { sudo -n true 2>/dev/null || sudo -v; }; }
 }
@@ -173,7 +177,7 @@ install_for() { # PURPOSE...
     wanted=$(installable_of "$@")
     [ -n "$wanted" ] || return 0
     if ! can_be_root; then
-        not_installed="this user is not root and cannot use sudo"
+        not_installed=$not_root
         return 0
     fi
     # The lists may be absent, or too old to find the packages they name.

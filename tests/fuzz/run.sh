@@ -1,17 +1,25 @@
 #!/bin/sh
 # Builds fuzzers and runs them all at once: each keeps one processor busy.
-# usage: tests/fuzz/run.sh SECONDS raft|parsers
+# Each runs for RAFTSIM_FUZZ_SECONDS, and keeps its corpus for the next time. Without
+# that variable, it tries a fixed number of inputs from a fixed seed.
+# usage: tests/fuzz/run.sh raft|parsers
 set -u
 cd "$(dirname "$0")/../.." || exit 1
 # shellcheck source=tools/setup.sh
 . tools/setup.sh
 build='build-test/fuzz'
-corpus='build-test/corpus'
-time=$1
+if [ -n "${RAFTSIM_FUZZ_SECONDS-}" ]; then
+    corpus='build-test/corpus'
+    budget=-max_total_time=$RAFTSIM_FUZZ_SECONDS
+else
+    corpus=$build/corpus
+    budget='-runs=20000 -seed=1'
+    rm -rf "$corpus"
+fi
 
 targets=
 for file in tests/fuzz/fuzz_*.c; do
-    case $2:$file in
+    case ${1-}:$file in
     parsers:*/fuzz_raft_*) ;;
     raft:*/fuzz_raft_* | parsers:*) targets="$targets $(basename "$file" .c)" ;;
     esac
@@ -24,9 +32,9 @@ fuzz() { # TARGET
     fuzz_scenario) examples="scenarios tests/bad_scenarios" ;;
     *) examples=$(ls -d "tests/fuzz_seeds/$1" 2>/dev/null) ;;
     esac
-    # shellcheck disable=SC2086  # a list of folders
-    UBSAN_OPTIONS=halt_on_error=1 "$build/tests/fuzz/$1" -max_total_time="$time" \
-        -print_final_stats=1 -close_fd_mask=3 -artifact_prefix=$corpus/ \
+    # shellcheck disable=SC2086  # lists of words
+    UBSAN_OPTIONS=halt_on_error=1 "$build/tests/fuzz/$1" $budget \
+        -print_final_stats=1 -close_fd_mask=3 -artifact_prefix="$corpus/" \
         "$corpus/$1" $examples >"$build/$1.log" 2>&1
 }
 
