@@ -137,7 +137,7 @@ A trace for etcd's specification holds one run; JSON Lines hold many.
   | `save` | distribution | ... | `"0s"` |
   | `restore` | distribution | ... | `"0s"` |
   $ raftsim help --table scenario snapshot 2>&1 | cut -d ' ' -f 1-11
-  raftsim: name one of the tables of 'scenario': distributions nodes top
+  raftsim: name one of the tables of 'scenario': values distributions nodes
   [2]
   $ raftsim help --table scenario raft disk
   raftsim: help shows one page at a time

@@ -14,46 +14,45 @@
 #define QUOTED_SIZE 80
 
 const struct help_line program_answer_keys[] = {
-    {"role", "Always: follower, pre-candidate, candidate or leader."},
-    {"leads", "In place of role, if nothing more is known: true or false."},
-    {"term", "Always."},
-    {"vote", "Always: the node that it voted for in this term, or 0."},
-    {"truncate", "Removes the entries from this index on, which may be the end "
-                 "of the log plus 1."},
-    {"append", "Adds a list of entries to the end of the log, after truncate."},
-    {"send", "A list of messages, each with to and kind."},
-    {"commit", "Its commit index, if the first answer or the declaration shows "
-               "it."},
-    {"apply",
-     "The list of what its state machine gets: entries, which may have "
-     "an index in place of the term, and {\"restore\": INDEX} for the "
-     "state after that entry."},
-    {"applied", "In place of apply: its log is applied up to this index."},
-    {"accepted", "To a command: the index at which this answer appends it, or "
-                 "true if that is not known yet. To a change or a transfer: "
-                 "true."},
-    {"rejected", "To a request that is not accepted: the leader to ask instead "
-                 "(0: unknown), \"later\" or \"never\"."},
-    {"ready", "The ids of the reads that may be answered from what is applied "
-              "now."},
-    {"refused", "A list of {\"id\", \"leader\"}: earlier reads, and accepted "
-                "commands that are certainly in no log."},
-    {"snapshot", "{\"index\", \"term\"} of a snapshot that it has taken or "
-                 "installed, and optionally keep_from and data."},
-    {"store", "A list of changes of its own data."},
-    {"sync", "A number that grows: make all changes so far durable, then send "
-             "synced."},
-    {"deadline_us", "When to send timer, by the clock of now_us. There is one "
-                    "deadline, which stays until another answer replaces it."},
-    {"crashed", "Alone: the Raft has crashed. Its words before the first colon "
-                "or value tell crashes apart, with the last FILE:LINE in it."},
-    {"invalid", "Alone: the Raft has reached a state that no answer can show, "
-                "such as a commit index of -1. The text says which. This is a "
-                "finding."},
-    {"error", "Alone: it cannot be run, and the Raft is not at fault. raftsim "
-              "prints the text and ends with exit code 2."},
-    {"declare", "What the program has and needs. It counts only in the answer "
-                "to the first question."},
+    {"role",
+     "String, required: `follower`, `pre-candidate`, `candidate` or `leader`."},
+    {"term", "Number, required: the current term."},
+    {"vote", "Number, required: its vote in this term, or 0."},
+    {"truncate", "Number: removes the entries from this index on, which may be "
+                 "the log's end plus 1."},
+    {"append", "List of entries to add to the log, after `truncate`."},
+    {"send", "List of messages."},
+    {"apply", "List of the newly committed entries, in order, each once after "
+              "a start. An entry may have `index` in place of `term`."},
+    {"accepted", "For a command, the index at which this answer appends it, or "
+                 "`true` if that is not known yet. For a change or transfer, "
+                 "`true`. Each of the three needs this key or `rejected`."},
+    {"rejected", "The number of the leader to ask instead, 0 if that is "
+                 "unknown, `\"later\"` or `\"never\"`."},
+    {"deadline_us",
+     "Number: when to send `timer`, by the clock of `now_us`. There is one "
+     "deadline, which stays until an answer replaces it."},
+    {"leads", "Boolean, in place of `role` if no more is known."},
+    {"commit", "Number: the commit index. It counts if `shows` has it, or the "
+               "answer to the very first `start`."},
+    {"applied", "Number, in place of `apply`: the last applied index."},
+    {"ready",
+     "List of the ids of reads that may now be answered from what is applied."},
+    {"refused", "List of objects with `id` and `leader`: earlier reads, and "
+                "accepted commands that are certainly in no log."},
+    {"snapshot", "Object: `index` and `term` of a snapshot that it has taken "
+                 "or installed, and optionally `keep_from` and any `data`."},
+    {"store", "List of changes of its own data."},
+    {"sync", "Number that grows: makes all changes so far durable, and is "
+             "answered by `synced`."},
+    {"crashed",
+     "String, as the only key: the error with which the Raft has crashed."},
+    {"invalid", "String, as the only key: a state of the Raft that no answer "
+                "can show, such as a commit index of -1. The run fails."},
+    {"error", "String, as the only key: why it cannot run, although the Raft "
+              "is not at fault. raftsim prints it, and exits with 2."},
+    {"declare", "Object: the declaration. It counts only in the answer to the "
+                "very first `start`, which lacks `life`."},
     {NULL, NULL},
 };
 

@@ -12,56 +12,50 @@
 #define MAX_MIN_NODES 9u
 
 const struct help_line program_declaration_keys[] = {
-    {"name", "For reports: up to 32 letters, digits, '-' and '.'."},
-    {"features",
-     "A list of what it has: pre_vote, check_quorum, snapshots, members, "
-     "joint, "
-     "transfer, reads, leases. It gets only the inputs of these, and 'raftsim "
-     "test' runs only their topics."},
-    {"offers",
-     "For a kit: a list of the features that its users can declare. Reports "
-     "then do not suggest the others."},
+    {"stays_alive",
+     "Boolean: the process gets `stop`, and is then reused for any node of any "
+     "run. Nothing may carry over; `--double-check 1` tests that."},
+    {"name", "String for reports: up to 32 letters, digits, '-' and '.'."},
+    {"features", "List of `pre_vote`, `check_quorum`, `snapshots`, `members`, "
+                 "`joint`, `transfer`, `reads` and `leases`. The program gets "
+                 "only the inputs and topics of those that it names."},
+    {"offers", "For a kit: the list of features that its users can declare. "
+               "Reports do not suggest the others."},
     {"assumes",
-     "A list of what it takes for granted. fifo: messages keep their order and "
-     "never come twice. ticks: a deadline need not be an election timeout. "
-     "late_messages: one answer may hold several events. first_entry: the "
-     "first members are in entry 1 of term 1, which a program with data of its "
-     "own writes itself. members_at_commit: members "
-     "change when their entry is committed. heartbeats_apart: heartbeats name "
-     "no previous entry."},
-    {"promises",
-     "A list of settings of start that it obeys, and is held to: timeouts, "
-     "message_limits, catch_up. With follower_reads, every member serves "
-     "reads."},
-    {"shows", "A list of what its answers show: role, vote, log, commit. The "
-              "default is the first three. A property that needs more is not "
-              "evaluated."},
+     "List of words. `fifo`: messages keep their order and never come twice. "
+     "`ticks`: a deadline need not be an election timeout. `late_messages`: "
+     "one answer may hold several events. `first_entry`: the first members are "
+     "in entry 1 of term 1, which a program with a `storage` writes itself. "
+     "`members_at_commit`: members change when their entry is committed. "
+     "`heartbeats_apart`: heartbeats name no previous entry."},
+    {"promises", "List of the settings that it obeys, and is held to: "
+                 "`timeouts`, `message_limits`, `catch_up`. With "
+                 "`follower_reads`, every member serves reads."},
+    {"shows",
+     "List of what its answers show: `role`, `vote`, `log`, `commit` (default: "
+     "the first three). A property that needs more is not evaluated."},
     {"opaque_messages",
-     "true: all its messages are of the kind other. 'raftsim test' then names "
-     "the rules that this turns off."},
+     "Boolean: all its messages have the kind `other`. 'raftsim test' then "
+     "names the rules that this turns off."},
     {"storage",
-     "raftsim (default): raftsim stores what it shows. Otherwise it stores "
-     "data "
-     "of its own, of which a crash leaves everything (immediate), what was "
-     "synced and a prefix of the rest (synced), or everything unless the "
-     "scenario has /disk/loses_unsynced (files)."},
+     "String: `raftsim` (default), or what a crash leaves of data that the "
+     "program stores itself. `immediate`: everything. `synced`: what was "
+     "synced, and a prefix of the rest. `files`: everything, but as `synced` "
+     "with /disk/loses_unsynced, which the topic `unsynced` sets."},
     {"takes_initial",
-     "true: although it has data of its own, its first life can begin with the "
-     "term, vote and log of start. Otherwise it lacks initial_logs."},
+     "Boolean: despite a `storage`, it can begin with the `term`, `vote` and "
+     "`log` of its first `start`. Otherwise it lacks `initial_logs`."},
     {"election_timeout_us",
-     "[shortest, longest], if these are constants of its code. Its clock then "
-     "runs so much faster that they fit the scenario."},
-    {"min_nodes", "Portable runs, such as those of 'raftsim test', have at "
-                  "least so many nodes."},
-    {"max_nodes",
-     "The same for at most so many, where a scenario has a choice."},
-    {"max_commands", "Portable runs send at most about so many commands."},
-    {"max_value_bytes", "Portable runs have no larger values."},
-    {"stays_alive", "true: a life ends with the input stop, and the process is "
-                    "used again for any node of any run."},
-    {"substituted", "A list with a text for each library that its build took "
-                    "in place of the one that its sources ask for. Every "
-                    "verdict names them."},
+     "`[shortest, longest]`, if these are constants of its code. Its clock is "
+     "then scaled so that they fit the scenario."},
+    {"min_nodes", "Number: the smallest cluster in portable runs, such as "
+                  "those of 'raftsim test'."},
+    {"max_nodes", "Number: the largest, where a scenario has a choice."},
+    {"max_commands", "Number: about how many a portable run sends at most."},
+    {"max_value_bytes", "Number: the largest value in portable runs."},
+    {"substituted",
+     "List of strings: the libraries that its build took in place of those "
+     "that its sources ask for. Every verdict names them."},
     {NULL, NULL},
 };
 

@@ -2,109 +2,132 @@
  * those of tools/manual/protocol.md. */
 #include <string.h>
 
-#include "tools/cli/help.h"
+#include "tools/commands/help/key_tables.h"
 #include "tools/load/program.h"
 
 static const struct help_line description[] = {
-    {NULL,
-     "A node that is a program reads one line of JSON for each input, and "
-     "answers each with one line. It prints anything else to standard "
-     "error. tools/manual/protocol.md has the details; 'raftsim help "
-     "template' prints an example."},
-    {NULL, "raftsim first asks the program what it declares, with a start that "
-           "has no key life. It may answer {\"declare\": {...}}. If it answers "
-           "as to any other start, it declares nothing, and gets only start, "
-           "message, timer and command, without the keys after 'Declared'."},
-    {NULL, "An entry is {\"term\", \"command\"}, {\"term\", \"members\"}, or "
-           "{\"term\"} for one of the node's own. The first has the index 1. "
-           "Members are {\"voters\", \"learners\", \"old_voters\"}: lists of "
-           "nodes, which are numbered from 1."},
+    {NULL, "A node that is a program reads one line of JSON for each input, "
+           "and answers each with one line. It prints anything else to "
+           "standard error. Nodes and log entries count from 1, and numbers "
+           "are integers. tools/manual/protocol.md explains these tables; "
+           "'raftsim help template' prints an example."},
     {NULL, NULL},
 };
 
 static const struct help_line inputs[] = {
-    {"start",
-     "The first of each life: node, nodes, seed (below 2^53), "
-     "election_timeout_min_us, election_timeout_max_us, heartbeat_interval_us, "
-     "max_entries_per_message, pre_vote, check_quorum, and from the disk term, "
-     "vote and log. Declared: life (from 1), members (the first ones of the "
-     "cluster), catch_up, lease_reads, snapshot_every, snapshot_keep, and from "
-     "the disk snapshot or data."},
-    {"message", "from, and the message as it was sent."},
-    {"timer", "The deadline is reached."},
-    {"command", "command: a client's text, to be logged and applied as it is. "
-                "Declared: id."},
-    {"synced", "sync: this one and all before it are durable."},
-    {"read", "id, and lease: whether a lease may serve it."},
-    {"change", "id, members and joint. Without joint, at most one voter "
-               "differs. It is repeated until the log has these members."},
-    {"transfer", "id, and to: the node that is to lead, or 0 for any."},
-    {"snapshot", "index, which it has applied, and keep_from. It may take this "
-                 "snapshot now, later or never."},
-    {"stop", "With stays_alive, the end of a life. The answer is {}."},
+    {"start", "The node starts or restarts. The next table has its keys."},
+    {"message", "The node with the number `from` has sent the object "
+                "`message`, which arrives unchanged."},
+    {"timer", "The clock has reached `deadline_us`."},
+    {"command", "A client asks to append `command`, a string of hexadecimal "
+                "digits. Log and apply it unchanged. A program that has "
+                "declared also gets a number `id` with each request."},
+    {"stop", "With `stays_alive`: the node has crashed, or the run is over. "
+             "Forget the node, and answer `{}`."},
+    {"synced", "With a `storage`: the sync with the number `sync` and all "
+               "earlier ones are durable."},
+    {"read", "With the feature `reads`: a client wants to read, by a lease if "
+             "`lease` is true. Reject it now, or put its `id` into `ready` or "
+             "`refused`, now or later."},
+    {"change",
+     "With `members`: change to the object `members`. Unless `joint` is true, "
+     "at most one voter differs. It is repeated until the log has them."},
+    {"transfer", "With `transfer`: the node `to` is to lead; 0 means any."},
+    {"snapshot",
+     "With `snapshots`: take one at the applied `index`, now, later or never, "
+     "and keep the entries from the index `keep_from` on."},
+    {NULL, NULL},
+};
+
+static const struct help_line start[] = {
+    {"node", "Number: this node, from 1 to `nodes`."},
+    {"nodes", "Number: how many nodes exist."},
+    {"seed", "Number below 2^53, for random choices."},
+    {"election_timeout_min_us", "Number: the shortest election timeout. "
+                                "`election_timeout_max_us` is the longest."},
+    {"heartbeat_interval_us", "Number: the time between heartbeats."},
+    {"max_entries_per_message", "Number: the limit for one request."},
+    {"pre_vote", "Boolean: whether to use that feature, if the program has it. "
+                 "`check_quorum` is the same."},
+    {"term", "Number: the stored term, or 0."},
+    {"vote", "Number: the stored vote, or 0."},
+    {"log", "List of the stored entries. An entry is `{\"term\": 3, "
+            "\"command\": \"00ff\"}`, or `{\"term\": 3}` for a no-op."},
+    {"life",
+     "Number: 1 at the first start of this node in a run, then 2, and so on. "
+     "Only a program that has declared gets this key and those below."},
+    {"members",
+     "Object: the cluster's first `voters` and `learners`, as lists of nodes."},
+    {"catch_up", "Boolean: this setting of the scenario. `lease_reads` and the "
+                 "numbers `snapshot_every` and `snapshot_keep` are others."},
+    {"snapshot", "Object, if raftsim has stored one: its `index`, `term`, "
+                 "`members` and `data`. `log` begins after it."},
+    {"data", "Object, with a `storage`: for each stored key, a list of the "
+             "value that was set and those that were added."},
     {NULL, NULL},
 };
 
 static const struct help_line messages[] = {
-    {"vote_request", "term, last_term, last_index, and transfer: true if a "
-                     "leader told it to campaign."},
-    {"vote_response", "term, granted."},
-    {"pre_vote_request", "term, last_term, last_index."},
-    {"pre_vote_response", "term, granted."},
-    {"append_request",
-     "term, prev_term, prev_index, commit, and entries: a list or a count."},
-    {"append_response", "term, granted, and if that is true, match: the last "
-                        "index that is stored."},
-    {"install_request", "term, and last_term and last_index of the snapshot."},
-    {"install_response", "As append_response."},
-    {"timeout_now", "term."},
-    {"read_request", "term."},
-    {"read_response", "term."},
-    {"other", "None: raftsim does not look into it."},
+    {"vote_request", "`term`, `last_term`, `last_index`. Add `\"transfer\": "
+                     "true` if a leader told the node to campaign."},
+    {"vote_response", "`term`, `granted`."},
+    {"pre_vote_request", "`term`, `last_term`, `last_index`."},
+    {"pre_vote_response", "`term`, `granted`."},
+    {"append_request", "`term`, `prev_term`, `prev_index`, `commit`, and "
+                       "`entries`: a list, or their count."},
+    {"append_response", "`term`, `granted`, and if that is true, `match`: the "
+                        "index of the last entry that it acknowledges."},
+    {"install_request",
+     "`term`, and the snapshot's `last_term` and `last_index`."},
+    {"install_response", "As for `append_response`."},
+    {"timeout_now", "`term`."},
+    {"read_request", "`term`."},
+    {"read_response", "`term`."},
+    {"other", "None. Less is checked, and faults cannot pick it by kind."},
     {NULL, NULL},
 };
+
+static const struct table {
+    const char *name, *heading, *columns;
+    const struct help_line *rows;
+} tables[] = {
+    {"inputs", "INPUTS", "`input` | meaning and keys", inputs},
+    {"start", "KEYS OF START", "key of `start` | value", start},
+    {"answer", "KEYS OF AN ANSWER", "key of an answer | value",
+     program_answer_keys},
+    {"messages", "KINDS OF MESSAGES", "`kind` | required keys", messages},
+    {"declaration", "KEYS OF A DECLARATION", "key of `declare` | value",
+     program_declaration_keys},
+};
+
+static void print_rest(const struct help_format *format, FILE *out)
+{
+    for (size_t i = 0; i < sizeof tables / sizeof *tables; i++) {
+        format->heading(tables[i].heading, out);
+        key_rows_print(tables[i].rows, NULL, format, out);
+    }
+}
 
 static bool print_table(const char *name, FILE *out)
 {
-    const struct {
-        const char *name, *heading;
-        const struct help_line *rows;
-    } tables[] = {
-        {"inputs", "`input` | its keys, beside `now_us`", inputs},
-        {"answer", "key | ", program_answer_keys},
-        {"messages", "`kind` | its keys, beside `to`", messages},
-        {"declaration", "key of `declare` | ", program_declaration_keys},
-    };
     for (size_t i = 0; i < sizeof tables / sizeof *tables; i++) {
-        if (strcmp(name, tables[i].name) != 0) {
-            continue;
+        if (strcmp(name, tables[i].name) == 0) {
+            key_rows_print(tables[i].rows, tables[i].columns, NULL, out);
+            return true;
         }
-        fprintf(out, "| %s |\n|---|---|\n", tables[i].heading);
-        for (const struct help_line *row = tables[i].rows; row->term != NULL;
-             row++) {
-            fprintf(out, "| `%s` | %s |\n", row->term, row->text);
-        }
-        return true;
     }
-    fputs("raftsim: the tables of the page 'protocol' are inputs, answer, "
-          "messages and declaration\n",
+    fputs("raftsim: the tables of the page 'protocol' are inputs, start, "
+          "answer, messages and declaration\n",
           stderr);
     return false;
 }
-
-static const struct help_section sections[] = {
-    {"DESCRIPTION", description},
-    {"INPUTS", inputs},
-    {"KEYS OF AN ANSWER", program_answer_keys},
-    {"KINDS OF MESSAGES", messages},
-    {"KEYS OF A DECLARATION", program_declaration_keys},
-    {NULL, NULL},
-};
 
 const struct help_topic help_protocol = {
     .name = "protocol",
     .chapter = '7',
     .purpose = "what a node that is a program reads and prints",
-    .sections = sections,
+    .sections = (const struct help_section[]){{"DESCRIPTION", description},
+                                              {NULL, NULL}},
+    .more = print_rest,
     .table = print_table,
 };

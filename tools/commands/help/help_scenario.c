@@ -41,16 +41,20 @@ static const struct help_line editors[] = {
 };
 
 static const struct help_line values[] = {
-    {"duration", "\"150ms\"; units us, ms, s, m, h; decimals such as \"1.5s\""},
-    {"chance", "\"2.5%\" or \"300ppm\"; or the numbers 0 and 1"},
-    {"size", "bytes: 4096, \"64KiB\", \"1MB\""},
+    {"duration", "`\"150ms\"` or `\"1.5s\"`, in us, ms, s, m or h; exact to "
+                 "the microsecond."},
+    {"chance", "`\"2.5%\"`, `\"300ppm\"`, or the numbers 0 and 1."},
+    {"size",
+     "A number of bytes, or `\"64KiB\"`, in B, KB, MB, GB, KiB, MiB or GiB."},
+    {"bandwidth", "A size per second: `\"10MB/s\"`."},
+    {"frequency", "From `\"0.001/s\"` to `\"1000000/s\"`."},
+    {"clock rate", "From `\"-90%\"` to `\"900%\"`; also in ppm."},
     {"one_of",
-     "{\"one_of\": [v, v, ...]} replaces a single value or a distribution "
-     "anywhere under a top-level key that takes it: each seed draws one of the "
-     "values. With \"drawn\": 1 beside it, every seed uses the second, and "
-     "with [0, 2] the first or the third. one_of "
-     "cannot choose which nodes members lists, and cannot be used in message "
-     "rules."},
+     "`{\"one_of\": [3, 5, 7]}` lets each seed draw one of the values. It "
+     "replaces a single value or a distribution anywhere under a top-level key "
+     "that takes it. With `\"drawn\": 1` beside it, every seed uses the "
+     "second, and with `[0, 2]` the first or the third. It cannot choose which "
+     "nodes `members` lists, and cannot be used in message rules."},
     {NULL, NULL},
 };
 
@@ -62,7 +66,6 @@ static const struct help_section sections[] = {
 static const struct help_section prose[] = {
     {"DESCRIPTION", description},
     {"COMPLETION IN EDITORS", editors},
-    {"VALUES", values},
 };
 
 static const struct table {
@@ -127,6 +130,8 @@ static void print_rest(const struct help_format *format, FILE *out)
         format->heading(prose[i].heading, out);
         format->lines(prose[i].lines, out);
     }
+    format->heading("VALUES", out);
+    key_rows_print(values, NULL, format, out);
     for (size_t i = 0; i < N_TABLES; i++) {
         const struct table *table = &tables[i];
         format->heading(table->heading, out);
@@ -137,13 +142,17 @@ static void print_rest(const struct help_format *format, FILE *out)
 
 static bool print_table(const char *name, FILE *out)
 {
+    if (strcmp(name, "values") == 0) {
+        key_rows_print(values, "value | written as", NULL, out);
+        return true;
+    }
     for (size_t i = 0; i < N_TABLES; i++) {
         if (strcmp(name, tables[i].name) == 0) {
             key_table_print(tables[i].path, tables[i].listing, NULL, NULL, out);
             return true;
         }
     }
-    fputs("raftsim: name one of the tables of 'scenario':", stderr);
+    fputs("raftsim: name one of the tables of 'scenario': values", stderr);
     for (size_t i = 0; i < N_TABLES; i++) {
         fprintf(stderr, " %s", tables[i].name);
     }

@@ -355,3 +355,21 @@ void key_table_print(const char *path, enum key_listing listing,
     }
     free(table.entries);
 }
+
+void key_rows_print(const struct help_line *rows, const char *columns,
+                    const struct help_format *format, FILE *out)
+{
+    if (format == NULL) {
+        fprintf(out, "| %s |\n|---|---|\n", columns);
+    }
+    for (; rows->term != NULL; rows++) {
+        if (format == NULL) {
+            fprintf(out, "| `%s` | %s |\n", rows->term, rows->text);
+            continue;
+        }
+        struct sim_text plain = {0};
+        key_put_plain(&plain, rows->text);
+        format->item(rows->term, plain.bytes, out);
+        free(plain.bytes);
+    }
+}

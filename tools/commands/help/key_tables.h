@@ -24,4 +24,9 @@ void key_table_print(const char *path, enum key_listing listing,
                      const char *introduction, const struct help_format *format,
                      FILE *out);
 
+/* Prints rows whose texts are Markdown: as plain items, or if `format` is NULL,
+ * as a Markdown table with these `columns`. */
+void key_rows_print(const struct help_line *rows, const char *columns,
+                    const struct help_format *format, FILE *out);
+
 #endif
