@@ -9,7 +9,7 @@
   below "$ref" and "anyOf" before they look beside it.
 - Each JSON example in format.md and scenarios.md runs as it expects. It is a whole
   scenario, or some keys of one.
-- tools/manual/scenarios.md lists each scenario of the folder once.
+- scenarios/README.md lists each scenario of the folder once.
 
 Exits with 1 if anything is wrong. The working folder is the top of the tree.
 """
@@ -26,6 +26,7 @@ from pages import examples
 SCENARIOS = pathlib.Path("scenarios")
 SCHEMA = SCENARIOS / "schema" / "scenario.schema.json"
 FORMAT = pathlib.Path("tools/manual/format.md")
+INDEX = SCENARIOS / "README.md"
 GUIDE = pathlib.Path("tools/manual/scenarios.md")
 
 
@@ -128,14 +129,14 @@ def check_examples(raftsim: str) -> int:
 
 
 def check_list() -> int:
-    """The table links to each file: [wan](../../scenarios/wan.json)."""
-    text = GUIDE.read_text(encoding="utf-8")
-    listed = re.findall(r"\[([\w-]+)\]\(\.\./\.\./scenarios/\1\.json\)", text)
+    """The table links to each file: [wan](wan.json)."""
+    text = INDEX.read_text(encoding="utf-8")
+    listed = re.findall(r"\[([\w-]+)\]\(\1\.json\)", text)
     bad = 0
     names = sorted(path.stem for path in SCENARIOS.glob("*.json"))
     for name in names:
         if listed.count(name) != 1:
-            print(f"{GUIDE} lists {name} {listed.count(name)} times")
+            print(f"{INDEX} lists {name} {listed.count(name)} times")
             bad += 1
     print(f"{len(names)} scenarios, {bad} of them not listed once")
     return bad

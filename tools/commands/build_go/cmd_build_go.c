@@ -83,6 +83,25 @@ static const struct help_line description[] = {
     {0},
 };
 
+static const struct help_line fields[] = {
+    {"log", "The slice of entries. With 'none', only terms, leaders and "
+            "applyCh are checked."},
+    {"log-end", "The last index or the one after it, if the log is shortened "
+                "by that alone."},
+    {"vote, commit, snapshot-index",
+     "votedFor, commitIndex and lastIncludedIndex."},
+    {"entry-term", "The term of an entry."},
+    {"term", "The sender's term, in requests."},
+    {"last-index, last-term", "lastLogIndex and lastLogTerm."},
+    {"prev-index, prev-term, leader-commit",
+     "prevLogIndex, prevLogTerm and leaderCommit."},
+    {"granted, success",
+     "voteGranted and success: a bool, a number or a string."},
+    {"match", "In the reply to entries, the last index that was taken or the "
+              "one after it."},
+    {0},
+};
+
 static const struct help_line exit_status[] = {
     {"0", "The program was built."},
     {"2", "The package does not compile, Go is missing or refused, or the "
@@ -99,6 +118,7 @@ static const struct help_line files[] = {
 
 static const struct help_section page[] = {
     {"DESCRIPTION", description},
+    {"MEANINGS OF --field", fields},
     {"EXIT STATUS", exit_status},
     {"FILES", files},
     {0},

@@ -24,7 +24,8 @@ class Node:
     # For reports; by default the name of the file.
     name = ""
 
-    # The sizes of cluster that the Raft can run in.
+    # The sizes of cluster that the Raft can run in. 'raftsim test' uses 1 to 9 nodes.
+    # If the Raft needs an odd number, set both to 3.
     min_nodes = 1
     max_nodes: int | None = None
 
@@ -32,9 +33,11 @@ class Node:
     shows_vote = True
 
     # These exceptions only end their thread or task. Any other one is a finding.
+    # (Exception,) gets past such a finding.
     tolerated: tuple[type[BaseException], ...] = (OSError, EOFError)
 
     # A recv() from TCP may return less than has arrived, in multiples of this.
+    # 1 tests the framing hard, and 10**9 never splits.
     segment_size = 1448
 
     # Set before start(). Nodes are numbered from 1.
@@ -66,11 +69,13 @@ class Node:
         raise NotImplementedError
 
     def address(self, node: int) -> Address | list[Address]:
-        """The host and port on which a node listens, or a list of several."""
+        """The host and port on which a node listens, or a list of several. Any host
+        name works."""
         return "127.0.0.1", 9000 + node
 
     def node_id(self, node: int) -> Any:
-        """What the Raft calls a node in its vote, if not by its address."""
+        """What the Raft calls a node in its vote, such as node - 1. Addresses like
+        "host:port", (host, port) and "http://host:port" are recognized without it."""
         return node
 
     def run_script(self, path: str, *arguments: object) -> None:

@@ -37,10 +37,12 @@ type Options struct {
 	ScratchFiles bool
 
 	// NodeOfPort tells which node has a TCP or UDP port (default: port % 100).
+	// A listener on port 0 gets the port of Node.Address.
 	NodeOfPort func(port int) int
 
 	// NodeOfHost is for nodes that have one port on different hosts. It gets a name or
-	// an IP address, and returns 0 to leave the matter to the port.
+	// an IP address, and returns 0 to leave the matter to the port. Node 2 then has the
+	// address 127.1.0.2. Without NodeOfHost, every name is the local host.
 	NodeOfHost func(host string) int
 
 	// Describe tells raftsim what an Invoke is about: a request if reply is nil,
@@ -76,7 +78,7 @@ type State struct {
 	Role   string // "follower", "pre-candidate", "candidate" or "leader"; or only
 	Leads  bool   // if Role is empty
 	Term   uint64
-	Vote   int // 0: none
+	Vote   int // in Term; 0: none. If it can be an older vote, Options.Hides needs "vote"
 	Leader int // where to send clients; 0: unknown
 
 	Commit  uint64
