@@ -1,9 +1,7 @@
-/* Rows of whole numbers as JSON, column by column:
- * {"step":[1,1,0],"node":[2,1]}.
- *
- * Each number stands as its difference to the one above it, the first as it is.
- * What changes little from row to row is short then, and packs well.
- */
+/* Writes rows of whole numbers as JSON, column by column:
+ * {"step":[1,1,0],"node":[2,1]}. Each number after the first is written as its
+ * difference from the one above it, so a column that changes little is short
+ * and compresses well. */
 #ifndef SIM_COLUMNS_H
 #define SIM_COLUMNS_H
 
@@ -11,7 +9,7 @@
 
 #define SIM_MAX_COLUMNS 20u
 
-/* All zero but for the names: no rows. */
+/* A struct that is zero except for the names has no rows. */
 struct sim_columns {
     const char *const *names; /* at most SIM_MAX_COLUMNS, ended by NULL; outlive
                                  the columns */

@@ -1,5 +1,5 @@
-/* Usual slips in JSON that was written by hand, or went through a word
- * processor or a chat: what they are called, and what to write instead. */
+/* Common mistakes in JSON that was written by hand, or went through a word
+ * processor or a chat, and what to write instead. */
 #include <string.h>
 
 #include "sim/base/json.h"
@@ -48,7 +48,8 @@ static const struct slip {
     {"\xef\xbc\x9a", "this is a full-width colon; write a normal one: :"},
 };
 
-/* The comma before a closing bracket at `*offset`. */
+/* Moves `*offset` from a bracket to a trailing comma; returns whether it
+ * did. */
 static bool find_comma(const struct sim_json *json, size_t *offset)
 {
     size_t before = *offset;

@@ -3,7 +3,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-/* In a percent. */
+/* One percent, in parts per million. */
 #define PPM 10000u
 
 const char *sim_percent(uint32_t ppm, char text[SIM_PERCENT_SIZE])

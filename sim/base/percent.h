@@ -1,4 +1,4 @@
-/* Chances and rates for people. */
+/* Formats chances and rates for people. */
 #ifndef SIM_PERCENT_H
 #define SIM_PERCENT_H
 
@@ -6,7 +6,7 @@
 
 #define SIM_PERCENT_SIZE 16u
 
-/* "35%", "0.05%": exactly, in as few digits as that takes. Returns `text`. */
+/* Writes the exact value in few digits, such as "0.05%". Returns `text`. */
 const char *sim_percent(uint32_t ppm, char text[SIM_PERCENT_SIZE]);
 
 #endif

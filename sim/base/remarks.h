@@ -1,10 +1,11 @@
-/* Remarks: what a run had and did not test, although all is as expected.
+/* A remark names a part of a scenario that a run did not test, although all
+ * went as expected. Examples are a crash of a node that is down, a random fault
+ * that never struck, and an expectation that was true before its time began.
+ * None of them is wrong, but a reader of "as expected" would think that it was
+ * tested.
  *
- * A crash of a node that is down, a random fault that never struck, an
- * expectation that was true before its time began: none of it is wrong, but
- * whoever reads "as expected" would think that it was tested. Each remark has a
- * place in the scenario, and a kind whose name never changes.
- */
+ * Each remark has a place in the scenario, and a kind whose name never
+ * changes. */
 #ifndef SIM_REMARKS_H
 #define SIM_REMARKS_H
 
@@ -16,20 +17,20 @@ extern "C" {
 #endif
 
 enum sim_remark_kind {
-    /* Where one run says enough: */
+    /* One run is enough to show these: */
     SIM_REMARK_NO_EFFECT,   /* "no_effect": a step that changed nothing */
     SIM_REMARK_EACH_ALONE,  /* "each_alone": a partition into single nodes */
     SIM_REMARK_TRUE_BEFORE, /* "true_before": an expectation that an older fact
                                fulfils */
     SIM_REMARK_NOT_HEARD,   /* "not_heard": clients that reached no server,
                                of the workload or of a step */
-    /* Where other seeds may do better: */
+    /* Other seeds may do better with these: */
     SIM_REMARK_NOT_NEEDED,   /* "not_needed": healing, or a request, that had
                                 nothing to do */
     SIM_REMARK_NEVER_STRUCK, /* "never_struck": a random fault, a rule, or
                                 leases */
     SIM_REMARK_LEFT_OUT,     /* "left_out": a nemesis, by its "chance" */
-    /* Where the scenario says that it may be so: */
+    /* The scenario allows these: */
     SIM_REMARK_OPTIONAL, /* "optional": a step that never happened, or changed
                             nothing */
     SIM_REMARK_ALLOWED,  /* "allowed": a check that failed and was waived, with
@@ -51,23 +52,23 @@ struct sim_remarks {
 
 #define SIM_MAX_REMARKS_OF_KIND 100u
 
-/* Adds one, with a text as for printf(), unless its place has one. After so
- * many of a kind, a last one says that the others are left out. */
+/* Adds a remark with a text as for printf(), unless its place has one. After
+ * the maximum of a kind, a last remark says that the others are left out. */
 void sim_remarks_add(struct sim_remarks *remarks, enum sim_remark_kind kind,
                      const char *pointer, const char *format, ...)
     __attribute__((format(printf, 4, 5)));
 
-/* The remark of this place; NULL if there is none. */
+/* Returns the remark of this place, or NULL. */
 const struct sim_remark *sim_remarks_find(const struct sim_remarks *remarks,
                                           const char *pointer);
 
-/* Frees what it holds; it is empty then. */
+/* Frees the remarks, and leaves the list empty. */
 void sim_remarks_clear(struct sim_remarks *remarks);
 
-/* "no_effect". */
+/* Returns a name such as "no_effect". */
 const char *sim_remark_name(enum sim_remark_kind kind);
 
-/* Whether a run in which all else was tested is still too idle (`--strict`): */
+/* Whether a remark fails a run under `--strict`. */
 enum sim_remark_weight {
     SIM_REMARK_FAILS,    /* if it is so in one seed */
     SIM_REMARK_MAY_FAIL, /* if it is so in all seeds: another may do better */

@@ -19,7 +19,7 @@ struct sim_text sim_text_in(char *buffer, size_t capacity)
         .bytes = buffer, .capacity = capacity, .is_fixed = true};
 }
 
-/* The text counts as more than full from then on. */
+/* Ends the text with "...". Nothing can be added to it afterwards. */
 static void cut(struct sim_text *text)
 {
     size_t end = text->capacity - sizeof CUT;

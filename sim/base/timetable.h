@@ -1,6 +1,6 @@
-/* Many numbered things that each begin at some time, of which few go on at
- * once. A cursor goes through time and lists those that have begun; its owner
- * takes those off the list that are over. So nobody looks at all of them. */
+/* Holds many numbered items that each begin at some time, of which few are
+ * active at once. A cursor moves through time and lists those that have begun,
+ * and its owner removes those that are over. So no step looks at all items. */
 #ifndef SIM_TIMETABLE_H
 #define SIM_TIMETABLE_H
 
@@ -8,25 +8,25 @@
 #include <stddef.h>
 #include <stdint.h>
 
-/* All zero is an empty one. */
+/* A zeroed struct is an empty timetable. */
 struct sim_timetable {
     struct sim_timetable_row *rows;
     size_t count, capacity;
     bool is_sorted;
 };
 
-/* All zero is one before all time. */
+/* A zeroed struct is a cursor before the first item. */
 struct sim_timetable_cursor {
     uint32_t *begun; /* their numbers, ascending */
     size_t n_begun, capacity;
     size_t next;
 };
 
-/* Adds the next number, from 0 on. Not after a cursor has advanced. */
+/* Adds an item; they count from 0. Do not call it after a cursor has moved. */
 void sim_timetable_add(struct sim_timetable *table, uint64_t begins);
 
-/* Lists all that begin by `now`. Returns when the next one begins; UINT64_MAX:
- * none does. */
+/* Lists all items that begin by `now`. Returns when the next one begins, or
+ * UINT64_MAX if none does. */
 uint64_t sim_timetable_advance(struct sim_timetable *table,
                                struct sim_timetable_cursor *cursor,
                                uint64_t now);

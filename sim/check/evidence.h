@@ -65,11 +65,11 @@ SIM_RARE bool sim_show_entry(struct sim_evidence *evidence, const char *label,
 SIM_RARE bool sim_show_index(struct sim_evidence *evidence, const char *label,
                              uint64_t index);
 
-/* The last entry of the log `tip`; nothing for SIM_NO_TIP. */
+/* Adds the last entry of the log `tip`, or nothing for SIM_NO_TIP. */
 SIM_RARE bool sim_show_tip(struct sim_evidence *evidence, const char *label,
                            const struct sim_log_tree *tree, sim_tip tip);
 
-/* What the log `tip` has at `index`, which may be nothing. */
+/* Adds what the log `tip` has at `index`, which may be no entry. */
 SIM_RARE bool sim_show_entry_at(struct sim_evidence *evidence,
                                 const char *label,
                                 const struct sim_log_tree *tree, sim_tip tip,
@@ -91,11 +91,11 @@ SIM_RARE bool sim_show_hard_state(struct sim_evidence *evidence,
 SIM_RARE bool sim_show_node(struct sim_evidence *evidence, const char *label,
                             uint32_t node);
 
-/* Nothing for an empty set. */
+/* Adds nothing for an empty set. */
 SIM_RARE bool sim_show_nodes(struct sim_evidence *evidence, const char *label,
                              const struct sim_set *nodes);
 
-/* Nothing if `members` is NULL. */
+/* Add nothing if `members` is NULL. */
 SIM_RARE bool sim_show_members(struct sim_evidence *evidence, const char *label,
                                const struct sim_configuration *members);
 SIM_RARE bool sim_show_tally(struct sim_evidence *evidence, const char *label,

@@ -8,7 +8,7 @@
 
 /* --- why a type's nodes cannot be checked; NULL: they can ----------------- */
 
-/* The leader is seen from a node's role, or from what it sends. */
+/* Accepts a leader that is seen from its role, or from what it sends. */
 static const char *hides_leaders(const struct sim_node_type *type)
 {
     bool sees = (type->shows & SIM_SHOWS_ROLE) != 0 || type->classify != NULL;
@@ -30,7 +30,8 @@ static const char *hides_commit_index(const struct sim_node_type *type)
     return sees ? NULL : "it does not show its commit index";
 }
 
-/* A disk does not show which nodes were told of a vote. */
+/* Needs messages, because a disk does not show which nodes were told of a
+ * vote. */
 static const char *hides_messages(const struct sim_node_type *type)
 {
     return type->classify != NULL ? NULL : "its messages cannot be read";

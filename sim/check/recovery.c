@@ -1,8 +1,8 @@
-/* Programs with data of their own (sim/node/program.h). Nobody sees what of it
- * is durable, so the checker takes what they show for their disk. After a crash
- * a node may show less, but not less than it has promised: in a message that
- * can be read, by leading, or by a vote that a leader needed. That a majority
- * keeps each committed entry is checked as for any disk. */
+/* Checks programs with data of their own (sim/node/program.h). The checker
+ * cannot see what is durable, so it takes what they show for their disk. After
+ * a crash a node may show less, but not less than it has promised: in a message
+ * that can be read, by leading, or by a vote that a leader needed. That a
+ * majority keeps each committed entry is checked as for any disk. */
 #include <inttypes.h>
 
 #include "sim/check/internal.h"
@@ -34,7 +34,7 @@ void checker__release_log(struct sim_checker *checker, uint32_t id, sim_tip tip)
         sim_log_tree_ancestor(tree, tip, sim_log_tree_common(tree, tip, *log));
 }
 
-/* A later term takes the place of any vote. */
+/* Returns whether `found` keeps `wanted`. A later term replaces any vote. */
 static bool covers(const struct sim_checker *checker,
                    struct sim_hard_state found, struct sim_hard_state wanted)
 {
@@ -63,8 +63,8 @@ bool checker__is_vote_needed(const struct sim_checker *checker, uint32_t id,
     return members != NULL && !sim_configuration_is_quorum(members, &votes);
 }
 
-/* Node `id` has forgotten the last vote that it showed, which may never have
- * left it. If the others are too few to explain the election, it has. */
+/* Withdraws a vote that node `id` showed and has forgotten. It may never have
+ * been sent, unless the other votes are too few to explain the election. */
 static void withdraw_vote(struct sim_checker *checker, uint32_t id)
 {
     struct checker_node *node = &checker->nodes[id];
@@ -80,8 +80,8 @@ static void withdraw_vote(struct sim_checker *checker, uint32_t id)
     }
 }
 
-/* It could campaign in that term again, and win by the votes that were given
- * for a log which it has lost. */
+/* Returns whether the node could campaign in the same term again, and win by
+ * votes that were given for a log that it has lost. */
 static bool has_lost_campaign(const struct sim_checker *checker,
                               const struct checker_node *node, sim_tip tip,
                               uint64_t term)

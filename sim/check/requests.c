@@ -1,7 +1,8 @@
-/* What was asked for, held against what the logs take: commands and sessions of
- * clients, and changes of the members. A leader may write an entry later than
- * it accepted the request, and send it before; what it accepted is known until
- * then. */
+/* Compares what was requested with what the logs take: commands and sessions of
+ * clients, and changes of the members.
+ *
+ * A leader may write an entry later than it accepted the request, and send it
+ * before that. The checker remembers the request until then. */
 #include "sim/check/internal.h"
 
 #include <inttypes.h>
@@ -12,7 +13,7 @@
 
 /* --- commands and sessions ------------------------------------------------ */
 
-/* The entry that the request becomes. */
+/* Returns the entry that the request becomes. */
 static struct sim_entry entry_of(const struct sim_input *input)
 {
     if (input->kind != SIM_INPUT_PROPOSAL) {
@@ -25,8 +26,8 @@ static struct sim_entry entry_of(const struct sim_input *input)
                               .sequence = input->proposal.sequence};
 }
 
-/* What of `logged` is not as in the request, or NULL. How many sessions are
- * kept is the node's to say. */
+/* Returns the part of `logged` that differs from the request, or NULL. The node
+ * decides how many sessions are kept. */
 static const char *difference(const struct sim_entry *asked,
                               const struct sim_entry *logged)
 {
@@ -62,7 +63,7 @@ static uint64_t digest_of(const struct sim_entry *entry)
     return sim_hash_value(&hash);
 }
 
-/* Where the promise of an entry at `position` is, or has to be entered. */
+/* Returns where the promise of an entry at `position` is, or belongs. */
 static size_t promise_place(const struct sim_checker *checker,
                             struct sim_position position)
 {
@@ -133,7 +134,7 @@ static bool was_taken(const struct sim_checker *checker,
     return i > 0;
 }
 
-/* Of a program's step: commands that it takes, or rejects after all. */
+/* Notes the commands that a program takes in a step, or rejects after all. */
 SIM_RARE static void note_taken(struct sim_checker *checker,
                                 const struct sim_observation *seen)
 {
@@ -289,8 +290,8 @@ void checker__forget_promises(struct sim_checker *checker, uint64_t index)
 
 /* --- members -------------------------------------------------------------- */
 
-/* How much a member is: 0 for none, 1 for a learner, 2 for a voter. An old
- * voter that is nothing else is on its way out. */
+/* Returns 0 for a non-member, 1 for a learner and 2 for a voter. A node that is
+ * only an old voter is being removed. */
 static int rank(const struct sim_configuration *members, uint32_t id)
 {
     return sim_set_has(&members->voters, id)     ? 2
@@ -298,8 +299,8 @@ static int rank(const struct sim_configuration *members, uint32_t id)
                                                  : 0;
 }
 
-/* Whether node `id` is in `next` what it was before or what it is to be, or, if
- * the change takes several steps, something between them. */
+/* Returns whether node `id` has its old or its requested status in `next`, or,
+ * if the change takes several steps, one between them. */
 static bool is_on_the_way(const struct sim_configuration *before,
                           const struct sim_configuration *asked,
                           const struct sim_configuration *next, uint32_t id)
@@ -315,8 +316,7 @@ static bool is_on_the_way(const struct sim_configuration *before,
             priority == asked->priorities[id - 1] || is == 0);
 }
 
-/* Whether the configuration `next` of a leader of `term` is a part of `change`.
- */
+/* Returns whether `next`, by a leader of `term`, is a step of `change`. */
 static bool is_part_of(const struct sim_checker *checker,
                        const struct checker_change *change, uint64_t term,
                        const struct sim_configuration *before,
@@ -338,7 +338,7 @@ bool checker__is_asked(struct sim_checker *checker, uint32_t id, uint64_t term,
     if (checker->request == NULL || sim_configuration_equal(before, next) ||
         (sim_configuration_is_joint(before) &&
          !sim_configuration_is_joint(next))) {
-        return true; /* how that is left says the configuration itself */
+        return true; /* the joint configuration says what follows it */
     }
     bool is_asked = is_part_of(checker, change, term, before, next);
     for (size_t i = 0; i < changes->n_postponed && !is_asked; i++) {

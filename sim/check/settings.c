@@ -78,7 +78,8 @@ static void hold_to_limit(struct sim_settings *settings, enum sim_check check,
     }
 }
 
-/* The payload of the commands from `first` to `last` in the node's log. */
+/* Returns the bytes of the commands from `first` to `last` in the node's
+ * log. */
 static uint64_t payload_of(const struct sim_settings *settings,
                            const struct node *node, uint64_t first,
                            uint64_t last)
@@ -116,8 +117,8 @@ static void check_command(struct sim_settings *settings,
     }
 }
 
-/* A learner has caught up if it has lately acknowledged at least what there was
- * when the leader began with it (dissertation, 4.2.1). */
+/* Checks that each new voter has caught up: as a learner it has recently
+ * acknowledged what the leader had when it joined (dissertation, 4.2.1). */
 static void check_new_voters(struct sim_settings *settings,
                              const struct sim_observation *seen)
 {
@@ -181,8 +182,8 @@ static void take_accepted(struct sim_settings *settings,
     }
 }
 
-/* An entry that opens a session says how many are kept. If that number was
- * lowered, each new session closes an old one. */
+/* Counts open sessions. An entry that opens one says how many are kept. If that
+ * number was lowered, each new session closes an old one. */
 static void count_sessions(struct sim_settings *settings, uint32_t id,
                            const struct sim_output *output)
 {
@@ -199,8 +200,8 @@ static void count_sessions(struct sim_settings *settings, uint32_t id,
     }
 }
 
-/* A leader that answers a read in its own step relies on a lease. That began at
- * the latest when it sent what a majority has answered. */
+/* Checks the lease of a leader that answers a read at once. The lease began no
+ * later than the messages that a majority has answered were sent. */
 static void check_lease(struct sim_settings *settings, uint32_t id)
 {
     const struct node *node = &settings->nodes[id];
@@ -308,7 +309,7 @@ static void take_message(struct node *node, const struct sim_observation *seen)
     }
 }
 
-/* A leader begins anew with these nodes. */
+/* Resets what a leader knows of these nodes. */
 static void begin_with(const struct sim_settings *settings, struct node *node,
                        const struct sim_set *nodes,
                        const struct sim_view *before)
@@ -424,7 +425,7 @@ static void check_heir(struct sim_settings *settings, uint32_t id, uint32_t to)
     }
 }
 
-/* A single entry, and a single message, may exceed any number of bytes. */
+/* Checks limits. A single entry or message may exceed any number of bytes. */
 static void check_append(struct sim_settings *settings, uint32_t id,
                          struct peer *peer, const struct sim_message *message)
 {

@@ -12,22 +12,23 @@
 
 struct sim_settings;
 
-/* Violations go to `checker`. It and `type` outlive the result. */
+/* Returns checks that report to `checker`. It and `type` outlive them. */
 struct sim_settings *sim_settings_new(struct sim_checker *checker,
                                       const struct sim_node_type *type);
 void sim_settings_free(struct sim_settings *settings);
 
-/* The longest lease that is safe: the shortest election timeout on a fast
+/* Returns the longest safe lease: the shortest election timeout on a fast
  * clock, as a slow one measures it (dissertation, 6.4.1). */
 uint64_t sim_settings_lease_us(const struct sim_node_options *options);
 
-/* A node starts, with settings that are valid until its next start. */
+/* Notes a node's start. The settings are valid until its next start. */
 void sim_settings_boot(struct sim_settings *settings, uint32_t node,
                        const struct sim_node_options *options,
                        const struct sim_view *view,
                        const struct sim_configuration *members);
 
-/* A step, after the checker has seen it; then each message that it made. */
+/* Check a step after the checker has seen it, then each message that it
+ * made. */
 void sim_settings_step(struct sim_settings *settings,
                        const struct sim_observation *seen);
 void sim_settings_send(struct sim_settings *settings, uint32_t from,

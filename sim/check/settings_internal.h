@@ -9,11 +9,11 @@
 struct peer {
     uint64_t sent_us;  /* the last message, or else when it became a member */
     uint64_t heard_us; /* its last answer of any kind; 0: none */
-    uint64_t asked_us; /* the latest that a message of its may answer */
+    uint64_t asked_us; /* the latest request that it may have answered */
     bool is_opaque;    /* it has sent a message that cannot be read */
-    bool has_answered; /* since it became one, by acknowledging entries; */
+    bool has_answered; /* by acknowledging entries, since it joined */
     uint64_t answered_us, match_index;
-    uint64_t joined_index; /* the end of the leader's log then */
+    uint64_t joined_index; /* the end of the leader's log when it joined */
     /* Requests with entries that follow on each other, since its last answer:
      */
     uint64_t messages, bytes, next_index;
@@ -64,14 +64,14 @@ static inline bool has(const struct sim_settings *settings, uint32_t feature)
     return (settings->type->features & feature) != 0;
 }
 
-/* Counts an evaluation; true if it is the first violation of the run. */
+/* Counts an evaluation. Returns true for the first violation of the run. */
 static inline bool fails(struct sim_settings *settings, bool is_wrong)
 {
     checker__count(settings->checker, SIM_SETTINGS_OBEYED);
     return is_wrong && !settings->checker->violated;
 }
 
-/* The node has set its timer, and its timer has fired (settings_timers.c). */
+/* Check a step in which the node sets its timer, or in which that fires. */
 void settings__check_deadline(struct sim_settings *settings,
                               const struct sim_observation *seen,
                               uint64_t deadline_us);

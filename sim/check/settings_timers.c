@@ -4,7 +4,7 @@
 
 #include "sim/check/settings_internal.h"
 
-/* A node of lower priority may wait for two of the shortest timeouts more. */
+/* Allows a node of lower priority two of the shortest timeouts more. */
 void settings__check_deadline(struct sim_settings *settings,
                               const struct sim_observation *seen,
                               uint64_t deadline_us)
@@ -58,8 +58,8 @@ static void check_patience(struct sim_settings *settings,
     }
 }
 
-/* By its last timer, the leader had sent each member something within the
- * interval. Without memory it may drop messages. */
+/* Checks that by its last timer the leader had sent each member something
+ * within the interval. A leader that lacks memory may drop messages. */
 static void check_heartbeats(struct sim_settings *settings, uint32_t id)
 {
     const struct node *node = &settings->nodes[id];
@@ -87,9 +87,9 @@ static void check_heartbeats(struct sim_settings *settings, uint32_t id)
     }
 }
 
-/* Time counts only as far as heartbeats keep coming, so neither a pause nor a
- * role that is shown late is a reproach. A leader may look once an election
- * timeout, and just have missed the last answers. */
+/* Checks that a leader hears a majority. Time counts only while it sends
+ * heartbeats, so a pause or a role that is shown late does not fail. It may
+ * look once per election timeout, and just miss the last answers. */
 static void check_quorum(struct sim_settings *settings, uint32_t id)
 {
     struct node *node = &settings->nodes[id];
@@ -121,7 +121,7 @@ static void check_quorum(struct sim_settings *settings, uint32_t id)
     }
 }
 
-/* See SIM_PROMISES_STEPPING_DOWN: so many of the longest election timeouts. */
+/* In longest election timeouts; see SIM_PROMISES_STEPPING_DOWN. */
 #define DISK_PATIENCE 3u
 
 static void check_stepping_down(struct sim_settings *settings,

@@ -7,11 +7,11 @@
 
 #include "sim/base/memory.h"
 
-/* Steps while a duration doubles. */
+/* The number of buckets over which a duration doubles. */
 #define STEPS ((size_t)128)
 
-/* From STEPS to 2 * STEPS - 1 microseconds a step is one; it doubles with each
- * doubling after that. */
+/* Returns the bucket of a duration. Buckets are 1 us wide below 2 * BUCKETS us,
+ * and twice as wide after each doubling. */
 static size_t step_of(uint64_t us)
 {
     size_t doublings = 0;
@@ -22,7 +22,7 @@ static size_t step_of(uint64_t us)
     return doublings * STEPS + (size_t)us;
 }
 
-/* The longest duration of a step. */
+/* Returns the longest duration of a bucket. */
 static uint64_t end_of(size_t step)
 {
     size_t doublings = step < 2 * STEPS ? 0 : step / STEPS - 1;

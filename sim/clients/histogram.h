@@ -1,6 +1,6 @@
-/* How often each duration came, in little memory: exact below 256 us, and in
- * steps of less than 1/128 of the duration above that. It grows with the
- * logarithm of the longest one: 20 KB for 20 s. */
+/* Counts durations in little memory: exactly below 256 us, and above that in
+ * buckets of less than 1/128 of the duration. It grows with the logarithm of
+ * the longest one: 20 KB for 20 s. */
 #ifndef SIM_HISTOGRAM_H
 #define SIM_HISTOGRAM_H
 
@@ -8,9 +8,9 @@
 #include <stddef.h>
 #include <stdint.h>
 
-/* All zero is an empty one. */
+/* A zeroed struct is an empty histogram. */
 struct sim_histogram {
-    uint64_t *counts; /* by step */
+    uint64_t *counts; /* by bucket */
     size_t capacity, n;
     uint64_t total;
     uint64_t longest_us; /* exact */
@@ -18,18 +18,17 @@ struct sim_histogram {
 
 void sim_histogram_add(struct sim_histogram *histogram, uint64_t us);
 
-/* The least duration that so many parts of a thousand (1 to 1000) do not
- * exceed, or less than 1/128 more. 0 if there are none. */
+/* Returns the quantile for 1 to 1000 parts of a thousand, less than 1/128 too
+ * high, or 0 for an empty histogram. */
 uint64_t sim_histogram_quantile(const struct sim_histogram *histogram,
                                 uint32_t per_thousand);
 
-/* The next step that has durations in it, from `*place` on, which is 0 at
- * first: their number, and the longest that they can be. False after the last.
- */
+/* Finds the next bucket that is not empty, from `*place` on (0 at first), and
+ * stores its count and its longest duration. Returns false after the last. */
 bool sim_histogram_next(const struct sim_histogram *histogram, size_t *place,
                         uint64_t *us, uint64_t *count);
 
-/* Leaves it empty. */
+/* Frees the counts, and leaves the histogram empty. */
 void sim_histogram_clear(struct sim_histogram *histogram);
 
 #endif

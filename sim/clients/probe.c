@@ -11,7 +11,7 @@ static struct client *probe_of(const struct sim_clients *clients)
     return &clients->items[clients->workload.clients];
 }
 
-/* `node`: that is asked first; SIM_NONE: as usual. */
+/* Begins a request at `node`, or at the usual node for SIM_NONE. */
 static void ask(struct sim_clients *clients, uint64_t now_us,
                 enum sim_probe_request request, uint32_t node,
                 struct sim_client_action *action)

@@ -9,13 +9,13 @@
 #include "sim/clients/histogram.h"
 #include "sim/clients/internal.h"
 
-/* A time that is looked at. */
+/* A time window in which waits are measured. */
 struct span {
     uint64_t from_us, until_us;
     uint64_t limit_us;
     struct sim_wait_counts ended;
     struct sim_wait longest;
-    struct sim_wait unanswered; /* the longest that ended so */
+    struct sim_wait unanswered; /* the longest that ended without an answer */
 };
 
 /* A time in which clients wait for answers of one kind, and none gets one. */
@@ -117,7 +117,7 @@ static struct sim_wait describe(const struct sim_clients *clients,
     return wait;
 }
 
-/* How much of the client's wait lies in this time. */
+/* Returns how much of the client's wait lies in the window. */
 static uint64_t part_of(const struct client *client, const struct span *span,
                         uint64_t now_us)
 {
@@ -127,9 +127,8 @@ static uint64_t part_of(const struct client *client, const struct span *span,
     return until_us > from_us ? until_us - from_us : 0;
 }
 
-/* Keeps the client's wait in `*longest` if more of it lies in this time. A wait
- * that outlasts the time is judged again as a whole, so that it has one reason.
- */
+/* Keeps the client's wait in `*longest` if more of it lies in the window. A
+ * wait that outlasts the window is judged again whole, so it has one reason. */
 SIM_RARE static void compare(const struct sim_clients *clients,
                              const struct client *client,
                              const struct span *span, uint64_t now_us,
@@ -169,7 +168,7 @@ static void count(const struct sim_clients *clients,
     }
 }
 
-/* No wait that is still to end began before that. */
+/* Returns the start of the oldest wait that can still end. */
 static uint64_t oldest_us(const struct sim_clients *clients, uint64_t now_us)
 {
     uint64_t since_us = now_us;
@@ -183,10 +182,10 @@ static uint64_t oldest_us(const struct sim_clients *clients, uint64_t now_us)
     return since_us;
 }
 
-/* Spans pile up to so many before those that are over are taken out. */
+/* Finished spans are removed only when there are more spans than this. */
 #define FEW_SPANS 16u
 
-/* The same for each time that is looked at. */
+/* Counts and compares the client's wait in each time window. */
 SIM_RARE static void compare_all(const struct sim_clients *clients,
                                  const struct client *client, uint64_t now_us,
                                  enum sim_wait_end end)

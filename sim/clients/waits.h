@@ -1,4 +1,4 @@
-/* What clients feel: how long they wait for an answer.
+/* Measures how long clients wait for an answer.
  *
  * A client of the workload or of the script waits from the moment it asks for
  * something until it has an answer, whatever it takes to get one: pauses, other
@@ -26,15 +26,15 @@ struct sim_latency {
     uint64_t longest_us;        /* exact */
 };
 
-/* Why a client waited, as far as the simulator can tell: what was so for most
- * of its wait. */
+/* Why a client waited, as far as the simulator can tell: the condition that
+ * held for most of its wait. */
 enum sim_wait_reason {
     SIM_WAIT_NO_ANSWER,   /* the server did not answer; nothing was done to it
                            */
     SIM_WAIT_NO_LEADER,   /* there was none */
-    SIM_WAIT_DOWN,        /* the server was, */
-    SIM_WAIT_PAUSED,      /* or paused, */
-    SIM_WAIT_CLIENTS_CUT, /* or cut off from clients */
+    SIM_WAIT_DOWN,        /* the server was down */
+    SIM_WAIT_PAUSED,      /* it was paused */
+    SIM_WAIT_CLIENTS_CUT, /* it was cut off from clients */
     SIM_WAIT_LEADER_CUT_OFF, /* the server led, but was cut off from a majority
                               */
     SIM_WAIT_CUT_OFF,        /* it did not lead, and was cut off from the leader
@@ -59,12 +59,12 @@ enum sim_wait_end {
                            be known */
 };
 
-/* "no_leader". Lives for ever. */
+/* Returns a static name such as "no_leader". */
 const char *sim_wait_reason_name(enum sim_wait_reason reason);
 
 #define SIM_WAIT_KEY_SIZE 24u
 
-/* A server that keeps more reads waiting seldom refuses one. */
+/* A server that keeps more reads waiting than this seldom refuses one. */
 #define SIM_FEW_READS 64u
 
 /* One client's wait. */
@@ -81,16 +81,16 @@ struct sim_wait {
     uint32_t node;
     uint64_t asked_us, left_us;
 
-    /* What sim_wait_judge made of it. */
+    /* The verdict of sim_wait_judge. */
     enum sim_wait_reason reason;
     uint64_t leaderless_us;  /* without a leader */
     uint64_t led_until_us;   /* LEADER_CUT_OFF: then it stepped down, or the
                                 wait ended */
     uint64_t entries_before; /* BACKLOG: not committed when it ended */
-    struct sim_set nodes;    /* DISK: whose; LINKS: between whom; empty: between
-                                clients and servers; NO_MAJORITY: the voters that
-                                did not work */
-    bool split;              /* NO_MAJORITY: the others would have been one */
+    struct sim_set
+        nodes;  /* DISK: their nodes; LINKS: their ends, or empty for those of
+                   clients; NO_MAJORITY: the voters that did not work */
+    bool split; /* NO_MAJORITY: the others would have been one */
     bool down, paused, hung; /* NO_MAJORITY: what was wrong with any of `nodes`;
                                 `hung` is about its disk */
     uint32_t max_sessions;   /* SESSION_CLOSED: that the cluster keeps */
@@ -105,14 +105,14 @@ struct sim_wait {
     bool lossy;          /* the same: its network loses messages */
 };
 
-/* "set" or "session". Lives for ever. */
+/* Returns a static name such as "set" or "session". */
 const char *sim_waits_for_name(uint32_t asks_for);
 
 /* Long enough for a wait in words. */
 #define SIM_WAIT_TEXT_SIZE 400u
 
-/* "client 2 waited 0.500000 s to set k3, from 2.000000 s to 2.500000 s: node 1
- * was down": no full stop. Returns `text`. */
+/* Writes "client 2 waited 0.500000 s to set k3, from 2.000000 s to 2.500000 s:
+ * node 1 was down", without a full stop. Returns `text`. */
 const char *sim_wait_describe(const struct sim_wait *wait,
                               char text[SIM_WAIT_TEXT_SIZE]);
 
@@ -124,8 +124,8 @@ struct sim_wait_judge {
 
 struct sim_clients;
 
-/* From now on `judge` is asked about each wait that is the longest so far. It
- * outlives the clients. */
+/* Makes the clients ask `judge` about each wait that is the longest so far. It
+ * outlives them. */
 void sim_clients_judge_waits(struct sim_clients *clients,
                              struct sim_wait_judge *judge);
 
@@ -137,8 +137,8 @@ struct sim_request_end {
     bool is_answered;
 };
 
-/* Hears of each, also where waits are ignored. Derive from it to add context.
- */
+/* Is told of each end, even where waits are ignored. Embed it to add
+ * context. */
 struct sim_request_watcher {
     void (*note)(struct sim_request_watcher *self,
                  const struct sim_request_end *end);
@@ -147,16 +147,17 @@ struct sim_request_watcher {
 void sim_clients_watch_requests(struct sim_clients *clients,
                                 struct sim_request_watcher *watcher);
 
-/* The watcher hears of those that are open, as unanswered, and of no more. */
+/* Reports the open requests to the watcher as unanswered, and then no more. */
 void sim_clients_unwatch_requests(struct sim_clients *clients);
 
-/* Notes no more waits, unless a time is watched; returns whether that is so. */
+/* Stops noting waits, unless a window is watched. Returns whether it
+ * stopped. */
 bool sim_clients_ignore_waits(struct sim_clients *clients);
 
-/* Waits in the time from `from_us` until `until_us` are looked at as well, and
- * held against `limit_us`: call it before anything is done with the clients.
- * What lies outside is no part of a wait. Returns the number of this time; 0 is
- * the whole run. */
+/* Also measures waits from `from_us` until `until_us`, and compares them with
+ * `limit_us`. Call it before the clients do anything. Time outside the window
+ * is not part of a wait. Returns the number of the window; 0 is the whole
+ * run. */
 uint32_t sim_clients_watch(struct sim_clients *clients, uint64_t from_us,
                            uint64_t until_us, uint64_t limit_us);
 
@@ -168,43 +169,45 @@ struct sim_wait_counts {
                                                 says; all 0 without one */
 };
 
-/* "12 because there was no leader, 3 because disks were slow or failed": by how
- * often. Returns `text`. */
+/* Writes "12 because there was no leader, 3 because disks were slow or failed",
+ * the most frequent reason first. Returns `text`. */
 const char *sim_wait_describe_late(const struct sim_wait_counts *counts,
                                    char text[SIM_WAIT_TEXT_SIZE]);
 
-/* Those that still wait at `now_us` are among them. */
+/* Returns the counts of a window, with the clients that still wait at
+ * `now_us`. */
 struct sim_wait_counts
 sim_clients_count_waits(const struct sim_clients *clients, uint32_t watched,
                         uint64_t now_us);
 
-/* The longest wait in this time so far, also of a client that still waits at
- * `now_us`. Owned by the clients. */
+/* Returns the longest wait in a window so far, even if its client still waits
+ * at `now_us`. The clients own it. */
 const struct sim_wait *sim_clients_longest_wait(struct sim_clients *clients,
                                                 uint32_t watched,
                                                 uint64_t now_us);
 
-/* The longest one that ended without an answer. */
+/* Returns the longest wait that ended without an answer. */
 const struct sim_wait *
 sim_clients_longest_given_up(const struct sim_clients *clients,
                              uint32_t watched);
 
-/* Commands that were never answered, because their sessions had been closed. */
+/* Returns how many commands got no answer because their sessions were
+ * closed. */
 uint64_t sim_clients_expired(const struct sim_clients *clients);
 
-/* How long answers of this kind (SIM_WAITS_FOR_...) took, from the first
- * request on. */
+/* Returns how long answers of this kind (SIM_WAITS_FOR_...) took, from the
+ * first request on. */
 struct sim_latency sim_clients_latency(const struct sim_clients *clients,
                                        uint32_t kind);
 
-/* The longest time until `now_us` in which clients waited for answers of this
- * kind, and none got one. */
+/* Returns the longest time until `now_us` in which clients waited for answers
+ * of this kind, and none got one. */
 uint64_t sim_clients_longest_without(const struct sim_clients *clients,
                                      uint32_t kind, uint64_t now_us);
 
-/* How long clients waited each time that they had asked this node for
- * something: for its answer, a refusal included, or until they turned to
- * another one, which `*silent` counts. */
+/* Returns how long clients waited each time that they asked this node: for its
+ * answer or refusal, or until they turned to another node, which `*silent`
+ * counts. */
 struct sim_latency
 sim_clients_latency_of_node(const struct sim_clients *clients, uint32_t node,
                             uint64_t *silent);

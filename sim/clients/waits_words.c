@@ -59,7 +59,7 @@ static void add_wish(struct sim_text *story, const struct sim_wait *wait)
                  wait->key[0] != '\0' ? " " : "", wait->key);
 }
 
-/* "the disk of node 1", "the disks of nodes 1, 2" */
+/* Adds "the disk of node 1" or "the disks of nodes 1, 2". */
 static void add_disks(struct sim_text *story, const struct sim_set *nodes)
 {
     char words[SIM_CONFIGURATION_TEXT_SIZE];
@@ -69,7 +69,8 @@ static void add_disks(struct sim_text *story, const struct sim_set *nodes)
                  one ? "" : "s", words);
 }
 
-/* Nothing was done to these: they are so by the scenario's settings. */
+/* Adds how slow disks or links are by the scenario's settings, without a
+ * fault. */
 static void add_pace(struct sim_text *story, const struct sim_wait *wait)
 {
     char words[SIM_CONFIGURATION_TEXT_SIZE];
@@ -110,7 +111,7 @@ static void add_no_majority(struct sim_text *story, const struct sim_wait *wait)
     sim_text_add(story, "%s", wait->split ? ", and others were cut off" : "");
 }
 
-/* What is so by the scenario's settings. */
+/* Adds the bandwidth and the losses that the scenario sets. */
 static void add_network(struct sim_text *story, const struct sim_wait *wait)
 {
     if (wait->bandwidth > 0) {

@@ -53,7 +53,7 @@ static bool is_calm(const struct sim_epoch *epoch)
     return sim_set_is_empty(&others) && !sim_epoch_has_faults(epoch, &all);
 }
 
-/* When the faults began that were there at the start of that time. */
+/* Returns when the faults began that were active at `from_us`. */
 static uint64_t find_beginning(const struct sim_timeline *timeline,
                                uint64_t from_us)
 {
@@ -64,8 +64,8 @@ static uint64_t find_beginning(const struct sim_timeline *timeline,
     return from_us;
 }
 
-/* A line for that time which comes after the steps of it; of SIM_NONE: about
- * the world. */
+/* Adds a line after the steps of that time, and returns its text. For SIM_NONE
+ * the line is about the world. */
 static struct sim_text add_line_at(struct why_account *account, uint32_t node,
                                    uint64_t time_us)
 {
@@ -85,7 +85,8 @@ static struct sim_text add_line_at(struct why_account *account, uint32_t node,
     return text_of(line);
 }
 
-/* How things are at the start of an account that tells of nothing before. */
+/* Adds the faults at the start of an account that leaves out what came
+ * before. */
 static void add_beginning(struct why_account *account)
 {
     uint64_t from_us = account->time.from_us;
@@ -127,7 +128,8 @@ static void add_faults(struct why_account *account, uint64_t until_us)
 
 /* --- leaders -------------------------------------------------------------- */
 
-/* A leader leads on until the change that removes it is committed. */
+/* Returns whether the node's removal is committed. A leader leads until
+ * then. */
 static bool is_removed(const struct sim_recorder *rec, uint32_t record)
 {
     const struct rec_record *r = sim_rec_get(rec, record);
@@ -138,7 +140,8 @@ static bool is_removed(const struct sim_recorder *rec, uint32_t record)
                r->view.commit_index;
 }
 
-/* The node that the leader told to campaign in the step; SIM_NONE. */
+/* Returns the node that the leader told to campaign in the step, or
+ * SIM_NONE. */
 static uint32_t find_successor(const struct sim_recorder *rec, uint32_t record)
 {
     for (uint32_t i = sim_rec_sent_from(rec, record);
@@ -162,7 +165,7 @@ static void add_handover(struct sim_text *text, const struct sim_recorder *rec,
     }
 }
 
-/* Whether the node told the other one to campaign since it leads. */
+/* Returns whether the node told the other one to campaign while it led. */
 static bool has_told(const struct sim_recorder *rec, uint32_t record,
                      uint32_t other)
 {
@@ -205,7 +208,7 @@ static void add_step_down(struct why_account *account, uint32_t record)
     }
 }
 
-/* From the last leader before that time to the first one after it. */
+/* Adds the leaders, from the last before that time to the first after it. */
 static void add_leaders(struct why_account *account)
 {
     const struct sim_recorder *rec = account->rec;
@@ -242,8 +245,8 @@ static void add_leaders(struct why_account *account)
 
 /* --- members -------------------------------------------------------------- */
 
-/* Those within that time; if there are none, the last one before: the members
- * are those that it made. */
+/* Adds the changes within that time. If there are none, adds the last one
+ * before it, because that made the members. */
 static void add_changes(struct why_account *account, enum why_weight weight)
 {
     const struct sim_recorder *rec = account->rec;
@@ -263,8 +266,8 @@ static void add_changes(struct why_account *account, enum why_weight weight)
 
 /* --- elections ------------------------------------------------------------ */
 
-/* Rounds that one node lost for the same reasons are one line; where there are
- * many reasons, all that it lost are. */
+/* Rounds that one node lost for the same reasons share a line. Beyond this many
+ * lines, all rounds that it lost share one. */
 #define MAX_KINDS 6u
 
 struct kind_of_round {
@@ -286,8 +289,7 @@ static bool is_like(const struct sim_round *a, const struct sim_round *b)
     return a->node == b->node && a->pre == b->pre;
 }
 
-/* The place of the line that a round belongs to; `n`: it needs one of its own.
- */
+/* Returns the position of the round's line, or `n` if it needs its own. */
 static size_t find_kind(const struct kind_of_round *kinds, size_t n,
                         const struct sim_round *round)
 {
@@ -315,7 +317,7 @@ static void add_elections(struct why_account *account)
     while (sim_round_next(rec, time, &round)) {
         size_t i = find_kind(kinds, n, &round);
         if (round.won) {
-            continue; /* the leader is told, or the campaign that follows */
+            continue; /* the leader gets a line, or the campaign that follows */
         }
         if (i < n) {
             kinds[i].mixed =

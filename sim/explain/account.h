@@ -20,18 +20,18 @@ struct why_account {
     const struct sim_recorder *rec;
     const struct sim_watch *watch;
     struct sim_interval time;
-    bool brief;        /* nothing is told from before that time */
+    bool brief;        /* leaves out what came before that time */
     uint64_t began_us; /* what led there begins */
     struct why_account_line *lines;
     size_t n, capacity;
 };
 
-/* Valid until the next. */
+/* Adds a line, and returns it. It is valid until the next one is added. */
 struct why_account_line *why__add_line(struct why_account *account,
                                        uint32_t record, enum why_weight weight);
 
-/* All that the questions need; the account has `rec`, `watch`, `time` and
- * `brief`, and loses the lines that it had. */
+/* Replaces the lines of the account with those that the questions need. The
+ * caller has set `rec`, `watch`, `time` and `brief`. */
 void why__take_account(struct why_account *account,
                        const struct sim_question *questions, size_t count);
 

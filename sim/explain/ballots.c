@@ -62,7 +62,7 @@ static bool are_witnesses(const struct sim_configuration *members,
     return sim_set_is_empty(&others);
 }
 
-/* Where members change at the commit, its log can know more than itself. */
+/* Adds a change that is in the node's log, but waits for its commit. */
 static void add_unknown_change(const struct sim_recorder *rec,
                                const struct rec_record *r,
                                struct sim_text *text)

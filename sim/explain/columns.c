@@ -61,8 +61,8 @@ static void put_names(struct sim_json_writer *json)
 
 /* --- which records -------------------------------------------------------- */
 
-/* What is told: records `first` to `end`, and those before that say how each
- * node was then, in memory and on disk. */
+/* The exported part: records `first` to `end`, and the earlier ones that give
+ * each node's state at that point, in memory and on disk. */
 struct part {
     const struct sim_recorder *rec;
     uint32_t first, end;
@@ -117,8 +117,8 @@ static bool is_told(const struct part *part, uint32_t record)
 
 /* --- records -------------------------------------------------------------- */
 
-/* The node after the record: what a DURABLE does not say of its memory was so
- * before, and the same with the disk and the others. */
+/* Fills in the node's state after the record. A DURABLE has only the disk, and
+ * most other records only the memory, so the rest comes from an earlier one. */
 static void fill_record(const struct sim_recorder *rec,
                         const struct rec_record *r, int64_t *row)
 {
@@ -326,7 +326,8 @@ static void put_entries(const struct sim_recorder *rec,
 
 /* --- clients -------------------------------------------------------------- */
 
-/* Those that were open at some time from `from_us` to `to_us`. */
+/* Writes the operations that were open at some time from `from_us` to
+ * `to_us`. */
 static void put_operations(const struct sim_recorder *rec,
                            const struct sim_clients *clients, uint64_t from_us,
                            uint64_t to_us, struct sim_json_writer *json)

@@ -10,19 +10,16 @@
  *               of the world. "step" is the number of the latest step by then.
  *               The rest is the state of the node after it: "log" and "disk"
  *               are the last entries in memory and on disk, as numbers of
- *               `entries`. "client" of a step: who asks, plus one; else 0
- *   events      the words of each event among the records
- *   messages    columns: "made" is the step that made it, "arrived" the one
- *               that it came to, or 0; "end_us" when it arrived or was lost,
- *               or 0
- *   repeats     columns: steps that a message came to once more
- *   entries     columns: all log entries that ever were, as a tree: "parent" is
- *               the number of the entry before it. 0 is the empty log
- *   commands    the words of each command among the entries
- *   members     who the members are: "entry" says so, in its log and those that
- *               go on from it, until another does
- *   operations  columns: what clients asked for, when they were answered, and
- *               by which node; both are 0 where they were not
+ *               `entries`. "client" of a step: the client that asks, plus one;
+ * else 0 events      the words of each event among the records messages
+ * columns: "made" is the step that made it, "arrived" the one that it came to,
+ * or 0; "end_us" when it arrived or was lost, or 0 repeats     columns: steps
+ * that a message came to once more entries     columns: all log entries that
+ * ever were, as a tree: "parent" is the number of the entry before it. 0 is the
+ * empty log commands    the words of each command among the entries members the
+ * configurations: each holds from its "entry" on, in every log that has that
+ * entry, until the next one operations  columns: what clients asked for, when
+ * they were answered, and by which node; both are 0 where they were not
  *   requests    the words of each operation; "" where it never ended, and the
  *               clients have forgotten it
  *   conditions  what the world was like, from "time_us" until the next one:
@@ -45,8 +42,8 @@ void sim_why_put_columns(const struct sim_recorder *rec,
                          const struct sim_clients *clients, uint64_t from_us,
                          uint64_t to_us, struct sim_json_writer *json);
 
-/* The column "deadline_us", for all records: the virtual time at which the
- * node's timer is due, if its clock runs right; 0: it has none. */
+/* Writes the column "deadline_us" for all records: the virtual time at which
+ * the node's timer is due if its clock runs right, or 0 without a timer. */
 void sim_why_put_timers(const struct sim_recorder *rec,
                         struct sim_json_writer *json, const char *name);
 

@@ -9,7 +9,8 @@
 
 /* --- links ---------------------------------------------------------------- */
 
-/* Those of `among` to which the node's links are cut, or else degraded. */
+/* Returns those of `among` to which the node's links are cut, or else
+ * degraded. */
 static struct sim_set affected(const struct sim_epoch *epoch, bool cut,
                                uint32_t node, const struct sim_set *among)
 {
@@ -29,7 +30,7 @@ static bool has_links(const struct sim_epoch *epoch, bool cut,
     return false;
 }
 
-/* " from 2, 3 to 1, from 4 to 5" */
+/* Adds " from 2, 3 to 1, from 4 to 5". */
 static void add_directions(struct sim_text *text, const struct sim_epoch *epoch,
                            bool cut, const struct sim_set *among)
 {
@@ -61,8 +62,8 @@ static void add_directions(struct sim_text *text, const struct sim_epoch *epoch,
     }
 }
 
-/* How many groups the open links join, in each of which all reach each other
- * and no other group; 0: they are not like that. */
+/* Returns the number of groups within which all nodes reach each other, and no
+ * node of another group. Returns 0 if the links form no such groups. */
 static uint32_t count_groups(const struct sim_epoch *epoch,
                              const struct sim_set *among)
 {

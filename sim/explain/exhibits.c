@@ -5,7 +5,7 @@
 #include "sim/explain/internal.h"
 #include "sim/explain/obstacles.h"
 
-/* Of one step, more could not be told apart in a picture. */
+/* A picture cannot show more messages of one step than this. */
 #define MAX_MESSAGES 16u
 
 /* --- exhibits ------------------------------------------------------------- */
@@ -113,7 +113,7 @@ static void put_exhibit(const struct why_case *failure,
 
 /* --- nodes and messages --------------------------------------------------- */
 
-/* The node when the record `next` is the next to come. */
+/* Writes the state of the node just before the record `next`. */
 static void put_state(const struct sim_recorder *rec, uint32_t node,
                       uint32_t next, struct sim_json_writer *json,
                       const char *name)
@@ -157,7 +157,7 @@ static void put_evidence(const struct why_case *failure,
     sim_json_close_list(json);
 }
 
-/* `arrived`: the record that it came to; REC_NONE. */
+/* Writes a message. `arrived` is the record that received it, or REC_NONE. */
 static void put_message(const struct sim_recorder *rec,
                         const struct rec_message *sent, uint32_t arrived,
                         struct sim_json_writer *json, const char *name)
@@ -185,7 +185,7 @@ static void put_message(const struct sim_recorder *rec,
     sim_json_close_object(json);
 }
 
-/* The answers with a vote that a new leader got in its term. */
+/* Writes the granted votes that a new leader received in its term. */
 static void put_votes(const struct sim_recorder *rec, uint32_t record,
                       struct sim_json_writer *json)
 {
@@ -324,8 +324,8 @@ static void put_step(const struct why_case *failure,
 
 /* --- the cause, and the failure ------------------------------------------- */
 
-/* A defect may show several times on the way. The last time is the one that
- * does the harm: of two reads that nobody confirmed, the stale one. */
+/* Returns the last line that breaks the rule. A defect may show several times,
+ * and the last does the harm: of two unconfirmed reads, it is the stale one. */
 static const struct sim_why_line *find_cause(const struct sim_why_story *story,
                                              size_t *place)
 {
@@ -364,7 +364,7 @@ static void put_cause(const struct why_case *failure,
     sim_json_close_object(json);
 }
 
-/* Who voted in a round that was lost, and why the others did not. */
+/* Shows the voters of a lost round, and why the other nodes did not vote. */
 static void show_round(const struct sim_recorder *rec, uint32_t record,
                        struct sim_evidence *evidence)
 {

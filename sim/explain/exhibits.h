@@ -1,17 +1,17 @@
-/* A story and its evidence as data, for programs that draw it. It needs nothing
- * of sim/explain/columns.h but the entries and the members, so it is complete
- * even where those have only a part of a long run.
+/* An explanation and its evidence as data, for programs that draw it. It needs
+ * nothing of sim/explain/columns.h but the entries and the members, so it is
+ * complete even where those have only a part of a long run.
  *
  * The object has these members:
  *
- *   steps    one for each line of the story: "about" names the sides of the
+ *   steps    one for each line of the text: "about" names the sides of the
  *            record that the line tells. It has the node's state "before" and
  *            "after", the message that it "received" or "sent", the "votes"
  *            that a new leader counted, the client's "operation", or the
  *            "caption" of an event and whether it "cuts" links. A breach that
  *            changes nothing has the messages that it "made"
  *   cause    the breach of a rule that is to blame, or null: its "step" in the
- *            same form, the "line" of the story if it is one, its "headline",
+ *            same form, the "line" of the text if it is one, its "headline",
  *            its "exhibits" (sim/check/evidence.h), and all "nodes" then
  *   failure  "headline" and "exhibits" of the violation or the stall, and all
  *            "nodes" at its end. A stall has "from_us" and "until_us"

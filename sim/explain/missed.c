@@ -1,4 +1,4 @@
-/* The story of what did not happen, from the account of its time. */
+/* Explains what did not happen, from the account of its time. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -19,7 +19,7 @@ static int compare_lines(const void *left, const void *right)
     return (a->number > b->number) - (a->number < b->number);
 }
 
-/* Leaves out the last of those that say least. */
+/* Leaves out the least important lines, the last ones first. */
 static void leave_out(struct why_account *account, size_t max)
 {
     while (account->n > max) {
@@ -35,7 +35,8 @@ static void leave_out(struct why_account *account, size_t max)
     }
 }
 
-/* Whether one of the first lines says the same of the same moment. */
+/* Returns whether one of the first lines says the same about the same
+ * moment. */
 static bool has_line(const struct why_account *account, size_t count,
                      const struct sim_why_line *line)
 {
@@ -142,7 +143,7 @@ void why__add_missed(const struct sim_watch *watch,
         if (question->topic == SIM_TOPIC_FEW_ELECTIONS &&
             !story->lines[i].breach &&
             story->lines[i].time_us < question->time.until_us) {
-            continue; /* the elections are told already */
+            continue; /* the elections have their lines already */
         }
         struct why_account_line *line =
             why__add_line(&account, 0, WHY_ESSENTIAL);

@@ -1,5 +1,5 @@
-/* The story of what did not happen, or too often: faults, leaders, changes of
- * the members and lost elections of the time in question. The run has a
+/* Explains what did not happen, or happened too often, by the faults, leaders,
+ * changes of the members and lost elections of that time. It needs a
  * recorder. */
 #ifndef SIM_WHY_MISSED_H
 #define SIM_WHY_MISSED_H
@@ -7,14 +7,14 @@
 #include "sim/explain/why.h"
 #include "sim/stall/stall.h"
 
-/* The story of all these questions together, in at most `max_lines` lines (0:
- * as many as there are). To be freed with sim_why_story_free(). */
+/* Explains all these questions together, in at most `max_lines` lines (0: no
+ * limit). The caller frees the result with sim_why_story_free(). */
 void why__tell_missed(const struct sim_watch *watch,
                       const struct sim_question *questions, size_t count,
                       size_t max_lines, struct sim_why_story *story);
 
-/* Adds the story of one question to that of a violation, which has what its own
- * walk back found: lines that both have are told once. */
+/* Adds the explanation of one question to that of a violation. A line that both
+ * have appears once. */
 void why__add_missed(const struct sim_watch *watch,
                      const struct sim_question *question, size_t max_lines,
                      struct sim_why_story *story);

@@ -95,7 +95,7 @@ static void add_figure(struct sim_text *text, struct figure figure)
     }
 }
 
-/* A part that takes the records to put into words. */
+/* Adds a field whose words come from the records. */
 static void add_recorded(struct sim_text *text, const struct sim_recorder *rec,
                          const struct sim_cause *cause, struct field field)
 {

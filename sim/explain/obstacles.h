@@ -5,12 +5,12 @@
 #include "sim/base/text.h"
 #include "sim/stall/causes.h"
 
-/* All of them, without a full stop. `in_line`: for a line of a story, which has
- * the time and the node of the first before it. */
+/* Adds all causes, without a full stop. With `in_line` the text follows the
+ * time and the node of the first cause, as a line of an explanation does. */
 void why__add_causes(struct sim_text *text, const struct sim_recorder *rec,
                      const struct sim_diagnosis *diagnosis, bool in_line);
 
-/* The rule of the paper or the dissertation that they come from, or NULL. */
+/* Returns the rule of the paper or the dissertation behind them, or NULL. */
 const char *why__rule_of_causes(const struct sim_diagnosis *diagnosis);
 
 /* --- ballots.c ------------------------------------------------------------ */
@@ -23,20 +23,20 @@ struct why_ballot_words {
 
 extern const struct why_ballot_words why__ballots[SIM_BALLOT_COUNT];
 
-/* "campaigns in term 5 and loses: votes from 1, 2 (2 of 5 voters); none from 4,
- * 5 (down)" */
+/* Adds "campaigns in term 5 and loses: votes from 1, 2 (2 of 5 voters); none
+ * from 4, 5 (down)". */
 void why__add_round(struct sim_text *text, const struct sim_recorder *rec,
                     const struct sim_round *round);
 
 /* --- epochs.c ------------------------------------------------------------- */
 
-/* "3 is down; the network is split into 1, 2 | 4, 5": what
- * sim_epoch_has_faults() finds among these nodes at that time. */
+/* Adds what sim_epoch_has_faults() finds among these nodes at that time: "3 is
+ * down; the network is split into 1, 2 | 4, 5". */
 void why__add_faults(struct sim_text *text, const struct sim_recorder *rec,
                      uint64_t time_us, const struct sim_set *among);
 
-/* The same of cut links alone, after the words `before`; nothing if none is
- * cut. The sides of a split name all nodes that run. */
+/* Adds only the cut links, after the words `before`; nothing if none is cut.
+ * The sides of a split name all nodes that run. */
 void why__add_cuts(struct sim_text *text, const char *before,
                    const struct sim_epoch *epoch, const struct sim_set *among);
 

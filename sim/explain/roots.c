@@ -3,8 +3,8 @@
  * step of the violation is all that there is. */
 #include "sim/explain/internal.h"
 
-/* The node's record of the violation's step; where it had no step then, the
- * last one by then. */
+/* Returns the node's record of the violation's step, or its last record by then
+ * if that step was not its own. */
 static uint32_t step_of(const struct sim_recorder *rec,
                         const struct sim_violation *violation, uint32_t node)
 {
@@ -37,9 +37,9 @@ static void of_election_safety(struct why_walk *walk, uint32_t record,
     why__rest_on(walk, 0, REC_OF_ROLE, sim_rec_led(rec, second, term, record));
 }
 
-/* A message of the node that left in the violation's step: the first that it
- * may not have sent; if there is none, the last to the other node.
- * REC_NONE: there is none of these. */
+/* Returns a message that left the node in the violation's step: the first that
+ * breaks a rule, or else the last to the other node. Returns REC_NONE if there
+ * is neither. */
 static uint32_t message_of(const struct sim_recorder *rec,
                            const struct sim_violation *violation)
 {
@@ -76,8 +76,8 @@ static void of_promise(struct why_walk *walk, uint32_t record,
     why__rest_on_step(walk, 1, rec->messages[sent].made);
 }
 
-/* The latest vote that is known of the node, in memory or in a message; and the
- * one before it in that term. */
+/* Adds the node's latest known vote, in memory or in a message, and the earlier
+ * ones in that term. */
 static void of_one_vote(struct why_walk *walk, uint32_t record,
                         const struct sim_violation *violation)
 {
@@ -113,8 +113,8 @@ static void of_one_vote(struct why_walk *walk, uint32_t record,
     }
 }
 
-/* A program has restarted with less than it promised. If that is a vote, it may
- * have dropped it long before the crash. */
+/* Adds the restart of a program with less than it promised. If a vote is
+ * missing, it may have dropped that long before the crash. */
 static void of_restart(struct why_walk *walk, uint32_t start)
 {
     const struct sim_recorder *rec = walk->rec;
@@ -139,7 +139,8 @@ static void of_restart(struct why_walk *walk, uint32_t start)
 
 /* --- logs ----------------------------------------------------------------- */
 
-/* The commit of the node that is furthest back and has what `tip` lacks. */
+/* Returns the node's earliest commit of an entry that `tip` lacks, or
+ * REC_NONE. */
 static uint32_t commit_without(const struct sim_recorder *rec, uint32_t node,
                                uint32_t record, sim_tip tip)
 {
@@ -185,7 +186,7 @@ static void of_completeness(struct why_walk *walk, uint32_t record,
     }
 }
 
-/* The step in which the node came to hold so much committed. */
+/* Returns the step in which the node committed up to `index`, or REC_NONE. */
 static uint32_t own_commit(const struct sim_recorder *rec, uint32_t record,
                            uint64_t index)
 {
@@ -195,7 +196,7 @@ static uint32_t own_commit(const struct sim_recorder *rec, uint32_t record,
                                                                     : REC_NONE;
 }
 
-/* The first commit of any node that is not on one path with the log here. */
+/* Adds the first commit of any node that conflicts with this node's log. */
 static void of_state_machines(struct why_walk *walk, uint32_t record)
 {
     const struct sim_recorder *rec = walk->rec;
@@ -242,7 +243,8 @@ static void of_log_matching(struct why_walk *walk, uint32_t record)
     }
 }
 
-/* Where the disk dropped it, or the commit that too few hold. */
+/* Adds the step that dropped the entry, or the commit that too few disks
+ * hold. */
 static void of_quorum(struct why_walk *walk, uint32_t record)
 {
     const struct sim_recorder *rec = walk->rec;
@@ -298,7 +300,7 @@ static void of_members(struct why_walk *walk, uint32_t record)
     why__rest_on_entry(walk, 1, r->node, before, record);
 }
 
-/* A term or a commit index that was higher before. */
+/* Adds where a term or a commit index was higher before. */
 static void of_lower(struct why_walk *walk, uint32_t record)
 {
     const struct sim_recorder *rec = walk->rec;
@@ -377,7 +379,7 @@ void why__find_roots(struct why_walk *walk,
     case SIM_LINEARIZABILITY:
     case SIM_PROGRESS:
         break;
-    default: /* a property without a story of its own */
+    default: /* a property without an explanation of its own */
         why__rest_on_step(walk, 0, record);
         break;
     }

@@ -1,4 +1,4 @@
-/* Stories from a recorder, as sim_why_tell() and sim_why_add_breach() of
+/* Explanations from a recorder, as sim_why_tell() and sim_why_add_breach() of
  * sim/explain/why.h describe them. */
 #ifndef SIM_WHY_STORY_H
 #define SIM_WHY_STORY_H
@@ -6,7 +6,7 @@
 #include "sim/explain/why.h"
 #include "sim/rules/rules.h"
 
-/* After sim_recorder_end(). */
+/* Call these after sim_recorder_end(). */
 void why__tell(const struct sim_recorder *rec,
                const struct sim_violation *violation,
                const struct sim_clients *clients, size_t max_lines,
@@ -15,7 +15,7 @@ void why__tell(const struct sim_recorder *rec,
 void why__add_breach(const struct sim_recorder *rec, bool safety_only,
                      struct sim_why_story *story);
 
-/* The line about the step, or the message, that breaks a rule. */
+/* Makes the line about the step, or the message, that breaks a rule. */
 void why__tell_breach(const struct sim_recorder *rec,
                       const struct sim_breach *breach,
                       struct sim_why_line *line);

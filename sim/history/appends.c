@@ -1,16 +1,16 @@
-/* What appending makes of values.
+/* Numbers the values that appends can make.
  *
- * Only what grows into a value that somebody asks about makes a difference. So
- * each of these is gone through from its end: where the bytes before a place
- * are something that is appended, the value may have grown by that, from what
- * stands before it; and so on. A value is then a place in a text that somebody
- * asks about. Texts that begin alike share their places: sorted, each has them
- * in common with the one before it.
+ * A value matters only if it can grow into an observed value: one that an
+ * operation reads or compares. So each observed value is walked from its end.
+ * Where the bytes before an offset equal an appended string, the value may have
+ * grown by that string from the prefix before it, and so on. A value is then a
+ * prefix of an observed text. Texts that begin alike share their prefixes: in
+ * sorted order, each shares them with the one before it.
  *
- * Mostly each thing is appended once, and then it is clear which value it met:
- * a value that is needed, and that only one operation can give, was given by it
- * (linear__place_appends()). What is left is a compare-and-set, as any other.
- */
+ * Usually each string is appended once, and then it is clear which value it
+ * met: a needed value that only one operation can write was written by that
+ * operation (linear__place_appends()). The append is then an ordinary
+ * compare-and-set. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -28,11 +28,11 @@ struct text {
 struct builder {
     struct linear_appends *appends;
     const struct sim_history_contents *contents;
-    struct sim_table things; /* from what is appended to its number */
+    struct sim_table things; /* from an appended string to its number */
     uint32_t *sizes;         /* of these, rising, each once */
     uint32_t n_sizes;
-    uint32_t *at;   /* by place in the text: the value up to there, or 0 */
-    uint32_t *open; /* places from which to go on */
+    uint32_t *at;   /* by offset in the text: the value up to there, or 0 */
+    uint32_t *open; /* offsets from which to go on */
     uint32_t n_open;
     size_t steps_capacity;
 };
@@ -51,7 +51,7 @@ static int by_size(const void *x, const void *y)
     return a < b ? -1 : a > b;
 }
 
-/* What begins with another text comes before it. */
+/* Orders texts so that each comes before its prefixes. */
 static int by_text(const void *x, const void *y)
 {
     const struct text *a = x;
@@ -69,7 +69,7 @@ static int by_step(const void *x, const void *y)
     return a->from < b->from ? -1 : a->from > b->from;
 }
 
-/* Sorts the values and drops what comes again. Returns how many are left. */
+/* Sorts the values and drops duplicates. Returns how many are left. */
 static uint32_t sort_values(uint64_t *values, uint32_t n)
 {
     uint32_t different = 0;
@@ -145,7 +145,7 @@ static void index_things(struct builder *builder)
 
 /* --- how values grow ------------------------------------------------------ */
 
-/* The value up to a place of the text. One that is new is gone on from. */
+/* Returns the value of a prefix of the text, and queues it if it is new. */
 static uint32_t value_at(struct builder *builder, uint32_t place)
 {
     if (builder->at[place] == 0) {
@@ -202,8 +202,8 @@ static uint32_t common_size(const struct text *a, const struct text *b)
     return size;
 }
 
-/* Values that nobody asks about have a number only if they can grow into one
- * that somebody does. */
+/* Numbers the observed values, and those that can grow into one of them. Other
+ * values get no number. */
 static void number_values(struct builder *builder, const uint64_t *asked,
                           uint32_t n_asked)
 {
@@ -332,14 +332,13 @@ uint32_t linear__append(const struct linear_appends *appends, uint32_t value,
 
 /* --- which value an operation met ----------------------------------------- */
 
-/* Who can give a value. */
+/* The operations that can write a value. */
 struct givers {
     uint32_t n;
     uint32_t step; /* the last that leads there, plus one; 0: none */
 };
 
-/* Counts them. `*ops_of` is by what is appended: how many do that, and who is
- * the last. */
+/* The operations that append one string: their number, and the last of them. */
 struct appenders {
     uint32_t n;
     uint32_t last;
@@ -377,7 +376,7 @@ bool linear__place_appends(const struct linear_appends *appends,
         const struct linear_op *op = &ops[i];
         bool needs = op->certain && op->need == LINEAR_NEED_EQUAL;
         uint32_t value = op->needed;
-        /* Whoever gave that value needed another, and so on. */
+        /* The writer of that value needed another one, and so on. */
         while (first != LINEAR_NONE && needs && value != first &&
                givers[value].n == 1 && givers[value].step != 0) {
             const struct linear_step *step =
@@ -398,7 +397,7 @@ bool linear__place_appends(const struct linear_appends *appends,
         uint32_t appended = ops[i].appended;
         if (appended != 0 && appends->first_step[appended] ==
                                  appends->first_step[appended + 1]) {
-            ops[i].appended = 0; /* nobody sees it: a value as any unseen one */
+            ops[i].appended = 0; /* it writes a value that is never observed */
         }
         left = left || ops[i].appended != 0;
     }

@@ -1,5 +1,6 @@
-/* What the last operation of a window can have met: each value that the others
- * give or need is tried in place of the one that it met. */
+/* Finds the values that the last operation of a window could have seen. Each
+ * value that the others write or need is tried in place of the one that it
+ * saw. */
 #undef NDEBUG
 #include <assert.h>
 #include <stdlib.h>
@@ -7,7 +8,7 @@
 #include "sim/base/memory.h"
 #include "sim/history/internal.h"
 
-/* With more to try, there is nothing short to tell. */
+/* With more values than this, there is no short explanation. */
 #define MOST_TRIED 64u
 
 struct trial {
@@ -22,8 +23,8 @@ struct trial {
     size_t n_tried;
 };
 
-/* Whether the value is to be tried, and then adds it. It is tried again, if it
- * was not possible, if nobody asks about it: another operation may put it. */
+/* Adds the value and returns true if it is to be tried. An unobserved value
+ * that was not possible is tried again: another operation may write it. */
 static bool add(struct trial *trial, uint64_t value, uint32_t number)
 {
     for (size_t i = 0; i < trial->n_tried; i++) {
@@ -40,7 +41,7 @@ static bool add(struct trial *trial, uint64_t value, uint32_t number)
     return true;
 }
 
-/* Finds out whether the last operation can have met what was added. */
+/* Finds out whether the last operation could have seen the value just added. */
 static void try_it(struct trial *trial, uint32_t number)
 {
     trial->key->ops[trial->last].needed = number;
@@ -48,8 +49,8 @@ static void try_it(struct trial *trial, uint32_t number)
         !linear__window_fails(&trial->window);
 }
 
-/* Tries what an operation puts. If nobody asks about that value, it has no
- * number of its own: it gets one for the time being. */
+/* Tries the value that an operation writes. An unobserved value has no number
+ * of its own, so it gets a temporary one. */
 static void try_given(struct trial *trial, struct linear_op *op)
 {
     uint64_t value = sim_history_get(trial->history, op->id)->request.value;
@@ -61,7 +62,7 @@ static void try_given(struct trial *trial, struct linear_op *op)
     }
 }
 
-/* The same for the value that the key has at first. */
+/* Tries the initial value of the key in the same way. */
 static void try_first(struct trial *trial, uint32_t *first)
 {
     uint32_t number = *first;
@@ -72,7 +73,7 @@ static void try_first(struct trial *trial, uint32_t *first)
     }
 }
 
-/* Tries what an operation met, which may have been there before the window. */
+/* Tries the value that an operation saw, which may be older than the window. */
 static void try_needed(struct trial *trial, const struct linear_op *op)
 {
     const struct sim_history_operation *told =
@@ -106,15 +107,15 @@ static void try_all(struct trial *trial)
     }
 }
 
-/* Whether the last operation can have met a value from before the window that
- * no other operation names: then it can have met nearly any. */
+/* Returns whether the last operation could have seen a value from before the
+ * window that no other operation names. Then nearly any value is possible. */
 static bool can_meet_any(struct trial *trial)
 {
     trial->key->ops[trial->last].needed = trial->key->n_values++;
     return trial->window.start != 0 && !linear__window_fails(&trial->window);
 }
 
-/* The operation of the window that returns last. */
+/* Returns the operation of the window that returns last. */
 static const struct sim_history_operation *
 last_of(const struct sim_history *history,
         const struct sim_linearizability *verdict, uint32_t *id)

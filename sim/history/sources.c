@@ -1,9 +1,9 @@
-/* The writes that belong to a window: those on whose times it rests.
+/* Finds the writes whose times a failed window depends on.
  *
- * Each value that the window needs is tried in turn: if there is no order even
- * when the value is at hand for all that need it, it does not matter when it
- * was written, and it stays at hand. Else its sources are named, and the values
- * that these need are tried as well. */
+ * Each value that the window needs is tried in turn. If there is no order even
+ * when the value is always available, it does not matter when it was written,
+ * and it stays available. Otherwise its sources are named, and the values that
+ * they need are tried as well. */
 #undef NDEBUG
 #include <assert.h>
 #include <stdlib.h>
@@ -11,10 +11,10 @@
 #include "sim/base/memory.h"
 #include "sim/history/internal.h"
 
-/* Lists are chains of numbers, each plus one; 0 ends them. */
+/* The writers of a value. Lists are chains of numbers plus one, ended by 0. */
 struct givers {
-    uint32_t first;   /* operation; the others follow by `next_giver` */
-    bool is_named;    /* its sources are */
+    uint32_t first;   /* operation; the others follow by `next_writer` */
+    bool is_named;    /* they are in the proof */
     bool gives_there; /* if so: one can take effect in the window */
 };
 
@@ -101,7 +101,7 @@ static void name_givers(struct finder *finder, struct givers *givers)
     givers->is_named = true;
 }
 
-/* Returns whether the value has any. */
+/* Names the sources of a value, and returns whether it has any. */
 static bool name_sources(struct finder *finder, uint32_t value)
 {
     name_givers(finder, &finder->putters[value]);
@@ -120,8 +120,8 @@ static bool name_sources(struct finder *finder, uint32_t value)
     return has_source;
 }
 
-/* Whether it matters when a value was written. If not, it is at hand from now
- * on. */
+/* Returns whether it matters when a value was written. If not, the value is
+ * always available from now on. */
 static bool matters(struct linear_window *window, struct wanted wanted)
 {
     if (wanted.needer == LINEAR_NONE) {
@@ -132,7 +132,7 @@ static bool matters(struct linear_window *window, struct wanted wanted)
     return !window->is_at_hand[wanted.value];
 }
 
-/* The value of the history that an operation needs. */
+/* Returns the value of the history that an operation needs. */
 static uint64_t needed_by(const struct sim_history *history, uint32_t id)
 {
     const struct sim_history_operation *told = sim_history_get(history, id);

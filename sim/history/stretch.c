@@ -1,15 +1,15 @@
-/* A short part of a long history that has no order, whatever came before it.
- *
- * Nearly all failures are of that kind. Each stretch becomes a key of its own,
- * so that its cost does not depend on the length of the history. It has what
- * was still open at its start, and overlaps the next one by half. */
+/* Finds a short segment of a long history that has no order, whatever came
+ * before it. Nearly all failures are of that kind. Each segment becomes a key
+ * of its own, so that its cost does not depend on the length of the history. It
+ * has the operations that were open at its start, and overlaps the next by
+ * half. */
 #include <stdlib.h>
 
 #include "sim/base/memory.h"
 #include "sim/history/internal.h"
 
-/* A stretch has so many operations of its own, or twice as many as were open at
- * its start if these are more. */
+/* A segment has this many operations of its own, or twice as many as were open
+ * at its start if those are more. */
 #define LEAST_OPERATIONS 256u
 
 struct stretch {
@@ -35,8 +35,8 @@ static bool fails(const struct sim_history *history,
     return result;
 }
 
-/* Of its first `n` operations, the stretch keeps those that are open at `start`
- * and begins there. */
+/* Moves the segment to `start`, and keeps those of its first `n` operations
+ * that are open then. */
 static void move_on(struct stretch *stretch, uint32_t n, uint64_t start)
 {
     stretch->start = start;

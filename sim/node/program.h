@@ -46,10 +46,10 @@ struct sim_data_changes {
     uint64_t sync; /* to be reported when all so far is durable; 0: none */
 };
 
-/* The logs of a run. None of them is let go while programs run. */
+/* The logs of a run. None of them is freed while programs run. */
 struct sim_logs {
-    /* Entries 1 to `last.index` of the log that ends at `last`, valid for the
-     * run; to be freed. NULL if no node has such a log. */
+    /* Returns entries 1 to `last.index` of the log that ends at `last`, valid
+     * for the run, or NULL if no node has it. The caller frees the array. */
     struct sim_entry *(*read)(const struct sim_logs *logs,
                               struct sim_position last);
     const void *cluster;
@@ -93,16 +93,16 @@ struct sim_program {
     bool takes_initial;   /* it can be started from /initial */
     uint64_t timeouts_us; /* its own shortest and longest together; 0: none */
 
-    /* Directly after create(). True if the node has recovered from its own
-     * data: `*found` is that, with all entries from index 1 on. */
+    /* Starts a life, directly after create(). Returns true if the node has
+     * recovered its own data, which is then in `*found`, from index 1 on. */
     bool (*begin)(struct sim_node *node, const struct sim_program_start *start,
                   struct sim_image *found);
-    /* Of the last step; valid until the next. */
+    /* Return the effects of the last step, which are valid until the next. */
     struct sim_data_changes (*changes)(const struct sim_node *node);
     struct sim_program_end (*end)(const struct sim_node *node);
 };
 
-/* NULL if the type's nodes are not programs. Other modules ask
+/* Returns NULL if the type's nodes are not programs. Other modules ask
  * sim/node/traits.h. */
 static inline const struct sim_program *
 sim_program_of(const struct sim_node_type *type)

@@ -34,23 +34,23 @@ static bool applies_uncommitted(const struct rule_step *s)
            is_uncommitted(s, s->r->applied_from + s->r->n_applied - 1);
 }
 
-/* Such a node shows a commit only when it applies the entry. */
+/* Returns whether the node shows a commit only when it applies the entry. */
 static bool hides_commits(const struct rule_step *s)
 {
     const struct sim_node_type *type = s->rec->machines[s->r->node].type;
     return type != NULL && (type->shows & SIM_SHOWS_COMMIT_INDEX) == 0;
 }
 
-/* It may have committed long before, in any role, and waited for its disk or
- * for the thread that applies. */
+/* Returns whether the node may have committed long before, in any role, and
+ * waited for its disk or for the thread that applies. */
 static bool applies_late(const struct rule_step *s)
 {
     return hides_commits(s) && (s->r->input == SIM_INPUT_WRITTEN ||
                                 s->machine->traits.batches_events);
 }
 
-/* Where a leader may show late what it learned as a follower, or learn it from
- * a message that cannot be read, only the first commit must be by counting. */
+/* Returns whether a node that batches events repeats an earlier commit. It may
+ * have learned that as a follower, or from a message that cannot be read. */
 static bool repeats_commit(const struct rule_step *s)
 {
     if (!s->machine->traits.batches_events) {
@@ -68,8 +68,9 @@ static bool repeats_commit(const struct rule_step *s)
 
 /* --- leaders ------------------------------------------------------------- */
 
-/* The members that count are those of before the step; those of what the leader
- * appends in it only if the configuration before was committed by then. */
+/* Returns whether `set` is a majority of the members before the step. Members
+ * that the step appends count only if the previous ones were committed by
+ * then. */
 static bool is_quorum(const struct sim_recorder *rec, uint32_t record,
                       const struct sim_set *set)
 {
@@ -147,9 +148,9 @@ bool rules__lacks_own_commit(const struct rule_step *s)
 
 /* --- followers ----------------------------------------------------------- */
 
-/* How far a message of its leader lets a follower go. A request that does not
- * fit to its log, by the entry before, lets it go nowhere. A message that
- * cannot be read may let it go anywhere. */
+/* Returns the commit index that the message of the step allows a follower. A
+ * request that fails the consistency check allows 0, and a message that cannot
+ * be read allows any. */
 static uint64_t covered(const struct sim_recorder *rec, uint32_t record)
 {
     const struct rec_message *sent = sim_rec_input(rec, record);
@@ -176,9 +177,9 @@ static uint64_t covered(const struct sim_recorder *rec, uint32_t record)
     return message->commit_index < end ? message->commit_index : end;
 }
 
-/* Beyond the furthest that any message since its start let it go. One that
- * hides its commits may also have made them as leader; alone, it leads unseen.
- */
+/* Returns whether the node commits more than any message since its start has
+ * allowed. One that hides its commits may have made them as leader, and a
+ * single node leads unseen. */
 static bool commits_beyond_request(const struct rule_step *s)
 {
     const struct sim_recorder *rec = s->rec;
@@ -225,7 +226,7 @@ static bool snapshots_uncommitted(const struct rule_step *s)
     return !is_sent && is_uncommitted(s, index);
 }
 
-/* A snapshot is taken to be in the log by its index alone. */
+/* Returns whether a snapshot is taken to be in the log by its index alone. */
 static bool installs_by_index(const struct rule_step *s)
 {
     if (!rules__receives(s, SIM_MESSAGE_INSTALL_REQUEST)) {

@@ -27,8 +27,8 @@ static bool was_told(const struct sim_recorder *rec, uint32_t node,
     return sent != NULL && sent->message.kind == SIM_MESSAGE_TIMEOUT_NOW;
 }
 
-/* Whether the node may not forget the leader: it knows it in its term; or
- * leases count on it, also after a crash (dissertation, 6.4.1). */
+/* Returns whether the node must not forget the leader: it knows it in its term,
+ * or leases rely on it, also after a crash (dissertation, 6.4.1). */
 static bool is_bound(const struct rule_step *s)
 {
     const struct sim_node_options *options = s->r->options;
@@ -39,9 +39,9 @@ static bool is_bound(const struct rule_step *s)
               s->input->message.term > s->before->hard_state.term)));
 }
 
-/* How long ago the node heard a leader of its term then, by its own clock,
- * which outlives a crash; UINT64_MAX: it never did. A node that begins with an
- * empty disk has promised nothing before: no answer had left. */
+/* Returns how long ago the node heard a leader of its term, by its own clock,
+ * which outlives a crash, or UINT64_MAX if it never did. A node that begins
+ * with an empty disk has promised nothing, because no answer had left. */
 static uint64_t since_leader_us(const struct sim_recorder *rec, uint32_t record)
 {
     for (uint32_t at = sim_rec_get(rec, record)->before; at != REC_NONE;
@@ -57,7 +57,8 @@ static uint64_t since_leader_us(const struct sim_recorder *rec, uint32_t record)
     return UINT64_MAX;
 }
 
-/* A vote that the request's sender has already: the request came twice. */
+/* Returns whether the request is a duplicate: its sender has the vote
+ * already. */
 static bool is_repeated(const struct rule_step *s)
 {
     return rules__receives(s, SIM_MESSAGE_VOTE_REQUEST) &&
@@ -93,7 +94,7 @@ static bool ignores_leader(const struct rule_step *s)
 
 /* --- timeouts ------------------------------------------------------------ */
 
-/* Ticks are not timeouts. */
+/* Returns whether a request that gets no vote restarts the election timer. */
 static bool restarts_timer(const struct rule_step *s)
 {
     return is_asked_for_vote(s) && s->machine->type != NULL &&
@@ -125,8 +126,9 @@ static bool ignores_transfer(const struct rule_step *s)
 
 /* --- snapshots ----------------------------------------------------------- */
 
-/* The snapshot's next part that the sender sends when it has the answer: the
- * first one once more, if the node said that it has nothing. NULL: none. */
+/* Returns the next part of the snapshot that the leader sends after the answer,
+ * or NULL. That is the first part again if the node said that it has
+ * nothing. */
 static const struct rec_message *next_part(const struct sim_recorder *rec,
                                            const struct rec_message *answer)
 {

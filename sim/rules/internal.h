@@ -51,24 +51,24 @@ static inline bool rules__receives(const struct rule_step *s,
     return s->input != NULL && s->input->message.kind == kind;
 }
 
-/* The first message of this kind that the record made; NULL: none. */
+/* Returns the first message of this kind that the record made, or NULL. */
 const struct rec_message *rules__makes(const struct sim_recorder *rec,
                                        uint32_t record,
                                        enum sim_message_kind kind);
 
-/* Whether the step makes an answer of this kind that says yes. */
+/* Returns whether the step makes an answer of this kind that says yes. */
 bool rules__grants(const struct rule_step *s, enum sim_message_kind kind);
 
-/* Whether a leader has committed no entry of its own term; then says so. */
+/* Returns whether a leader has committed no entry of its term, and says so. */
 bool rules__lacks_own_commit(const struct rule_step *s);
 
 struct rule_request rules__find_request(const struct rule_step *s);
 
-/* Whether the message is a vote, or a candidate's request with its own, that
- * the disk does not have. */
+/* Returns whether the message carries a vote that the disk does not have: a
+ * granted one, or a candidate's own. */
 bool rules__lacks_vote(const struct rule_message *m);
 
-/* ", though its disk has term 3 and no vote"; returns true. */
+/* Adds ", though its disk has term 3 and no vote". Returns true. */
 bool rules__say_disk(const struct rule_message *m);
 
 #endif

@@ -5,7 +5,7 @@
 
 #include "sim/rules/internal.h"
 
-/* Whether the step is a leader's, with this input, and its limit is known. */
+/* Returns whether a leader with known settings gets this input in the step. */
 static bool leads_on(const struct rule_step *s, enum sim_input_kind input)
 {
     return s->r->input == input && s->after->role == SIM_LEADER &&
@@ -25,7 +25,7 @@ static bool leads(const struct sim_recorder *rec, uint32_t record,
     return r->kind == REC_STEP && sim_rec_has_role(&r->view, SIM_LEADER, term);
 }
 
-/* Whether the step tells another server to campaign. */
+/* Returns whether the step tells another server to campaign. */
 static bool hands_over(const struct sim_recorder *rec, uint32_t record)
 {
     return rules__makes(rec, record, SIM_MESSAGE_TIMEOUT_NOW) != NULL;
@@ -38,8 +38,8 @@ static bool is_alike(const struct rec_record *a, const struct rec_record *b)
     return a->input == b->input && a->in_session == b->in_session;
 }
 
-/* A request that a leader puts off though nothing else is under way in its log.
- */
+/* Returns whether a leader puts off a request although all of its log is
+ * committed. */
 static bool puts_off(const struct rec_record *r)
 {
     return r->put_off && r->view.role == SIM_LEADER &&
@@ -47,9 +47,8 @@ static bool puts_off(const struct rec_record *r)
            (r->input == SIM_INPUT_PROPOSAL || r->input == SIM_INPUT_SESSION);
 }
 
-/* Since when the leader puts off such requests, and has taken none;
- * `*transfers`: it began to transfer its leadership meanwhile, and not just
- * now. */
+/* Returns for how long the leader has put off such requests and taken none.
+ * `*transfers` says that it began a transfer meanwhile, and not just now. */
 static uint64_t puts_off_for_us(const struct rule_step *s, bool *transfers)
 {
     const struct sim_recorder *rec = s->rec;
@@ -76,8 +75,8 @@ static uint64_t puts_off_for_us(const struct rule_step *s, bool *transfers)
     return found_us;
 }
 
-/* A transfer of the leadership is a reason, but not for long; others may follow
- * it at once, but not many. */
+/* Returns whether requests are put off for too long. A transfer excuses that
+ * for a while, and a few transfers may follow each other. */
 static bool puts_off_too_long(const struct rule_step *s, bool after_transfer)
 {
     if (!puts_off(s->r) || s->r->options == NULL) {
@@ -115,7 +114,7 @@ static bool transfers_for_ever(const struct rule_step *s)
 
 /* --- making way ---------------------------------------------------------- */
 
-/* The target has everything, and is told nothing before the time is over. */
+/* Returns whether the target has the whole log, and is told nothing in time. */
 static bool never_transfers(const struct rule_step *s)
 {
     const struct sim_recorder *rec = s->rec;
@@ -156,8 +155,8 @@ static bool never_transfers(const struct rule_step *s)
     return false;
 }
 
-/* Two timers in a row found it out: what was heard right after one of them
- * counts at the next. */
+/* Returns whether two timers in a row found no majority. An answer right after
+ * one timer counts at the next. */
 static bool leads_unheard(const struct rule_step *s)
 {
     const struct sim_recorder *rec = s->rec;
@@ -207,7 +206,8 @@ static bool leads_unheard(const struct rule_step *s)
     return false;
 }
 
-/* It may transfer its leadership first. */
+/* Returns whether a removed leader leads on for longer than a transfer
+ * takes. */
 static bool leads_removed(const struct rule_step *s)
 {
     const struct sim_recorder *rec = s->rec;

@@ -6,8 +6,7 @@
 
 /* --- by a leader's request ----------------------------------------------- */
 
-/* Whether the last entries of two logs are the same, whatever is before them.
- */
+/* Returns whether the last `n` entries of two logs are the same. */
 static bool are_alike(const struct sim_recorder *rec, sim_tip a, sim_tip b,
                       uint64_t n)
 {
@@ -74,8 +73,9 @@ static int count_answers(const struct sim_recorder *rec, uint32_t record)
     return count;
 }
 
-/* A program with threads may finish an earlier request in this step. What it
- * does is then not the effect of the step's own request. */
+/* Returns whether an earlier request is unanswered. A program with threads may
+ * finish it in this step, whose effects are then not those of its own
+ * request. */
 static bool has_open_request(const struct rule_step *s)
 {
     const struct sim_recorder *rec = s->rec;
@@ -116,8 +116,8 @@ static bool changes_log(const struct rule_step *s)
     return s->r->tip != s->tip_before;
 }
 
-/* A follower may delete the entry that fails the consistency check at once,
- * with all that follow it: it conflicts with the leader's. */
+/* Returns whether the follower deletes the entry that fails the consistency
+ * check, and all after it. It may, because that conflicts with the leader's. */
 static bool drops_previous(const struct rule_step *s)
 {
     return !sim_rec_has_entry(s->rec, s->tip_before, s->request.prev) &&
@@ -126,8 +126,8 @@ static bool drops_previous(const struct rule_step *s)
                s->request.prev.index;
 }
 
-/* Whether the step stores entries of a request, or answers that the log has
- * them. */
+/* Returns whether the step stores entries of a request, or answers that the log
+ * has them. */
 static bool takes_request(const struct rule_step *s)
 {
     return (changes_log(s) && !drops_previous(s)) ||
@@ -164,8 +164,7 @@ static bool skips_consistency_check(const struct rule_step *s)
     return true;
 }
 
-/* The first index at which the log after is not as the request would have it.
- */
+/* Returns the first index at which the new log differs from the request. */
 static uint64_t first_difference(const struct rule_step *s)
 {
     const struct sim_log_tree *tree = s->rec->tree;
@@ -223,7 +222,8 @@ static bool appends_more(const struct rule_step *s)
            sim_show_index(s->evidence, "the request ends at", s->request.end);
 }
 
-/* The log before and what was sent are the same where both have an entry. */
+/* Returns whether entries are deleted although none conflicts with the
+ * request. */
 static bool deletes_match(const struct rule_step *s)
 {
     const struct sim_log_tree *tree = s->rec->tree;
@@ -282,7 +282,7 @@ struct change {
     const struct sim_configuration *from, *to; /* NULL: it cannot be read */
 };
 
-/* False if only learners change with `entry`: they decide nothing. */
+/* Returns false if `entry` changes only learners, which decide nothing. */
 static bool changes_voters(const struct sim_recorder *rec, sim_tip entry,
                            struct change *change)
 {
@@ -294,7 +294,7 @@ static bool changes_voters(const struct sim_recorder *rec, sim_tip entry,
            !sim_configuration_same_voters(change->from, change->to);
 }
 
-/* Whether a leader begins a change of the voters in the step. */
+/* Returns whether a leader begins a change of the voters in the step. */
 static bool begins_change(const struct rule_step *s, struct change *change)
 {
     if (!changes_log(s) || s->after->role != SIM_LEADER) {

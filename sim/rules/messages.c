@@ -26,7 +26,8 @@ bool rules__say_disk(const struct rule_message *m)
                : rules__say(m->how, " and a vote for %" PRIu32, disk.vote);
 }
 
-/* A vote that leaves in a later term is of the one in which it was given. */
+/* Counts a vote that leaves in a later term for the term in which it was
+ * given. */
 bool rules__lacks_vote(const struct rule_message *m)
 {
     const struct rec_message *sent = m->sent;
@@ -48,7 +49,7 @@ bool rules__lacks_vote(const struct rule_message *m)
            (disk.term != term || disk.vote != (asks ? sent->from : sent->to));
 }
 
-/* A refusal promises nothing. */
+/* Returns whether the message promises its term. A refusal promises nothing. */
 static bool promises_term(const struct sim_message *message)
 {
     return sim_rec_is_acknowledgement(message) ||
@@ -58,8 +59,7 @@ static bool promises_term(const struct sim_message *message)
            message->kind == SIM_MESSAGE_READ_RESPONSE;
 }
 
-/* Not of messages that come late: a later leader may have replaced the entries.
- */
+/* Returns false for late messages: a later leader may have replaced entries. */
 static bool promises_entries(const struct rule_message *m)
 {
     return sim_rec_is_acknowledgement(&m->sent->message) &&
@@ -67,7 +67,7 @@ static bool promises_entries(const struct rule_message *m)
            !m->rec->machines[m->sent->from].traits.batches_events;
 }
 
-/* Whether the log `tip` has the entry that the message acknowledges. */
+/* Returns whether the log `tip` has the entry that the message acknowledges. */
 static bool has_match(const struct rule_message *m, sim_tip tip)
 {
     sim_tip entry = sim_log_tree_ancestor(m->rec->tree, m->made->tip,
@@ -124,8 +124,8 @@ static bool acknowledges_other_entry(const struct rule_message *m)
 
 /* --- requests of a leader ------------------------------------------------ */
 
-/* The target's acknowledgements are what the leader can know. One that was
- * removed may be in a hurry: there the committed entries are enough. */
+/* Returns whether the target has not acknowledged the leader's log. A removed
+ * leader may be in a hurry, so for it the committed entries are enough. */
 static bool transfers_too_early(const struct rule_message *m)
 {
     if (m->sent->message.kind != SIM_MESSAGE_TIMEOUT_NOW) {
@@ -161,7 +161,7 @@ static bool names_other_entry(const struct rule_message *m)
                           m->made->view.last);
 }
 
-/* Whether the disk of a voter that stores commands has the entry. */
+/* Returns whether the disk of a voter that stores commands has the entry. */
 static bool has_full_copy(const struct sim_recorder *rec, uint32_t record,
                           const struct sim_configuration *members,
                           sim_tip entry)
@@ -208,7 +208,7 @@ static bool sends_witness_first(const struct rule_message *m)
 
 /* --- a follower that lacks entries --------------------------------------- */
 
-/* The answer to an append_request, if it came by the record; NULL. */
+/* Returns the answer to an append_request if it came by the record, or NULL. */
 static const struct rec_message *answer_to(const struct sim_recorder *rec,
                                            const struct rec_message *request,
                                            uint32_t record)
@@ -229,8 +229,8 @@ static const struct rec_message *answer_to(const struct sim_recorder *rec,
     return NULL;
 }
 
-/* Up to where the other node is to get the log: a witness only what is
- * committed. */
+/* Returns the index up to which the other node is to get the log. A witness
+ * gets only what is committed. */
 static uint64_t end_for(const struct sim_recorder *rec, uint32_t record,
                         uint32_t to)
 {
@@ -241,8 +241,8 @@ static uint64_t end_for(const struct sim_recorder *rec, uint32_t record,
                : r->view.last.index;
 }
 
-/* For long nothing but requests after the same entry: heartbeats that the
- * follower accepted, or anything that it rejected. */
+/* Returns whether the leader has long sent only requests after the same entry:
+ * heartbeats that the follower accepted, or anything that it rejected. */
 static bool repeats_in_vain(const struct rule_step *s, uint32_t number)
 {
     const struct sim_recorder *rec = s->rec;

@@ -3,13 +3,13 @@
 
 #include "sim/rules/internal.h"
 
-/* Whether the node was not the leader when the read arrived. */
+/* Returns whether the node was not the leader when the read arrived. */
 static bool is_forwarded(const struct rule_step *s, uint32_t asked)
 {
     return sim_rec_get(s->rec, asked)->view.role != SIM_LEADER;
 }
 
-/* Whether it was, and still leads that term. */
+/* Returns whether it was the leader then, and still leads that term. */
 static bool still_leads(const struct rule_step *s, uint32_t asked)
 {
     return s->after->role == SIM_LEADER &&
@@ -17,7 +17,7 @@ static bool still_leads(const struct rule_step *s, uint32_t asked)
                             s->after->hard_state.term);
 }
 
-/* How far behind the state is from which the node answers. */
+/* Shows how far behind the answering node's state is. Returns true. */
 static bool show_lag(const struct rule_step *s)
 {
     uint64_t committed = 0;
@@ -34,7 +34,7 @@ static bool show_lag(const struct rule_step *s)
 
 /* --- leases -------------------------------------------------------------- */
 
-/* Another node that leads a later term by then; SIM_NONE. */
+/* Returns another node that leads a later term by then, or SIM_NONE. */
 static uint32_t later_leader(const struct sim_recorder *rec, uint32_t record,
                              uint64_t *term)
 {
@@ -53,8 +53,9 @@ static uint32_t later_leader(const struct sim_recorder *rec, uint32_t record,
     return found;
 }
 
-/* Where each node's latest answer was asked for: the step of the leader that
- * sent the message, in its term and before `record`; REC_NONE: no answer. */
+/* Finds for each node the leader's step, in its term and before `record`, that
+ * sent the latest message that the node answered; REC_NONE without an
+ * answer. */
 static void find_answers(const struct sim_recorder *rec, uint32_t record,
                          uint32_t *asked)
 {
@@ -80,9 +81,9 @@ static void find_answers(const struct sim_recorder *rec, uint32_t record,
     }
 }
 
-/* The latest step such that a majority, the leader included, has answered what
- * it sent in that step or later: the most that a lease can count on. REC_NONE:
- * that is not known. */
+/* Returns the latest step such that a majority, the leader included, has
+ * answered what it sent in that step or later. No lease can begin later.
+ * Returns REC_NONE if that is not known. */
 static uint32_t find_basis(const struct sim_recorder *rec, uint32_t record)
 {
     const struct rec_record *r = sim_rec_get(rec, record);
@@ -143,8 +144,8 @@ static bool spoils_leases(const struct sim_recorder *rec, uint32_t record)
     return rule != NULL && rule->leases_rely;
 }
 
-/* Whether leases count on it that a vote of the election was refused, or not
- * asked for like this. */
+/* Returns whether a request or a vote of the election broke a rule on which
+ * leases rely. */
 static bool was_elected_early(const struct sim_recorder *rec, uint32_t elected)
 {
     for (uint32_t at = elected; at != REC_NONE;
@@ -164,8 +165,7 @@ static bool was_elected_early(const struct sim_recorder *rec, uint32_t elected)
     return false;
 }
 
-/* Voters do not wait for the lease of a leader that has told one to campaign.
- */
+/* Shows a transfer, after which voters do not wait for the leader's lease. */
 static void show_transfer(const struct rule_step *s)
 {
     for (uint32_t at = s->record;
@@ -204,8 +204,8 @@ static bool outlasts_lease(const struct rule_step *s, uint32_t asked)
 
 /* --- what has to be applied ---------------------------------------------- */
 
-/* What was committed at the leader when the first such request came there;
- * 0: none came. */
+/* Returns the lowest commit index that a forwarded request met at a leader, or
+ * 0 if none arrived. */
 static uint64_t least_committed(const struct sim_recorder *rec, uint32_t record,
                                 uint32_t asked)
 {
@@ -248,8 +248,8 @@ static bool reads_unapplied(const struct rule_step *s, uint32_t asked)
            sim_show_index(s->evidence, "committed at the read", committed);
 }
 
-/* The least term of the leaders that allowed a read of the node meanwhile;
- * UINT64_MAX: none did. */
+/* Returns the lowest term of the leaders that confirmed a read of the node
+ * meanwhile, or UINT64_MAX if none did. */
 static uint64_t allowing_term(const struct sim_recorder *rec, uint32_t record,
                               uint32_t asked)
 {
@@ -266,7 +266,7 @@ static uint64_t allowing_term(const struct sim_recorder *rec, uint32_t record,
     return least;
 }
 
-/* Whether the node has applied no entry of that term by the record. */
+/* Returns whether the node has applied no entry of that term by the record. */
 static bool is_behind_term(const struct sim_recorder *rec,
                            const struct rec_record *r, uint64_t term)
 {
@@ -276,10 +276,10 @@ static bool is_behind_term(const struct sim_recorder *rec,
            sim_log_tree_position(rec->tree, applied).term < term;
 }
 
-/* A forwarded read may be allowed before the leader has committed an entry of
- * its own term, if it waits for that one to be applied here. Where it does not
- * even wait for what was committed, or the leader's message is wrong, that is
- * the breach. */
+/* Returns whether a read comes before the first commit of the leader's term. A
+ * forwarded read may be confirmed earlier if it waits until that entry is
+ * applied here. If it does not even wait for what was committed, or the
+ * leader's message is wrong, that is the breach instead. */
 static bool reads_before_own_entry(const struct rule_step *s, uint32_t asked)
 {
     const struct sim_recorder *rec = s->rec;
@@ -300,8 +300,8 @@ static bool reads_before_own_entry(const struct rule_step *s, uint32_t asked)
            sim_show_term(s->evidence, "confirmed by the leader of", term);
 }
 
-/* The step in which the leader got the question, which is when it looks at what
- * is committed. */
+/* Returns the step in which the leader got the request, which is when it looks
+ * at its commit index. */
 static uint32_t asked_by(const struct sim_recorder *rec,
                          const struct rec_message *answer)
 {
@@ -342,7 +342,7 @@ static bool confirms_before_own_entry(const struct rule_message *m)
 
 /* --- which nodes have to be heard ---------------------------------------- */
 
-/* All that may have answered a message sent since the read arrived. */
+/* Returns all nodes that may have answered a message sent after the read. */
 static struct sim_set heard_at_most(const struct sim_recorder *rec,
                                     uint32_t asked, uint32_t record)
 {
@@ -366,9 +366,8 @@ static bool reads_alone(const struct rule_step *s, uint32_t asked)
            show_lag(s);
 }
 
-/* A majority has to have answered at some moment since the read arrived, by the
- * members in the log then: they may have changed before it could be answered.
- */
+/* Returns whether no majority had answered at any moment since the read, by the
+ * members at that moment. They may have changed before the answer. */
 static bool reads_unconfirmed(const struct rule_step *s, uint32_t asked)
 {
     const struct sim_recorder *rec = s->rec;
@@ -404,8 +403,8 @@ static bool witness_reads(const struct rule_step *s)
            sim_show_members(s->evidence, "members", members);
 }
 
-/* Whether the read could have been answered by the record: its leader has what
- * was committed then, and still leads; another node has asked nobody. */
+/* Returns whether the read could have been answered by the record. A leader
+ * still leads and has applied its log; another node has sent no request. */
 static bool was_possible(const struct sim_recorder *rec, uint32_t asked,
                          uint32_t record)
 {
@@ -424,7 +423,7 @@ static bool was_possible(const struct sim_recorder *rec, uint32_t asked,
            members != NULL && sim_configuration_is_quorum(members, &heard);
 }
 
-/* Nothing came of the read, though the node went on for long. */
+/* Returns whether the read got no answer, although the node ran on for long. */
 static bool never_answers(const struct rule_step *s)
 {
     const struct sim_node_options *options = s->r->options;

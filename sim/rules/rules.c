@@ -1,4 +1,4 @@
-/* Holds records and messages against the rows of all topics. */
+/* Checks records and messages against the rules of all topics. */
 #undef NDEBUG
 #include <assert.h>
 #include <inttypes.h>
@@ -7,7 +7,7 @@
 
 #define HOW_SIZE 1024u
 
-/* In the order in which one thing leads to another in a step. */
+/* The topics are in the order in which one thing leads to another in a step. */
 static const struct sim_rule_topic *const topics[] = {
     &rules__votes,     &rules__log,     &rules__commit,   &rules__reads,
     &rules__followers, &rules__leaders, &rules__messages, &rules__storage,
@@ -80,7 +80,7 @@ static bool is_on(const struct sim_rule *rule, const struct sim_recorder *rec,
            NULL;
 }
 
-/* What only seems to be a breach ends the topic as well. */
+/* Returns the first broken rule of the topic, or NULL if that rule is off. */
 static const struct sim_rule *check_topic(const struct sim_rule_topic *topic,
                                           const struct rule_step *s)
 {
@@ -177,7 +177,7 @@ static const struct sim_rule *check_record(const struct sim_recorder *rec,
     char buffer[HOW_SIZE];
     struct sim_text words = sim_text_in(buffer, sizeof buffer);
     bool failed = record == rec->failed;
-    /* What a step that was refused wrote is not in its log. */
+    /* The writes of a refused step are not in the node's log. */
     const struct sim_rule *rule =
         failed && rec->refused ? NULL
                                : check_step(rec, record, &words, evidence);
@@ -236,7 +236,7 @@ static const struct sim_rule *check_sent(const struct sim_recorder *rec,
                              &words,
                              evidence};
     const struct sim_rule *rule = m.disk == NULL ? NULL : check_message(&m);
-    /* What follows from a step that is wrong is not a breach of its own. */
+    /* A message of a step that is wrong is not a breach of its own. */
     if (rule == NULL || sim_rules_check_record(rec, sent->made, NULL) != NULL) {
         return NULL;
     }
@@ -280,7 +280,7 @@ const struct sim_rule *sim_rules_show(const struct sim_recorder *rec,
 struct sieve {
     const struct sim_rule *of_steps[TOPIC_COUNT][MAX_RULES_OF_TOPIC + 1];
     const struct sim_rule *of_messages[MAX_RULES_OF_TOPIC + 1];
-    struct sim_text how; /* nobody reads it */
+    struct sim_text how; /* is never read */
 };
 
 static void fill_sieve(struct sieve *sieve)
@@ -355,7 +355,7 @@ static bool counts(const struct sim_rule *rule, bool safety_only)
     return rule != NULL && (!safety_only || rule->kind == SIM_SAFETY);
 }
 
-/* Adds the breach, unless its rule has one. */
+/* Adds the breach, unless its rule has one. Returns the new count. */
 static size_t add_breach(struct sim_breach *breaches, size_t count,
                          struct sim_breach breach)
 {

@@ -66,13 +66,12 @@ struct sim_rule_topic {
     bool (*is_at_stake)(const struct rule_step *);
 };
 
-/* From 0 on; NULL after the last. */
+/* Returns the topics from 0 on, and NULL after the last. */
 const struct sim_rule_topic *sim_rule_topic(size_t number);
 
-/* The rule that the record breaks, or the message as it left; NULL: none.
+/* Return the rule that the record breaks, or the message as it left, or NULL.
  * Unless `how` is NULL, it gets words that continue a sentence about what the
- * node did:
- * ", though it had voted for 2 in this term". */
+ * node did: ", though it had voted for 2 in this term". */
 const struct sim_rule *sim_rules_check_record(const struct sim_recorder *rec,
                                               uint32_t record,
                                               struct sim_text *how);
@@ -80,8 +79,8 @@ const struct sim_rule *sim_rules_check_message(const struct sim_recorder *rec,
                                                uint32_t number,
                                                struct sim_text *how);
 
-/* The same with a headline and exhibits, of a message if `number` is not
- * REC_NONE. */
+/* Returns the same, and fills in a headline and exhibits. They are about a
+ * message unless `number` is REC_NONE. */
 const struct sim_rule *sim_rules_show(const struct sim_recorder *rec,
                                       uint32_t record, uint32_t number,
                                       struct sim_evidence *evidence);
@@ -92,8 +91,8 @@ struct sim_breach {
     uint32_t message;            /* the message that does */
 };
 
-/* The first record of the run that breaks a rule; without one, the first
- * message. */
+/* Returns the first record of the run that breaks a rule, or else the first
+ * such message. */
 struct sim_breach sim_rules_check_run(const struct sim_recorder *rec,
                                       bool safety_only);
 
@@ -102,8 +101,8 @@ struct sim_breach sim_rules_check_run(const struct sim_recorder *rec,
 size_t sim_rules_find_breaches(const struct sim_recorder *rec, bool safety_only,
                                struct sim_breach *breaches, size_t room);
 
-/* Whether a follower stored what a request carries exactly where that says, and
- * the leader has the same entries elsewhere. */
+/* Returns whether a follower stored the entries of a request exactly where that
+ * says, while the leader has the same entries elsewhere. */
 bool rules__is_misplaced(const struct sim_recorder *rec,
                          const struct rec_message *sent);
 

@@ -1,7 +1,8 @@
 /* Rules about stable storage. */
 #include "sim/rules/internal.h"
 
-/* A leader may collect commands, and write them later. */
+/* Returns whether the node shows a log that it did not write. A leader may
+ * collect commands, and write them later. */
 static bool shows_other_log(const struct rule_step *s)
 {
     struct sim_position end = sim_log_tree_position(s->rec->tree, s->r->tip);
@@ -21,7 +22,8 @@ static bool shows_other_log(const struct rule_step *s)
            sim_show_entry(s->evidence, "the last that it wrote", end);
 }
 
-/* Entries that the disk has twice are easily counted twice. */
+/* Returns the same at a start, and shows entries that snapshot and log
+ * share. */
 static bool starts_with_other_log(const struct rule_step *s)
 {
     if (!shows_other_log(s)) {

@@ -24,8 +24,8 @@ static bool term_falls(const struct rule_step *s)
            sim_show_term(s->evidence, "it was in", s->before->hard_state.term);
 }
 
-/* Whether the node may ignore a candidate, because it leads or hears a leader
- * (dissertation, 4.2.3), or may have made a promise that leases count on. */
+/* Returns whether the node may ignore a candidate, because it leads or hears a
+ * leader (dissertation, 4.2.3), or may have made a promise for leases. */
 static bool may_ignore_candidates(const struct rule_step *s)
 {
     const struct sim_node_options *options = s->r->options;
@@ -36,10 +36,10 @@ static bool may_ignore_candidates(const struct rule_step *s)
             options == NULL || options->lease_reads);
 }
 
-/* Whether the message makes the node, which is in an older term, adopt that of
- * the message. A pre-vote is about a term that nobody is in yet, and its
- * refusal may name the same term; an order to campaign counts only from the
- * leader that the node knows. */
+/* Returns whether the message makes the node adopt its newer term. A pre-vote
+ * is about a term that no node is in yet, and its refusal may name the same
+ * term. An order to campaign counts only from the leader that the node
+ * knows. */
 static bool tells_term(const struct rule_step *s)
 {
     const struct sim_message *message = &s->input->message;
@@ -95,7 +95,7 @@ static bool forgets_vote_at_start(const struct rule_step *s)
            sim_show_hard_state(s->evidence, "its disk has", s->r->disk);
 }
 
-/* Tells whether the step proves that the node gave `vote`. */
+/* Returns whether the step proves that the node gave `vote`. */
 static bool proves_vote(const struct sim_recorder *rec, uint32_t record,
                         struct sim_hard_state vote)
 {
@@ -114,8 +114,8 @@ static bool proves_vote(const struct sim_recorder *rec, uint32_t record,
             sim_rec_has_role(&r->view, SIM_LEADER, vote.term));
 }
 
-/* Tells whether the vote that the node showed before the step may be that of an
- * older term, which it has not given again. */
+/* Returns whether the vote that the node showed before the step may be that of
+ * an older term, which it has not given again. */
 static bool may_be_left_over(const struct rule_step *s)
 {
     struct sim_hard_state had = s->before->hard_state;
@@ -175,7 +175,8 @@ static bool has_unrequested_vote(const struct rule_step *s)
            sim_show_hard_state(s->evidence, "it had", had);
 }
 
-/* A leader that steps down may drop commands that it had only collected. */
+/* Compares the candidate's log with the voter's before and after the step,
+ * because a leader that steps down may drop commands that it only collected. */
 static bool votes_for_older_log(const struct rule_step *s)
 {
     struct sim_hard_state had = s->before->hard_state;
@@ -195,7 +196,7 @@ static bool votes_for_older_log(const struct rule_step *s)
 
 /* --- elections ----------------------------------------------------------- */
 
-/* Voters forget the leader that they hear if a candidate says so. */
+/* Returns whether a candidate falsely tells voters to forget their leader. */
 static bool claims_transfer(const struct rule_step *s)
 {
     if (s->after->role != SIM_CANDIDATE ||
@@ -213,7 +214,7 @@ static bool claims_transfer(const struct rule_step *s)
            sim_show_words(s->evidence, "told by a leader", "no");
 }
 
-/* Whether the votes are those of a majority; `words` lead up to them. */
+/* Returns whether the votes are a majority, and then says so after `words`. */
 static bool suffice(const struct rule_step *s, const struct sim_set *votes,
                     const char *words)
 {
@@ -230,8 +231,8 @@ static bool suffice(const struct rule_step *s, const struct sim_set *votes,
     return rules__say(s->how, ")");
 }
 
-/* Where votes can come before the report that its own vote is durable, it may
- * wait for that. */
+/* Returns whether a candidate with a majority does not lead. If votes can come
+ * before the report that its own vote is durable, it may wait for that. */
 static bool stays_candidate(const struct rule_step *s)
 {
     bool may_wait =
@@ -255,8 +256,8 @@ static bool stays_candidate(const struct rule_step *s)
                              s->r->node);
 }
 
-/* The nodes whose pre-votes for its term the new leader got, but not their
- * votes. */
+/* Shows the nodes that gave the new leader a pre-vote for its term, but no
+ * vote. */
 static void show_pre_votes(const struct rule_step *s,
                            const struct sim_set *votes)
 {

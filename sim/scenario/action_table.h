@@ -1,5 +1,9 @@
 /* What is known of each kind of action: one row of the table in actions.c.
- * How an action is carried out is in sim/faults/handlers.c. */
+ *
+ * A new fault also needs an enumerator at the end of enum sim_action_kind, and
+ * a row in sim/faults/handlers.c, which says how it is applied and undone. The
+ * diagnosis of stalls knows only the states of sim/record/timeline.h, so a
+ * fault that takes a node out of the working majority needs one there too. */
 #ifndef SIM_SCENARIO_ACTION_TABLE_H
 #define SIM_SCENARIO_ACTION_TABLE_H
 
@@ -60,10 +64,10 @@ struct sim_action_type {
     } phrase; /* around its nodes, in the description of a shrunk scenario */
 };
 
-/* By enum sim_action_kind. */
+/* The rows, indexed by enum sim_action_kind. */
 extern const struct sim_action_type sim_action_types[SIM_ACTION_KIND_COUNT];
 
-/* The action that `key` names; SIM_ACTION_KIND_COUNT if there is none. */
+/* Returns the action that `key` names, or SIM_ACTION_KIND_COUNT. */
 enum sim_action_kind sim_action_named(const char *key);
 
 static inline const struct sim_action_type *
@@ -84,14 +88,14 @@ static inline bool sim_action_is_on_links(const struct sim_action *action)
            effect == SIM_EFFECT_LINK;
 }
 
-/* The features without which it cannot happen. */
+/* Returns the features without which it cannot happen. */
 static inline uint32_t sim_action_needs(const struct sim_action *action)
 {
     return sim_action_type(action)->needs |
            (action->as == SIM_AS_WITNESS ? SIM_FEATURE_WITNESSES : 0u);
 }
 
-/* Whether the operator carries it out (sim/faults/operator.h). */
+/* Returns whether the operator carries it out (sim/faults/operator.h). */
 static inline bool sim_action_is_wish(const struct sim_action *action)
 {
     enum sim_effect effect = sim_action_effect(action);

@@ -1,5 +1,5 @@
-/* What holds for one node, given the exceptions in "by_node". Of several for
- * one node the last one counts, and that alone. */
+/* The settings of one node, given the exceptions in "by_node". If several name
+ * the node, only the last one counts. */
 #include "sim/scenario/scenario.h"
 
 bool sim_targets_cover(const struct sim_targets *targets, uint32_t node)

@@ -7,8 +7,8 @@
 struct sim_prng scenario__stream(const struct scenario_reader *reader,
                                  const struct sim_json_value *value)
 {
-    /* FNV-1a, 64 bits: the pointer says where, so that one choice more
-     * elsewhere moves nothing here. */
+    /* FNV-1a, 64 bits. The stream depends only on the JSON pointer, so one more
+     * choice elsewhere moves nothing here. */
     uint64_t hash = UINT64_C(0xcbf29ce484222325);
     char *pointer = sim_json_pointer(&reader->json, value);
     for (const char *next = pointer; *next != '\0'; next++) {
@@ -74,9 +74,9 @@ static uint64_t read_place(struct scenario_reader *reader,
     return (uint64_t)place;
 }
 
-/* Which of the alternatives it is: what "drawn" says, or else the pointer of
- * the list draws (that of the value itself may have something else to draw),
- * among all or among those that "drawn" lists. */
+/* Returns the position of the chosen alternative. "drawn" fixes it, or lists
+ * those to draw from. The list's own stream draws, because that of the value
+ * may have something else to draw. */
 static uint64_t drawn_place(struct scenario_reader *reader,
                             const struct sim_json_value *value,
                             const struct sim_json_value *list)
@@ -113,7 +113,7 @@ bool scenario__draws(struct scenario_reader *reader,
     return true;
 }
 
-/* All alternatives are read, for their problems; the drawn one last, for its
+/* Reads all alternatives for their problems, and the drawn one last for its
  * value. */
 static void read_one_of(struct scenario_reader *reader,
                         const struct sim_json_value *value,

@@ -22,14 +22,14 @@ struct sim_draws {
     uint64_t seeds[SIM_DRAWS];
 };
 
-/* As sim_scenario_text_read(), but for what is drawn; `seed` is the scenario's
- * in place of its own. */
+/* Reads as sim_scenario_text_read() does, but `draws` decide what is drawn.
+ * `seed` replaces the scenario's own. */
 struct sim_scenario *
 sim_scenario_text_read_drawn(struct sim_scenario_text *text,
                              const uint64_t *seed,
                              const struct sim_draws *draws);
 
-/* As sim_scenario_expand(), but for what is drawn. */
+/* Expands as sim_scenario_expand() does, but `draws` decide what is drawn. */
 char *sim_scenario_expand_drawn(const char *text, size_t size, uint64_t seed,
                                 const struct sim_draws *draws);
 

@@ -3,7 +3,7 @@
 
 #include "sim/scenario/reader.h"
 
-/* A term that was refused is 0. */
+/* Skips a term of 0, which stands for one that was refused. */
 void scenario__check_terms(struct scenario_reader *reader,
                            const struct sim_json_value *value,
                            const uint64_t *terms)
@@ -54,7 +54,7 @@ static void check_term(struct scenario_reader *reader,
     }
 }
 
-/* The last entry that two logs share by index and term; 0: none. */
+/* Returns the last entry that two logs share by index and term, or 0. */
 static uint32_t last_common(const struct sim_initial *a,
                             const struct sim_initial *b)
 {
@@ -65,7 +65,7 @@ static uint32_t last_common(const struct sim_initial *a,
     return i;
 }
 
-/* Log Matching: logs that share an entry are the same up to it. */
+/* Checks Log Matching: logs that share an entry are the same up to it. */
 static void check_logs(struct scenario_reader *reader,
                        const struct sim_json_value *log,
                        const struct sim_initial *before,
@@ -88,7 +88,7 @@ static void check_logs(struct scenario_reader *reader,
     }
 }
 
-/* Logs are compared only up to the first problem. */
+/* Checks the disks, and compares their logs only up to the first problem. */
 static void check_disks(struct scenario_reader *reader,
                         const struct sim_json_value *value, void *out)
 {

@@ -35,7 +35,7 @@ static void append(struct sim_keys *keys, const struct sim_key *key)
 /* NOLINTBEGIN(misc-no-recursion): tables include tables. */
 static void add_table(struct sim_keys *keys, const struct sim_key *table);
 
-/* The variants come first, then the keys beside them. */
+/* Adds the keys of a type: the variants first, then the keys beside them. */
 static void add_type(struct sim_keys *keys, const struct sim_key_type *type)
 {
     const struct sim_key *variant;
@@ -124,7 +124,7 @@ void sim_keys_taking(const struct sim_key_type *type, const struct sim_key *key,
     }
 }
 
-/* The key below `key` whose name is the first `size` bytes of `name`. */
+/* Returns the key below `key` named by the first `size` bytes of `name`. */
 static const struct sim_key *find_below(const struct sim_key *key,
                                         const char *name, size_t size)
 {

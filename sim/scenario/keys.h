@@ -142,9 +142,9 @@ extern const struct sim_key sim_key_actions;
 /* The key that every object takes, beside those of its table. (values.c) */
 extern const struct sim_key sim_key_comment;
 
-/* The row at a path such as "raft.election_timeout"; "" is the top. A position
- * in a list may be named or left out: "nemeses.3.every", "nemeses.every". NULL
- * if there is no such key. */
+/* Returns the row at a path such as "raft.election_timeout", or NULL if there
+ * is no such key. "" is the top. A position in a list may be named or left out:
+ * "nemeses.3.every", "nemeses.every". */
 const struct sim_key *sim_key_find(const char *path);
 
 #define SIM_MAX_KEYS 96u
@@ -156,24 +156,24 @@ struct sim_keys {
     const char *names[SIM_MAX_KEYS];
 };
 
-/* The keys of a table, which may be NULL, with those that it includes. */
+/* Lists the keys of a table, which may be NULL, with those that it includes. */
 void sim_keys_list(const struct sim_key *table, struct sim_keys *keys);
 
-/* Those of them of which an object needs at least one. */
+/* Lists the keys of a table of which an object needs at least one. */
 void sim_keys_changes(const struct sim_key *table, struct sim_keys *keys);
 
-/* The keys in the value of `key`, or in its items; none of a plain value. */
+/* Lists the keys in the value of `key`, or in its items. */
 void sim_keys_below(const struct sim_key *key, struct sim_keys *keys);
 
-/* The variants of a type that take `key` beside them. */
+/* Lists the variants of a type that take `key` beside them. */
 void sim_keys_taking(const struct sim_key_type *type, const struct sim_key *key,
                      struct sim_keys *keys);
 
-/* Whether a key of this name is among them; whether this very row is. */
+/* Return whether a key of this name is among them, and whether this row is. */
 bool sim_keys_have(const struct sim_keys *keys, const char *name);
 bool sim_keys_hold(const struct sim_keys *keys, const struct sim_key *key);
 
-/* All words of a type; returns their number. */
+/* Lists all words of a type, and returns their number. */
 size_t sim_key_words(const struct sim_key_type *type,
                      struct sim_word words[SIM_MAX_KEYS]);
 
@@ -182,7 +182,7 @@ static inline bool sim_key_is_end(const struct sim_key *key)
     return key == NULL || (key->type == NULL && key->with == NULL);
 }
 
-/* The row of an item of `key`. Its numbers have the range of `key`. */
+/* Returns the row of an item of `key`. Its numbers have the range of `key`. */
 static inline struct sim_key sim_key_item(const struct sim_key *key)
 {
     const struct sim_key_type *type = key->type;
@@ -192,14 +192,14 @@ static inline struct sim_key sim_key_item(const struct sim_key *key)
                             .max = key->max};
 }
 
-/* Whether "one_of" may stand within the value of `key`; `above` says so of the
- * value around it, and is false for the top. */
+/* Returns whether "one_of" may stand within the value of `key`. `above` says so
+ * of the value around it, and is false for the top. */
 static inline bool sim_key_is_open(const struct sim_key *key, bool above)
 {
     return key->drawn || (above && !key->fixed);
 }
 
-/* Whether it may stand in place of the value itself. */
+/* Returns whether "one_of" may stand in place of the value itself. */
 static inline bool sim_key_draws(const struct sim_key *key, bool above)
 {
     return sim_key_is_open(key, above) && key->type->form < SIM_FORM_LIST;

@@ -8,8 +8,8 @@
 
 /* --- partitions ----------------------------------------------------------- */
 
-/* [1, 2] among five nodes: many write that for [[1, 2], "rest"]. Whoever means
- * it writes a group as a list, [[1], [2]]. */
+/* Returns whether a partition is like [1, 2] among five nodes, which is often
+ * meant as [[1, 2], "rest"]. A user that means it writes [[1], [2]]. */
 static bool is_each_alone(const struct sim_scenario *scenario,
                           const struct sim_action *action)
 {
@@ -55,8 +55,9 @@ static bool is_about_snapshots(const struct sim_trigger *trigger)
              trigger->message == SIM_MESSAGE_INSTALL_RESPONSE));
 }
 
-/* A new member, or one whose disk has lost the beginning, may get the snapshot
- * that a cluster begins with. */
+/* Returns whether the action can cause a snapshot. A new member, or one whose
+ * disk has lost the beginning, may get the snapshot that a cluster begins
+ * with. */
 static bool may_need_snapshots(const struct sim_action *action)
 {
     return action->kind == SIM_ACTION_COMPACT ||
@@ -96,7 +97,7 @@ static bool has_no_turn(const struct sim_scenario *scenario,
            nemesis->from_us + least_of(&nemesis->every) >= end_us;
 }
 
-/* Its "to" draws a node that "from" does not name. */
+/* Returns whether "to" draws a node outside "from", which names all nodes. */
 static bool has_nobody_to_draw(const struct sim_action *action)
 {
     return sim_action_type(action)->operands == SIM_OPERANDS_ENDS &&
@@ -140,7 +141,8 @@ static bool is_usual_clock(const struct sim_scenario *scenario, uint32_t i)
            scenario->clocks[i].offset_us == 0 && !scenario->drawn_clocks[i];
 }
 
-/* Unless it undoes what an item before it says. */
+/* Remarks on a clock that is set to the usual, unless it undoes an item
+ * above. */
 static void remark_clock(const struct sim_scenario *scenario, uint32_t i,
                          struct sim_remarks *remarks)
 {

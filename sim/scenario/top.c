@@ -1,5 +1,5 @@
 /* The top of the file. Its keys are read in the order of their rows, so those
- * that the rest is read by come first. */
+ * on which others depend come first. */
 #include <string.h>
 
 #include "sim/scenario/reader.h"

@@ -7,20 +7,20 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-/* "150ms", "1.5s"; also us, m, h. `*us` stays if the text is NULL or has no
- * such form. */
+/* Reads "150ms" or "1.5s"; also us, m and h. `*us` stays as it is if the text
+ * is NULL or has no such form. */
 bool sim_read_duration(const char *text, uint64_t max, uint64_t *us);
 
-/* "512MiB", "1.5GB"; also B, KB, MB, KiB, GiB. */
+/* Reads "512MiB" or "1.5GB"; also B, KB, MB, KiB and GiB. */
 bool sim_read_size(const char *text, uint64_t max, uint64_t *bytes);
 
-/* "2.5%", "300ppm" */
+/* Reads "2.5%" or "300ppm". */
 bool sim_read_share(const char *text, uint64_t max, uint64_t *ppm);
 
-/* "100/s", as times in 1000 seconds. */
+/* Reads "100/s", as times in 1000 seconds. */
 bool sim_read_frequency(const char *text, uint64_t max, uint64_t *times);
 
-/* "10MB/s", as bytes a second. */
+/* Reads "10MB/s", as bytes a second. */
 bool sim_read_bandwidth(const char *text, uint64_t max, uint64_t *bytes);
 
 #endif

@@ -27,7 +27,7 @@ static struct tally count_rounds(const struct sim_recorder *rec, uint32_t node,
     return tally;
 }
 
-/* The message that a round lost last by chance; NULL: none. */
+/* Returns the last message that a round lost by chance, or NULL. */
 static const struct rec_message *find_lost(const struct stall *stall,
                                            uint32_t record)
 {
@@ -83,7 +83,7 @@ bool stall__lost_rounds(struct stall *stall, uint32_t node,
 
 /* --- no round was lost ---------------------------------------------------- */
 
-/* A leader led for most of the time, and followers heard it. */
+/* Returns whether a leader led for most of the time, and followers heard it. */
 static bool leader_was_heard(struct stall *stall, struct sim_interval time)
 {
     struct sim_interval rest = time; /* after the last campaign */
@@ -124,7 +124,7 @@ static bool leader_was_heard(struct stall *stall, struct sim_interval time)
     return true;
 }
 
-/* Whether a timer of a node that did not lead fired in that time. */
+/* Returns whether a timer of a node that did not lead fired in that time. */
 static bool has_timeouts(const struct sim_recorder *rec,
                          struct sim_interval time)
 {
@@ -140,7 +140,7 @@ static bool has_timeouts(const struct sim_recorder *rec,
     return false;
 }
 
-/* Whether nodes took steps, and none of them set a timer. */
+/* Returns whether nodes took steps, and none of them set a timer. */
 static bool lacks_deadlines(const struct sim_recorder *rec)
 {
     bool has_steps = false;
@@ -155,7 +155,7 @@ static bool lacks_deadlines(const struct sim_recorder *rec)
     return has_steps;
 }
 
-/* The longest part of the time without a leader in which no node campaigned. */
+/* Returns the longest time without a leader in which no node campaigned. */
 static struct sim_interval find_quiet(const struct stall *stall,
                                       struct sim_interval time)
 {
@@ -199,7 +199,8 @@ static void no_campaign(struct stall *stall, struct sim_interval time)
     }
 }
 
-/* Campaigns followed each other, and no round tells why they failed. */
+/* Returns whether campaigns followed each other, for which no round has a
+ * cause. */
 static bool campaigns_failed(struct stall *stall, struct sim_interval time)
 {
     struct sim_cause cause = {.time = sim_timeline_extent(stall->timeline, time,

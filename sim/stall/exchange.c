@@ -1,13 +1,12 @@
-/* What the nodes of a stalled cluster do all the time: the request that one
- * sends to another again and again, and that does not bring about what it is
- * for. */
+/* Finds what the nodes of a stalled cluster do all the time: the request that
+ * one sends to another again and again, without achieving its purpose. */
 #include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/memory.h"
 #include "sim/stall/internal.h"
 
-/* Fewer may be one request and its duplicates. */
+/* Fewer messages may be one request and its duplicates. */
 #define FEWEST_REPETITIONS 4u
 
 /* What a request is for. Where several repeat, the later one here says more. */
@@ -22,7 +21,7 @@ enum purpose {
     N_PURPOSES
 };
 
-/* Of each purpose; a handover has no answer. */
+/* The answer for each purpose. A transfer has none. */
 static const enum sim_message_kind answers[N_PURPOSES] = {
     [FOR_COMMIT] = SIM_MESSAGE_APPEND_RESPONSE,
     [FOR_PRE_VOTE] = SIM_MESSAGE_PRE_VOTE_RESPONSE,
@@ -48,7 +47,7 @@ struct receiver {
     enum purpose asked[SIM_MAX_NODES + 1]; /* by the last append_request */
 };
 
-/* N_PURPOSES: it is no request, or it has nothing to bring about. */
+/* Returns N_PURPOSES if it is not a request, or has nothing to achieve. */
 static enum purpose purpose_of(const struct sim_recorder *rec,
                                const struct rec_message *got)
 {
@@ -158,9 +157,9 @@ static void follow(const struct sim_recorder *rec, struct sim_interval time,
     }
 }
 
-/* Whether it went on for long and until late, and keeps the cluster back: a
- * node that asks for votes while another leads does not. Messages that were
- * long under way only show a queue. */
+/* Returns whether the series went on for long and until late, and holds the
+ * cluster back. A node that asks for votes while another leads does not, and
+ * messages that were long in flight only show a queue. */
 static bool matters(const struct stall *stall, const struct series *series,
                     struct sim_interval time)
 {
@@ -174,8 +173,9 @@ static bool matters(const struct stall *stall, const struct series *series,
            !(campaigns && stall__at_end(stall, time)->leader != SIM_NONE);
 }
 
-/* Whether `a` says more than `b`: it is with the node in question, it is not
- * accepted, it has the later purpose, its receiver is further behind. */
+/* Returns whether `a` says more than `b`. In this order: it involves the node,
+ * it is not accepted, it has the later purpose, its receiver is further
+ * behind. */
 static bool says_more(const struct stall *stall, uint32_t node,
                       const struct series *a, const struct series *b)
 {

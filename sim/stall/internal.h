@@ -19,12 +19,12 @@ struct stall {
 
 /* --- stall.c -------------------------------------------------------------- */
 
-/* Empties the diagnosis. */
+/* Empties the diagnosis, and returns the state for filling it. */
 struct stall stall__begin(const struct sim_watch *watch,
                           struct sim_diagnosis *diagnosis);
 
-/* False if neither the nodes nor their messages show roles: then it only seems
- * that none leads or campaigns. */
+/* Returns false if neither the nodes nor their messages show roles. Then it
+ * only seems that none leads or campaigns. */
 bool stall__knows_leaders(const struct stall *stall);
 
 /* Adds a cause, unless there are SIM_MAX_CAUSES already. Returns true, so that
@@ -41,25 +41,26 @@ bool stall__add(struct stall *stall, enum sim_cause_kind kind,
 bool stall__add_faults(struct stall *stall, enum sim_cause_kind kind,
                        uint64_t time_us, const struct sim_set *among);
 
-/* The set of two nodes, either of which may be SIM_NONE. */
+/* Returns the set of two nodes, either of which may be SIM_NONE. */
 struct sim_set stall__pair(uint32_t a, uint32_t b);
 
-/* The last moment of the interval, and its epoch. */
+/* Return the last moment of the interval, and its epoch. */
 uint64_t stall__last_us(struct sim_interval time);
 const struct sim_epoch *stall__at_end(const struct stall *stall,
                                       struct sim_interval time);
 
-/* The node that led longest, and when; SIM_NONE: none led. */
+/* Returns the node that led longest, or SIM_NONE, and stores when it led. */
 uint32_t stall__main_leader(const struct stall *stall, struct sim_interval time,
                             struct sim_extent *led);
 
-/* The settings of a node at `until_us`; of SIM_NONE, those of the scenario. */
+/* Returns the settings of a node at `until_us`, or the scenario's for
+ * SIM_NONE. */
 const struct sim_node_options *stall__options(const struct stall *stall,
                                               uint32_t node);
 
 /* --- majority.c, waits.c: from the timeline and the settings -------------- */
 
-/* Those of `among` that exchange messages with the node, itself included. */
+/* Returns those of `among` that exchange messages with the node, and itself. */
 struct sim_set stall__linked(const struct sim_epoch *epoch, uint32_t node,
                              const struct sim_set *among);
 
@@ -67,12 +68,12 @@ struct sim_set stall__linked(const struct sim_epoch *epoch, uint32_t node,
 void stall__note_majority(const struct sim_cluster *cluster,
                           struct sim_epoch *epoch);
 
-/* No majority worked, for a third of the time or more. */
+/* Adds that no majority worked, if that lasted a third of the time or more. */
 bool stall__no_majority(struct stall *stall, struct sim_interval time);
 
 void stall__judge_wait(struct sim_wait_judge *judge, struct sim_wait *wait);
 
-/* Details of the reason that stall__judge_wait() gave. */
+/* Adds details of the reason that stall__judge_wait() gave. */
 void stall__slow_answer(struct stall *stall,
                         const struct sim_question *question);
 
@@ -95,8 +96,8 @@ struct stall_traffic {
 struct stall_traffic stall__traffic(const struct stall *stall, uint32_t from,
                                     uint32_t to, struct sim_interval time);
 
-/* Something came at `now_us`, and the one before it at `*last_us`: keeps the
- * longest time between two. */
+/* Extends `*longest` to the gap from `*last_us` to `now_us` if that is longer,
+ * and moves `*last_us` on. */
 void stall__close_gap(struct sim_interval *longest, uint64_t *last_us,
                       uint64_t now_us);
 
@@ -117,22 +118,23 @@ struct stall_activity stall__activity(const struct stall *stall,
 
 /* --- messages.c ----------------------------------------------------------- */
 
-/* False if the implementation does not classify its messages: then nothing
- * follows from there being none of a kind. */
+/* Returns false if the implementation does not classify its messages. Then
+ * nothing follows from the absence of a kind. */
 bool stall__knows_kinds(const struct stall *stall);
 
-/* The fault, rule or link of the scenario that lost the message, which may be
- * NULL. */
+/* Adds the fault, rule or link of the scenario that lost the message, which may
+ * be NULL. */
 void stall__add_origin(struct stall *stall, const struct rec_message *lost);
 
-/* How many were lost, or that all of one kind were; and by what. */
+/* Adds how many messages were lost, or that all of one kind were, and why. */
 bool stall__losses(struct stall *stall, const struct stall_traffic *traffic);
 
-/* How long they took, and the bandwidth if it is limited. */
+/* Adds how long messages took, and the bandwidth if it is limited. */
 void stall__add_message_time(struct stall *stall,
                              const struct stall_traffic *traffic);
 
-/* Snapshots that `node` was sent by that time and that did not do. */
+/* Adds the snapshots that `node` was sent by that time and has not
+ * installed. */
 bool stall__snapshots(struct stall *stall, uint32_t node, uint64_t until_us);
 
 void stall__no_message(struct stall *stall,
@@ -140,12 +142,12 @@ void stall__no_message(struct stall *stall,
 
 /* --- exchange.c ----------------------------------------------------------- */
 
-/* The request that one node sent to another again and again, without effect. */
+/* Adds the request that one node sent to another again and again in vain. */
 bool stall__exchange(struct stall *stall, const struct sim_question *question);
 
 /* --- elections.c, leadership.c -------------------------------------------- */
 
-/* The rounds that `node` lost; SIM_NONE: that any node lost. */
+/* Adds the rounds that `node` lost, or that any node lost for SIM_NONE. */
 bool stall__lost_rounds(struct stall *stall, uint32_t node,
                         struct sim_interval time);
 void stall__few_elections(struct stall *stall, struct sim_interval time);
@@ -155,21 +157,21 @@ void stall__other_leader(struct stall *stall, uint32_t node,
 
 /* --- service.c, leader.c, slow.c ------------------------------------------ */
 
-/* Too few commits, reads or answers. */
+/* Adds why there were too few commits, reads or answers. */
 void stall__service(struct stall *stall, const struct sim_question *question);
 
-/* Why the leader of that time served nothing of that topic. */
+/* Adds why the leader of that time served nothing of that topic. */
 void stall__stuck_leader(struct stall *stall, enum sim_topic topic,
                          uint32_t leader, struct sim_interval time);
 
-/* Why a cluster that works all the time served too little. */
+/* Adds why a cluster that works all the time served too little. */
 void stall__slow_service(struct stall *stall,
                          const struct sim_question *question,
                          const struct stall_activity *activity);
 
 /* --- logs.c --------------------------------------------------------------- */
 
-/* What was wrong with the node, and with the way to it from the leader. */
+/* Adds what was wrong with the node, and with its links to the leader. */
 void stall__surroundings(struct stall *stall, uint32_t node,
                          struct sim_interval time);
 void stall__straggler(struct stall *stall, uint32_t node,

@@ -1,11 +1,11 @@
-/* A leader that serves nothing: since when something waits for it, and for
- * which nodes it waits. */
+/* Finds since when a leader has served nothing, and for which nodes it
+ * waits. */
 #include "sim/stall/internal.h"
 
 /* --- its followers -------------------------------------------------------- */
 
-/* The last answer of the node that the leader got by then to what it sent as
- * leader; NULL: none. */
+/* Returns the node's last answer to entries or a snapshot that the leader got
+ * by then, or NULL. */
 static const struct rec_message *last_answer(const struct sim_recorder *rec,
                                              uint32_t leader, uint32_t node,
                                              uint64_t until_us)
@@ -24,8 +24,8 @@ static const struct rec_message *last_answer(const struct sim_recorder *rec,
     return NULL;
 }
 
-/* A voter that answers, but has not got what the leader had for half of the
- * time or longer. */
+/* Adds a voter that answers, but for half of the time or longer has not got
+ * what the leader had. */
 static void add_stuck(struct stall *stall, uint32_t leader, uint32_t node,
                       struct sim_interval time)
 {
@@ -57,8 +57,8 @@ static void add_nodes(struct stall *stall, enum sim_cause_kind kind,
     }
 }
 
-/* The voters that have not answered for half of the time or longer, and those
- * that answer in vain. */
+/* Adds the voters that have not answered for half of the time or longer, and
+ * those that answer in vain. */
 static void add_voters(struct stall *stall, uint32_t leader,
                        const struct sim_configuration *members,
                        struct sim_interval time)
@@ -132,8 +132,8 @@ static struct work find_work(const struct sim_recorder *rec, uint32_t leader,
     return work;
 }
 
-/* The node that the leader last began to transfer its leadership to by then, in
- * the same term; SIM_NONE: none, or the best suited. */
+/* Returns the target of the leader's last transfer in the same term, or
+ * SIM_NONE if there was none or it named no node. */
 static uint32_t find_successor(const struct sim_recorder *rec, uint32_t record)
 {
     uint64_t term = sim_rec_get(rec, record)->view.hard_state.term;
@@ -159,7 +159,7 @@ static const struct {
     [SIM_TOPIC_FEW_ANSWERS] = {SIM_CAUSE_NO_SERVICE, SIM_CAUSE_NO_REQUESTS},
 };
 
-/* Since when something of that topic waits for the leader; SIM_NEVER. */
+/* Returns since when a request of that topic has waited, or SIM_NEVER. */
 static uint64_t waiting_since(const struct work *work, enum sim_topic topic)
 {
     uint64_t entry_us =

@@ -6,8 +6,8 @@ static struct sim_interval moment(uint64_t time_us)
     return (struct sim_interval){time_us, time_us};
 }
 
-/* The last entries, heartbeat or snapshot that the node got before the
- * record; NULL: none. */
+/* Returns the last entries, heartbeat or snapshot that the node got before the
+ * record, or NULL. */
 static const struct rec_message *
 last_from_leader(const struct sim_recorder *rec, uint32_t record)
 {
@@ -22,7 +22,7 @@ last_from_leader(const struct sim_recorder *rec, uint32_t record)
     return NULL;
 }
 
-/* The record in which the node last stopped leading, not after `record`;
+/* Returns the last record up to `record` in which the node stopped leading, or
  * REC_NONE. */
 static uint32_t find_step_down(const struct sim_recorder *rec, uint32_t record)
 {
@@ -73,7 +73,7 @@ static bool is_needless(const struct stall *stall,
     return leader != SIM_NONE && leader != campaign->node;
 }
 
-/* The last campaign of that time; while another node led, if there was one. */
+/* Returns the last campaign of that time, preferring one while another led. */
 static uint32_t find_campaign(const struct stall *stall,
                               struct sim_interval time)
 {
@@ -91,7 +91,7 @@ static uint32_t find_campaign(const struct stall *stall,
     return needless != REC_NONE ? needless : last;
 }
 
-/* The node campaigned because it had not heard from the leader. */
+/* Adds why the node had not heard from the leader when it campaigned. */
 static void add_silence(struct stall *stall, const struct rec_record *campaign,
                         const struct rec_message *heard,
                         struct sim_interval time)
@@ -155,7 +155,7 @@ void stall__many_elections(struct stall *stall, struct sim_interval time)
 
 /* --- another leader ------------------------------------------------------- */
 
-/* When `from` last told `to` to campaign in that time; SIM_NEVER. */
+/* Returns when `from` last told `to` to campaign in that time, or SIM_NEVER. */
 static uint64_t find_handover(const struct sim_recorder *rec, uint32_t from,
                               uint32_t to, struct sim_interval time)
 {
@@ -170,7 +170,7 @@ static uint64_t find_handover(const struct sim_recorder *rec, uint32_t from,
     return SIM_NEVER;
 }
 
-/* The node has led: why it does no more. */
+/* Adds why the node no longer leads, and returns true, if it has led. */
 static bool lost_leadership(struct stall *stall, uint32_t node,
                             const struct sim_epoch *end,
                             struct sim_interval time)
@@ -217,7 +217,7 @@ static void add_last_campaign(struct stall *stall, uint32_t node,
     stall__add(stall, kind, cause);
 }
 
-/* A leader was asked in vain to transfer its leadership to the node. */
+/* Adds a transfer of the leadership to the node that failed. */
 static void add_transfer(struct stall *stall, uint32_t node,
                          struct sim_interval time)
 {

@@ -1,7 +1,7 @@
 /* Why a log, or the members, are not as expected. */
 #include "sim/stall/internal.h"
 
-/* More than a leader has in flight to a follower as a rule. */
+/* A leader usually has fewer messages in flight to a follower. */
 #define MANY_IN_FLIGHT 32u
 
 void stall__surroundings(struct stall *stall, uint32_t node,
@@ -51,7 +51,8 @@ void stall__straggler(struct stall *stall, uint32_t node,
     stall__snapshots(stall, node, time.until_us);
 }
 
-/* Whether the node's log lacks what the leader knows to be committed. */
+/* Returns whether the node's log lacks what the leader knows to be
+ * committed. */
 static bool is_behind(const struct stall *stall, uint32_t node, uint32_t leader,
                       uint64_t until_us)
 {

@@ -55,8 +55,8 @@ static bool has_quorum(const struct sim_cluster *cluster,
     return sim_configuration_is_quorum(&own->members, &following);
 }
 
-/* The machine with the newest log among those that work, or among all if none
- * does. */
+/* Returns the machine with the newest log among those that work, or among all
+ * if none does. */
 static const struct sim_machine *find_newest(const struct sim_cluster *cluster,
                                              const struct sim_set *working)
 {
@@ -118,7 +118,7 @@ static bool could_lead(const struct sim_epoch *epoch,
     return false;
 }
 
-/* The latest change of the members without which there would have been a
+/* Adds the latest change of the members without which there would have been a
  * majority in the epoch of this number. */
 static void add_change(struct stall *stall, size_t number)
 {

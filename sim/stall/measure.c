@@ -1,5 +1,5 @@
-/* What the records say of an interval, in figures: messages, writes, commits
- * and what clients felt. */
+/* Measures an interval from the records: messages, writes, commits, and the
+ * waits of clients. */
 #include <stdlib.h>
 
 #include "sim/base/memory.h"
@@ -102,8 +102,8 @@ static void count_step(struct stall_activity *activity,
     activity->reads.served += r->n_ready;
 }
 
-/* The mean time of a commit follows from how many entries wait (Little's law).
- */
+/* Derives the mean time of a commit from how many entries wait (Little's
+ * law). */
 static void measure_steps(const struct sim_recorder *rec,
                           struct sim_interval time,
                           struct stall_activity *activity)

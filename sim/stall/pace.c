@@ -1,6 +1,6 @@
 #include "sim/stall/pace.h"
 
-/* How often a part may have to be waited for, in half of a wait. */
+/* A part explains a wait that is at most this many times as long. */
 #define PARTS 4u
 
 /* No message with a small command has more. */
@@ -12,11 +12,11 @@ struct part {
     uint64_t us;          /* what it adds to an answer */
     uint64_t takes_us;    /* at most, for one write or message; 0: a fault
                              decides that */
-    struct sim_set nodes; /* whose disks, or between whom; empty: clients */
+    struct sim_set nodes; /* the nodes of the disks or links; empty: clients */
 };
 
-/* What a draw can come to: at most, or in about half of all cases. Of the
- * exponential one, less than 1% is longer than five times its mean. */
+/* Returns the longest draw if `at_most`, else about the median. Less than 1% of
+ * exponential draws are longer than five times their mean. */
 static uint64_t length_of(const struct sim_distribution *distribution,
                           bool at_most)
 {
@@ -46,7 +46,7 @@ uint64_t sim_pace_usual_us(const struct sim_distribution *distribution)
 
 /* --- the majority --------------------------------------------------------- */
 
-/* The least time within which a majority of the voters is done. */
+/* Returns the least time within which a majority of the voters is done. */
 static uint64_t time_of_majority(const uint64_t *us,
                                  const struct sim_set *voters)
 {
@@ -212,7 +212,7 @@ static bool explains(const struct sim_cluster *cluster,
     return true;
 }
 
-/* What is so in most cases says more than what can happen. */
+/* Tries the usual times first, because they say more than the longest ones. */
 bool sim_pace_explains(const struct sim_cluster *cluster,
                        const struct sim_set *faulty,
                        const struct sim_set *absent, struct sim_wait *wait)

@@ -20,11 +20,11 @@ bool sim_pace_explains(const struct sim_cluster *cluster,
                        const struct sim_set *faulty,
                        const struct sim_set *absent, struct sim_wait *wait);
 
-/* What about half of all draws stay below. */
+/* Returns the duration that about half of all draws stay below. */
 uint64_t sim_pace_usual_us(const struct sim_distribution *distribution);
 
-/* What a small command takes in about half of all cases, from a client and
- * back, over the slowest link and with the slowest disk. */
+/* Returns what a small command takes in about half of all cases, from a client
+ * and back, over the slowest link and with the slowest disk. */
 uint64_t sim_pace_round_us(const struct sim_cluster *cluster);
 
 #endif

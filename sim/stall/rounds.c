@@ -6,7 +6,7 @@ static bool asks_for_votes(const struct rec_message *sent)
            sent->message.kind == SIM_MESSAGE_PRE_VOTE_REQUEST;
 }
 
-/* Whether the step sends requests for votes. */
+/* Returns whether the step sends requests for votes. */
 static bool begins_round(const struct sim_recorder *rec, uint32_t record)
 {
     for (uint32_t i = sim_rec_sent_from(rec, record);
@@ -85,7 +85,7 @@ static enum sim_ballot of_loss(const struct rec_message *sent)
     return SIM_BALLOT_LATE;
 }
 
-/* Whether the node asks for votes again, once the round is over. */
+/* Returns whether the node asks for votes again, once the round is over. */
 static bool asks_again(const struct sim_recorder *rec,
                        const struct sim_round *round)
 {
@@ -98,8 +98,8 @@ static bool asks_again(const struct sim_recorder *rec,
     return false;
 }
 
-/* Of a message that comes too late: whether it waited longer for a disk than on
- * its way, or the run ended too soon. */
+/* Returns why a message came too late: it waited longer for a disk than on its
+ * way, the network was slow, or the run ended too soon. */
 static enum sim_ballot of_delay(const struct sim_recorder *rec,
                                 const struct sim_round *round,
                                 const struct rec_message *sent)
@@ -143,7 +143,7 @@ static enum sim_ballot of_refusal(const struct sim_recorder *rec,
     return before.leader != SIM_NONE ? SIM_BALLOT_LEADER : SIM_BALLOT_REFUSED;
 }
 
-/* The voter's answer to a request that arrived; NULL: there is none. */
+/* Returns the voter's answer to a request that arrived, or NULL. */
 static const struct rec_message *answer_to(const struct sim_recorder *rec,
                                            const struct sim_round *round,
                                            const struct rec_message *request)
@@ -163,7 +163,7 @@ static const struct rec_message *answer_to(const struct sim_recorder *rec,
     return NULL;
 }
 
-/* An answer that never came. */
+/* Returns why an answer never came. */
 static enum sim_ballot of_lost_answer(const struct rec_message *answer)
 {
     switch (answer->fate) {
@@ -188,7 +188,8 @@ static bool is_paused(const struct sim_recorder *rec,
             SIM_STATE_PAUSED) != 0;
 }
 
-/* Whether a message ended the round: what comes after that is not late. */
+/* Returns whether a message ended the round. What comes after that is not
+ * late. */
 static bool is_ended_by_message(const struct sim_recorder *rec,
                                 const struct sim_round *round)
 {

@@ -44,20 +44,20 @@ struct sim_round {
     enum sim_ballot ballots[SIM_MAX_NODES + 1]; /* by voter */
 };
 
-/* Whether the node becomes a candidate in the step, or wins at once. */
+/* Returns whether the node becomes a candidate in the step, or wins at once. */
 bool sim_campaign_begins(const struct sim_recorder *rec, uint32_t record);
 
-/* The first step of that time, from record `from` on, in which a node begins a
- * campaign or a round; REC_NONE. A campaign has no round if its node is the
- * only voter, or if its messages are not classified. */
+/* Returns the first step of that time, from record `from` on, in which a node
+ * begins a campaign or a round, or REC_NONE. A campaign has no round if its
+ * node is the only voter, or if its messages are not classified. */
 uint32_t sim_campaign_next(const struct sim_recorder *rec,
                            struct sim_interval time, uint32_t from);
 
-/* The round that this step begins. */
+/* Returns the round that this step begins. */
 struct sim_round sim_round_of(const struct sim_recorder *rec, uint32_t record);
 
 /* Replaces `*round` by the next one that begins in that time, or by the first
- * if it is all zero; false if there is none. */
+ * if it is all zero. Returns false if there is none. */
 bool sim_round_next(const struct sim_recorder *rec, struct sim_interval time,
                     struct sim_round *round);
 

@@ -23,8 +23,8 @@ static struct sim_interval gap_of(enum sim_topic topic,
                                           : activity->unanswered;
 }
 
-/* Whether that part of the time is why too few came: at the pace of the rest,
- * there would have been enough. Half of the time always is. */
+/* Returns whether that part of the time is why too few came: at the pace of the
+ * rest, there would have been enough. Half of the time always is. */
 static bool explains(const struct sim_question *question,
                      const struct stall_activity *activity, uint64_t part_us)
 {
@@ -38,8 +38,8 @@ static bool explains(const struct sim_question *question,
            (each_us == 0 || all_us / each_us >= question->count);
 }
 
-/* Why none came in the gap; false: the cluster worked, but too slowly for its
- * clients, or nothing shows who led. */
+/* Adds why none came in the gap. Returns false if the cluster worked, but too
+ * slowly for its clients, or if nothing shows which node led. */
 static bool explain_gap(struct stall *stall, enum sim_topic topic,
                         struct sim_interval gap)
 {
@@ -67,7 +67,7 @@ static bool explain_gap(struct stall *stall, enum sim_topic topic,
     return true;
 }
 
-/* With the reads that went through the log, there were enough. */
+/* Returns whether there were enough reads with those through the log. */
 static bool reads_were_logged(struct stall *stall,
                               const struct sim_question *question)
 {

@@ -30,8 +30,8 @@ static void add_commit_time(struct stall *stall, const struct pace *pace)
     }
 }
 
-/* Messages; and writes on the nodes that take a quarter of the longest or more.
- */
+/* Adds the time of messages, and of writes on the nodes that take a quarter of
+ * the longest or more. */
 static void add_speeds(struct stall *stall, const struct pace *pace)
 {
     uint64_t us[SIM_MAX_NODES + 1];
@@ -56,8 +56,8 @@ static void add_speeds(struct stall *stall, const struct pace *pace)
 
 /* --- settings ------------------------------------------------------------- */
 
-/* Most commands were never answered, because their sessions had been closed or
- * clients did not wait long enough. */
+/* Returns whether most commands were never answered, because their sessions had
+ * been closed or clients did not wait long enough. */
 static bool commands_were_given_up(struct stall *stall, const struct pace *pace)
 {
     struct sim_clients_counters asked = sim_clients_count(stall->clients);
@@ -77,7 +77,7 @@ static bool commands_were_given_up(struct stall *stall, const struct pace *pace)
     return true;
 }
 
-/* Clients turn to another server before an answer can be there. */
+/* Returns whether clients turn to another server before an answer can come. */
 static bool clients_are_impatient(struct stall *stall)
 {
     const struct sim_workload *workload = &stall->scenario->workload;
@@ -87,7 +87,7 @@ static bool clients_are_impatient(struct stall *stall)
                      .timeout_us = workload->timeout_us);
 }
 
-/* Reads were to be answered by lease, and leases end before they can begin. */
+/* Returns whether reads were to use leases, which end before they can begin. */
 static bool leases_are_short(struct stall *stall, const struct pace *pace)
 {
     uint64_t drift_ppm = pace->options->clock_drift_ppm;
@@ -116,7 +116,8 @@ static bool leaders_refuse(struct stall *stall, const struct pace *pace)
                      .limit = pace->options->max_pending_reads);
 }
 
-/* Entries wait for each other much longer than messages and disks take. */
+/* Returns whether entries wait for each other far longer than for the
+ * network. */
 static bool pipeline_is_narrow(struct stall *stall, const struct pace *pace)
 {
     if (pace->options->max_inflight_messages > FEW_MESSAGES ||
@@ -133,7 +134,8 @@ static bool pipeline_is_narrow(struct stall *stall, const struct pace *pace)
 
 /* --- clients -------------------------------------------------------------- */
 
-/* Clients spent a quarter of the run with servers that did not answer. */
+/* Adds that clients spent a quarter of the run with servers that were
+ * silent. */
 static void add_timeouts(struct stall *stall, const struct pace *pace)
 {
     uint64_t timeout_us = stall->scenario->workload.timeout_us;
@@ -150,7 +152,7 @@ static void add_timeouts(struct stall *stall, const struct pace *pace)
     }
 }
 
-/* Clients asked for no more because they waited for most of the time. */
+/* Returns whether clients asked for no more because they mostly waited. */
 static bool clients_wait(struct stall *stall, const struct pace *pace)
 {
     const struct stall_activity *activity = pace->activity;
@@ -174,7 +176,7 @@ static bool clients_wait(struct stall *stall, const struct pace *pace)
     return true;
 }
 
-/* All came that was asked for. */
+/* Adds how much was requested, and how much of it was served. */
 static void add_demand(struct stall *stall, enum sim_topic topic,
                        const struct pace *pace)
 {

@@ -40,7 +40,7 @@ bool stall__add_faults(struct stall *stall, enum sim_cause_kind kind,
         return false;
     }
     if (stall->stalls && kind == SIM_CAUSE_FAULTS) {
-        kind = SIM_CAUSE_FAULTS_MEANWHILE; /* they are no reason */
+        kind = SIM_CAUSE_FAULTS_MEANWHILE; /* they are not a reason */
     }
     for (size_t i = 0; i < stall->diagnosis->count; i++) {
         const struct sim_cause *told = &stall->diagnosis->causes[i];
@@ -103,7 +103,7 @@ const struct sim_node_options *stall__options(const struct stall *stall,
     return r != NULL ? r->options : sim_scenario_raft(stall->scenario, node);
 }
 
-/* Names the latest host, unless it was late by much less than a heartbeat. */
+/* Names the slowest host, unless it was late by much less than a heartbeat. */
 static void late_host(struct stall *stall, struct sim_interval time)
 {
     struct sim_cause cause = {
@@ -150,7 +150,7 @@ static void few_installs(struct stall *stall, struct sim_interval time)
     }
 }
 
-/* Whether clocks drift in this run, but never by more than leases allow for. */
+/* Returns whether clocks drift, but never by more than leases allow for. */
 static bool are_leases_safe(const struct stall *stall)
 {
     int64_t allowed_ppm = stall->scenario->raft.clock_drift_ppm;

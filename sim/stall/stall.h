@@ -51,26 +51,26 @@ struct sim_question {
     uint64_t waited_us; /* for the same thing, before `time` was granted anew */
 };
 
-/* The causes, in a run with a recorder; there may be none. They point into the
+/* Finds the causes, if any, in a run with a recorder. They point into the
  * question. */
 void sim_stall_diagnose(const struct sim_watch *watch,
                         const struct sim_question *question,
                         struct sim_diagnosis *diagnosis);
 
-/* The part of the time in question that tells most: as a rule the longest in
+/* Returns the most telling part of the time in question: usually the longest in
  * which nothing came. */
 struct sim_interval sim_stall_focus(const struct sim_watch *watch,
                                     const struct sim_question *question);
 
-/* What a leader waited for in that part, whatever the main cause is; no causes
- * if none led, or the question is not about commits, reads or answers. The
- * first has the leader and the time. */
+/* Finds what a leader waited for in that part, whatever the main cause is. The
+ * first cause has the leader and the time. There is none if no node led, or the
+ * question is not about commits, reads or answers. */
 void sim_stall_diagnose_leader(const struct sim_watch *watch,
                                const struct sim_question *question,
                                struct sim_diagnosis *diagnosis);
 
-/* How long these nodes took on average to store an entry, from when it was in
- * their logs; 0: they stored none. */
+/* Returns how long these nodes took on average to store an entry, from when it
+ * was in their logs, or 0 if they stored none. */
 uint64_t sim_stall_write_us(const struct sim_recorder *rec,
                             const struct sim_set *nodes,
                             struct sim_interval time);

@@ -11,17 +11,17 @@ struct sim_turn {
     uint64_t seen_commits; /* entries that were committed at the last look */
 };
 
-/* The request is made now. */
+/* Returns the turn of a request that is made now. */
 struct sim_turn sim_turn_take(const struct sim_cluster *cluster);
 
-/* From now on commits count. */
+/* Counts only the commits from now on. */
 void sim_turn_look(struct sim_turn *turn, const struct sim_cluster *cluster);
 
-/* Whether entries before it were committed since the last look. */
+/* Returns whether entries before it were committed since the last look. */
 bool sim_turn_is_awaited(const struct sim_turn *turn,
                          const struct sim_cluster *cluster);
 
-/* Entries of the longest log that are not committed. */
+/* Returns how many entries of the longest log are not committed. */
 uint64_t sim_turn_backlog(const struct sim_cluster *cluster);
 
 #endif

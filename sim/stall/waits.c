@@ -17,8 +17,8 @@ static const struct {
     {SIM_STATE_LINKS_FAULTY, SIM_WAIT_LINKS},
 };
 
-/* The time of the wait, as far back as every run keeps its timeline: the reason
- * is the same with a recorder and without. */
+/* Returns the time of the wait, as far back as every run keeps its timeline, so
+ * that the reason is the same with a recorder and without. */
 static struct sim_interval time_of(const struct sim_timeline *timeline,
                                    const struct sim_wait *wait)
 {
@@ -79,8 +79,8 @@ static uint64_t take_longest(const struct stall *stall,
     return longest_us;
 }
 
-/* Nothing was wrong with the server for long. The reason so far stays if there
- * is no other: then a request was lost meanwhile. */
+/* Looks for another reason if nothing was wrong with the server for long.
+ * Without one, the reason so far stays: a request was lost meanwhile. */
 static void take_other(const struct stall *stall, struct sim_interval time,
                        struct sim_wait *wait)
 {

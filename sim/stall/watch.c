@@ -38,8 +38,8 @@ static void note_machines(const struct sim_watch *watch,
     epoch->of[epoch->leader].states |= SIM_STATE_LEADER;
 }
 
-/* The state of the node's links to a majority of `others`, which may include
- * itself. */
+/* Returns the state of the node's links to a majority of `others`, which may
+ * include itself. */
 static uint32_t state_of_links(const struct sim_epoch *epoch, uint32_t node,
                                const struct sim_set *others)
 {

@@ -16,20 +16,20 @@ struct sim_watch {
     struct sim_timeline own;
     struct sim_timeline led; /* only whether any node leads, which reaches back
                                 further than `own` when faults are many */
-    bool is_off;             /* nobody will ask */
+    bool is_off;             /* the timeline is not needed */
     uint64_t
         seen; /* faults, and changes of roles and members, at the last look */
 };
 
-/* All four outlive the watch, whose address must stay. It becomes the judge of
- * the clients' waits. */
+/* Makes the watch the judge of the clients' waits. The other arguments outlive
+ * it, and its address must not change. */
 void sim_watch_init(struct sim_watch *watch, const struct sim_cluster *cluster,
                     struct sim_clients *clients,
                     const struct sim_injector *injector,
                     const struct sim_faults *faults);
 void sim_watch_free(struct sim_watch *watch);
 
-/* After each event, in which a fault was `undone` or not. */
+/* Updates the timeline after an event, in which a fault was `undone` or not. */
 void sim_watch_look(struct sim_watch *watch, bool undone);
 
 #endif

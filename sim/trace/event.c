@@ -74,7 +74,7 @@ static void add_end(struct sim_text *text, const char *before, uint32_t node)
     }
 }
 
-/* " 35% of messages lost, 10% of messages twice:" */
+/* Adds " 35% of messages lost, 10% of messages twice:". */
 static void add_conditions(struct sim_text *text, const struct sim_weather *set)
 {
     char percent[SIM_PERCENT_SIZE];
@@ -95,7 +95,7 @@ static void add_conditions(struct sim_text *text, const struct sim_weather *set)
     }
 }
 
-/* " 3 1->3, 2->3": the nodes, and the first `n_links` links. */
+/* Adds the nodes and the first `n_links` links: " 3 1->3, 2->3". */
 static void add_list(struct sim_text *text, const struct sim_world_event *event,
                      uint32_t n_links)
 {
@@ -112,7 +112,7 @@ static void add_list(struct sim_text *text, const struct sim_world_event *event,
     sim_text_put(text, node < event->n_nodes || link < n_links ? " ..." : "");
 }
 
-/* " (4 links, all to 3)" */
+/* Adds " (4 links, all to 3)". */
 static void add_count(struct sim_text *text,
                       const struct sim_world_event *event)
 {

@@ -11,7 +11,7 @@
 enum sim_world_event_kind {
     SIM_WORLD_FAULT,     /* action, nodes, links; number: of the fault */
     SIM_WORLD_FAULT_END, /* the same */
-    /* Of one `node`: */
+    /* Events of one `node`: */
     SIM_WORLD_CRASH,        /* role, term, has_unfinished, unfinished */
     SIM_WORLD_STOP,         /* role, term */
     SIM_WORLD_STOP_PUT_OFF, /* it transfers its leadership first */
@@ -30,7 +30,7 @@ enum sim_world_event_kind {
     SIM_WORLD_START_REFUSED, /* record; number: the index of an entry */
     SIM_WORLD_REQUEST_LOST,  /* from a client */
     SIM_WORLD_ANSWER_LOST,   /* to a client */
-    /* Of the run: */
+    /* Events of the run: */
     SIM_WORLD_OPERATOR,      /* action; words: a request, and its fate */
     SIM_WORLD_SCENARIO_END,  /* everything heals */
     SIM_WORLD_LAST_REQUESTS, /* begin */
@@ -59,11 +59,12 @@ struct sim_world_event {
     const char *words;
 };
 
-/* A copy with its own nodes, links and words, in one block to free(). */
+/* Returns a copy with its own nodes, links and words, in one block to
+ * free(). */
 struct sim_world_event *
 sim_world_event_copy(const struct sim_world_event *event);
 
-/* Its node, its nodes, and both ends of its links. */
+/* Returns its node, its nodes, and both ends of its links. */
 struct sim_set sim_world_event_nodes(const struct sim_world_event *event);
 
 bool sim_world_event_has_link(const struct sim_world_event *event,
@@ -74,7 +75,7 @@ bool sim_world_event_has_link(const struct sim_world_event *event,
 void sim_world_event_describe(struct sim_text *text,
                               const struct sim_world_event *event);
 
-/* The same, but more than SIM_LISTED_LINKS links are only counted: "cut: (4
+/* Appends the same, but only counts more than SIM_LISTED_LINKS links: "cut: (4
  * links, all to 3) (/faults/0)". */
 #define SIM_LISTED_LINKS 2u
 void sim_world_event_summarize(struct sim_text *text,
@@ -84,11 +85,11 @@ void sim_world_event_summarize(struct sim_text *text,
 void sim_origin_describe(struct sim_text *text,
                          const struct sim_action *origin);
 
-/* Its line in the trace. Not in the hash. */
+/* Writes the event's line to the trace. It does not enter the hash. */
 void sim_trace_world_event(struct sim_trace *trace, uint64_t time_us,
                            const struct sim_world_event *event);
 
-/* For a sink: whether a step or a nemesis caused the line that it is given. */
+/* Tells a sink whether a step or a nemesis caused the line that it is given. */
 bool sim_trace_has_cause(const struct sim_trace *trace);
 
 #endif

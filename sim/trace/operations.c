@@ -17,7 +17,7 @@ static const char *kind_name(enum sim_history_kind kind)
     return "unknown";
 }
 
-/* null: the key has no value. */
+/* Writes a value, or null if the key has none. */
 static void put_value(struct sim_json_writer *json, const char *name,
                       const struct sim_clients *clients, uint64_t value)
 {
