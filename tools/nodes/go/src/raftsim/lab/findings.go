@@ -10,33 +10,46 @@ import (
 
 // meaning is something that a field can hold.
 type meaning struct {
-	option string  // in --field OPTION=NAME
-	what   string  // for people
-	usual  string  // a pattern of its usual names
-	enough float64 // agreement, below 1 because the Raft may be wrong
+	option string  // its name in --field
+	what   string  // its name in a note
+	usual  string  // a pattern of the usual names of such a field
+	enough float64 // the least agreement; it is below 1 because the Raft may be wrong
 	isFlag bool
 }
 
+func (m *meaning) isUsualName(name string) bool {
+	matches, _ := regexp.MatchString("(?i)"+m.usual, name)
+	return matches
+}
+
 var (
-	theLog        = &meaning{"log", "the log", "log|entr", 0, false}
-	logEnd        = &meaning{"log-end", "the log's last index", "last|next|len", 0.999, false}
-	entryTerm     = &meaning{"entry-term", "an entry's term", "term", 0.8, false}
-	theVote       = &meaning{"vote", "the vote", "vote", 0.8, false}
-	commitIndex   = &meaning{"commit", "the commit index", "commit", 0.999, false}
-	snapshotIndex = &meaning{"snapshot-index", "the snapshot's last index", "snap|inclu", 0.9, false}
-	requestTerm   = &meaning{"term", "the sender's term", "term", 0.8, false}
-	lastIndex     = &meaning{"last-index", "the index of the candidate's last entry", "last", 0.8, false}
-	lastTerm      = &meaning{"last-term", "the term of the candidate's last entry", "last", 0.8, false}
-	prevIndex     = &meaning{"prev-index", "the index before the entries", "pre", 0.8, false}
-	prevTerm      = &meaning{"prev-term", "the term before the entries", "pre", 0.8, false}
-	leaderCommit  = &meaning{"leader-commit", "the leader's commit index", "commit", 0.8, false}
-	granted       = &meaning{"granted", "whether a vote is granted", "grant", 0.75, true}
-	success       = &meaning{"success", "whether entries are taken", "succe", 0.75, true}
-	matchIndex    = &meaning{"match", "the last index that is taken", "match|next", 0.98, false}
+	theLog        = &meaning{option: "log", what: "the log", usual: "log|entr"}
+	logEnd        = &meaning{option: "log-end", what: "the log's last index", usual: "last|next|len", enough: 0.999}
+	entryTerm     = &meaning{option: "entry-term", what: "an entry's term", usual: "term", enough: 0.8}
+	theVote       = &meaning{option: "vote", what: "the vote", usual: "vote", enough: 0.8}
+	commitIndex   = &meaning{option: "commit", what: "the commit index", usual: "commit", enough: 0.999}
+	snapshotIndex = &meaning{option: "snapshot-index", what: "the snapshot's last index", usual: "snap|inclu", enough: 0.9}
+	requestTerm   = &meaning{option: "term", what: "the sender's term", usual: "term", enough: 0.8}
+	lastIndex     = &meaning{option: "last-index", what: "the index of the candidate's last entry", usual: "last", enough: 0.8}
+	lastTerm      = &meaning{option: "last-term", what: "the term of the candidate's last entry", usual: "last", enough: 0.8}
+	prevIndex     = &meaning{option: "prev-index", what: "the index before the entries", usual: "pre", enough: 0.8}
+	prevTerm      = &meaning{option: "prev-term", what: "the term before the entries", usual: "pre", enough: 0.8}
+	leaderCommit  = &meaning{option: "leader-commit", what: "the leader's commit index", usual: "commit", enough: 0.8}
+	granted       = &meaning{option: "granted", what: "whether a vote is granted", usual: "grant", enough: 0.75, isFlag: true}
+	success       = &meaning{option: "success", what: "whether entries are taken", usual: "succe", enough: 0.75, isFlag: true}
+	matchIndex    = &meaning{option: "match", what: "the last index that is taken", usual: "match|next", enough: 0.98}
 
 	meanings = []*meaning{theLog, logEnd, entryTerm, theVote, commitIndex, snapshotIndex, requestTerm, lastIndex,
 		lastTerm, prevIndex, prevTerm, leaderCommit, granted, success, matchIndex}
 )
+
+// meaningsOf returns the meanings of Index, LogTerm and Granted in a method of that kind.
+func meaningsOf(kind string) (index, term, yes *meaning) {
+	if kind == "vote" {
+		return lastIndex, lastTerm, granted
+	}
+	return prevIndex, prevTerm, success
+}
 
 // subject is a meaning in the Raft's own fields, or in those of one RPC.
 type subject struct {
@@ -47,15 +60,20 @@ type subject struct {
 // findings are the evidence of a survey, and the layout that follows from it.
 type findings struct {
 	layout
-	given    map[*meaning]string // by the user
+	given    map[*meaning]string // the names from --field
 	evidence map[subject]*samples
-	kinds    map[string]string   // of methods
-	entries  map[string]*holding // of those that append
-	lengths  map[string]int      // of the slices of a new Raft
+	kinds    map[string]string        // the kind of each method
+	entries  map[string]*commandSlice // the entries in each method that appends
+	lengths  map[string]int           // the length of each slice in a new Raft
 	notes    []string
 }
 
-// give takes the values of --field.
+func newFindings() findings {
+	return findings{given: map[*meaning]string{}, evidence: map[subject]*samples{},
+		kinds: map[string]string{}, entries: map[string]*commandSlice{}, lengths: map[string]int{}}
+}
+
+// give takes the values of --field, and returns an error for one that is malformed.
 func (f *findings) give(options []string) error {
 	var known []string
 	byOption := map[string]*meaning{}
@@ -72,15 +90,16 @@ func (f *findings) give(options []string) error {
 	return nil
 }
 
-// checkGiven refuses a name that no field has, if there was a chance to see it.
+// checkGiven returns an error for a name that no field has, if its struct was seen.
 func (f *findings) checkGiven() error {
 	for _, m := range meanings {
 		var names []string
-		name, found := f.given[m], false
+		name, found, seen := f.given[m], false, map[string]bool{}
 		for about, evidence := range f.evidence {
-			for i := 0; about.meaning == m && i < len(evidence.places); i++ {
-				names = append(names, evidence.places[i].Name)
-				found = found || evidence.places[i].isCalled(name)
+			for _, p := range evidence.fields {
+				if about.meaning == m && !seen[p.Name] {
+					names, seen[p.Name], found = append(names, p.Name), true, found || p.likeness(name) > 0
+				}
 			}
 		}
 		if sort.Strings(names); name != "" && names != nil && !found {
@@ -98,15 +117,15 @@ func (f *findings) sample(m *meaning, method string, in reflect.Value, fact uint
 	f.evidence[about].add(in, fact)
 }
 
-func (f *findings) find(m *meaning, method string) *place {
+func (f *findings) find(m *meaning, method string) *field {
 	if evidence := f.evidence[subject{m, method}]; evidence != nil {
 		return evidence.best(m, f.given[m])
 	}
 	return nil
 }
 
-// need is find, with a note of what is lost without the field.
-func (f *findings) need(m *meaning, method, loss string) *place {
+// need returns what find does. If that is nil, it adds a note that names the loss.
+func (f *findings) need(m *meaning, method, loss string) *field {
 	found := f.find(m, method)
 	if found == nil {
 		f.notes = append(f.notes, fmt.Sprintf("cannot tell which field holds %s, so %s; name it with --field %s=NAME",
@@ -115,24 +134,29 @@ func (f *findings) need(m *meaning, method, loss string) *place {
 	return found
 }
 
-// findLog looks at a leader that has taken commands: the log has most of them.
+// noteLengths takes a new Raft, whose log has only its placeholders.
+func (f *findings) noteLengths(raft reflect.Value) {
+	walk(raft, func(at field, _ reflect.Value) { f.lengths[at.Name] = at.length(raft) })
+}
+
+// findLog takes a leader that has commands. Its log is the slice with most of them.
 func (f *findings) findLog(raft reflect.Value) {
 	most := 0
-	for _, each := range holdings(raft) {
+	for _, each := range commandSlices(raft) {
 		each, score := each, 2*len(each.positions)
-		if regexp.MustCompile("(?i)" + theLog.usual).MatchString(each.slice.Name) {
+		if theLog.isUsualName(each.slice.Name) {
 			score++
 		}
 		// A slice that is full from the start does not show where the log ends.
 		grows := each.slice.length(raft) > f.lengths[each.slice.Name]
-		if name := f.given[theLog]; score > most && grows && (name == "" || each.slice.isCalled(name)) {
+		if name := f.given[theLog]; score > most && grows && (name == "" || each.slice.likeness(name) > 0) {
 			most, f.Log, f.Command = score, &each.slice, &each.command
-			f.Dummies[0] = f.lengths[each.slice.Name]
+			f.Placeholders[0] = f.lengths[each.slice.Name]
 		}
 	}
 }
 
-// findMethods keeps the RPCs in which all is known that raftsim checks.
+// findMethods keeps the RPCs in which every field that raftsim checks is known.
 func (f *findings) findMethods() {
 	var names []string
 	for name := range f.kinds {
@@ -142,37 +166,34 @@ func (f *findings) findMethods() {
 	f.Methods, f.notes = map[string]*method{}, nil
 	for _, name := range names {
 		before := len(f.notes)
-		need := func(m *meaning) *place { return f.need(m, name, "calls of "+name+" are not checked") }
+		need := func(m *meaning) *field { return f.need(m, name, "calls of "+name+" are not checked") }
 		m := &method{Kind: f.kinds[name], Term: need(requestTerm)}
-		switch m.Kind {
-		case "vote":
-			m.Index, m.LogTerm, m.Granted = need(lastIndex), need(lastTerm), need(granted)
-		case "append":
-			m.Index, m.LogTerm, m.Granted = need(prevIndex), need(prevTerm), need(success)
+		index, term, yes := meaningsOf(m.Kind)
+		if m.Kind != "install" {
+			m.Index, m.LogTerm, m.Granted = need(index), need(term), need(yes)
+		}
+		if m.Kind == "append" {
 			m.Entries, m.Command = &f.entries[name].slice, &f.entries[name].command
 			m.Commit, m.Match = f.find(leaderCommit, name), f.find(matchIndex, name)
-			if m.Commit != nil && m.Index != nil && m.Commit.Name == m.Index.Name { // they agree when all is calm
+			if m.Commit != nil && m.Index != nil && m.Commit.Name == m.Index.Name { // the two are equal without faults
 				m.Commit = nil
 			}
 		}
-		if len(f.notes) > before {
-			continue
+		if m.Granted != nil {
+			m.Conditions = f.evidence[subject{yes, name}].steadyFlags()
 		}
-		for _, flag := range []*meaning{granted, success} {
-			if evidence := f.evidence[subject{flag, name}]; evidence != nil && m.Granted != nil {
-				m.Provisos = append(m.Provisos, evidence.steadyFlags()...)
-			}
+		if len(f.notes) == before {
+			f.Methods[name] = m
 		}
-		f.Methods[name] = m
 	}
 	if len(f.entries) == 0 {
 		f.notes = append(f.notes, "no request has a slice of entries, so replies to entries are not checked")
 	}
 }
 
-// summary has a line for each field that was found.
+// summary returns a line for each field that was found.
 func (f *findings) summary() (lines []string) {
-	add := func(m *meaning, where string, p *place) {
+	add := func(m *meaning, where string, p *field) {
 		if p != nil {
 			lines = append(lines, fmt.Sprintf("%-15s%s%s", m.option, where, p.Name))
 		}
@@ -185,10 +206,7 @@ func (f *findings) summary() (lines []string) {
 	add(snapshotIndex, "", f.Snapshot)
 	own := len(lines)
 	for name, m := range f.Methods {
-		index, term, yes := lastIndex, lastTerm, granted
-		if m.Kind == "append" {
-			index, term, yes = prevIndex, prevTerm, success
-		}
+		index, term, yes := meaningsOf(m.Kind)
 		add(requestTerm, name+": ", m.Term)
 		add(index, name+": ", m.Index)
 		add(term, name+": ", m.LogTerm)

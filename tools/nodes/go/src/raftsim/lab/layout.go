@@ -9,52 +9,53 @@ import (
 	"raftsim"
 )
 
-// layout is what the survey has found out about a Raft. A place that it has not
-// found is nil.
+// layout is what the survey has found out about a Raft. A field that it has not found is
+// nil.
 type layout struct {
-	Timeout    [2]time.Duration // of elections: shortest, longest
-	TermAdd    int              // 1 if terms begin at -1
-	Vote       *place
-	Commit     *place
-	Log        *place
-	End        *place // the last index, if Log may have leftovers behind it
-	EntryTerm  *place // in an element of Log
-	Command    *place // likewise
-	Snapshot   *place // the index of its last entry
-	Dummies    [2]int // elements of Log before the first entry: without a snapshot, and with one
-	Asks       bool   // the service has to call CondInstallSnapshot
-	VotesOnce  bool   // it grants a vote only as it enters a term, so it need not store it
-	AsksLocked bool   // a candidate holds its lock while it asks for votes
-	Methods    map[string]*method
-	Trials     map[string]bool // the shapes of pre-votes
+	Timeout      [2]time.Duration // the shortest and the longest election timeout
+	TermAdd      int              // 1 if terms begin at -1
+	Vote         *field
+	Commit       *field
+	Log          *field
+	End          *field // the last index, if Log may have leftovers behind it
+	EntryTerm    *field // in an element of Log
+	Command      *field // in an element of Log
+	Snapshot     *field // the snapshot's last index
+	Placeholders [2]int // elements of Log before the first entry: without a snapshot, and with one
+	CondInstalls bool   // the service has to call CondInstallSnapshot
+	VotesOnce    bool   // the Raft grants a vote only as it enters a term, so it need not store it
+	AsksLocked   bool   // a candidate holds its lock while it asks for votes
+	Methods      map[string]*method
+	PreVotes     map[string]bool // the shapes of pre-votes
 }
 
 // method is an RPC whose meaning is known.
 type method struct {
 	Kind            string // "vote", "append" or "install"
-	Term            *place
-	Index, LogTerm  *place // the candidate's last entry, or the one before Entries
-	Entries, Commit *place
-	Command         *place  // in an element of Entries
-	Granted, Match  *place  // in the reply
-	Provisos        []place // flags that go with every "yes", such as one that the reply is valid
+	Term            *field
+	Index, LogTerm  *field // the candidate's last entry, or the one before Entries
+	Entries, Commit *field
+	Command         *field  // in an element of Entries
+	Granted, Match  *field  // in the reply
+	Conditions      []field // flags that go with every "yes", such as one that the reply is valid
 }
 
 func (m *method) grants(reply reflect.Value) bool {
-	for i := range m.Provisos {
-		if m.Provisos[i].in(reply).IsValid() && !m.Provisos[i].yes(reply) {
+	for i := range m.Conditions {
+		if m.Conditions[i].in(reply).IsValid() && !m.Conditions[i].yes(reply) {
 			return false
 		}
 	}
 	return m.Granted.yes(reply)
 }
 
-// shapeOf tells a pre-vote from a vote, also where one method serves both.
+// shapeOf returns the name of a call with its flags. That tells a pre-vote from a vote,
+// also where one method serves both.
 func shapeOf(name string, args reflect.Value) string {
 	if args = inside(args); args.Kind() == reflect.Struct {
 		for i := 0; i < args.NumField(); i++ {
-			field := args.Field(i)
-			if value, is := scalar(field); is && (field.Kind() == reflect.Bool || namesKind(args.Type().Field(i).Name)) {
+			v := args.Field(i)
+			if value, is := scalar(v); is && (v.Kind() == reflect.Bool || namesKind(args.Type().Field(i).Name)) {
 				name += fmt.Sprint(" ", value)
 			}
 		}
@@ -66,12 +67,12 @@ func namesKind(field string) bool {
 	return strings.HasSuffix(field, "Type") || strings.HasSuffix(field, "Kind")
 }
 
-// request describes a call for raftsim. What is not certain has the kind "other",
-// which promises nothing.
+// request returns the message for a call. If its meaning is not certain, it has the kind
+// "other", which promises nothing.
 func (l *layout) request(name string, args interface{}) *raftsim.Message {
 	m := &raftsim.Message{Kind: "other", Label: name, Body: encode(args)}
 	known, v := l.Methods[name], reflect.ValueOf(args)
-	if known == nil || known.Kind == "vote" && l.Trials[shapeOf(name, v)] {
+	if known == nil || known.Kind == "vote" && l.PreVotes[shapeOf(name, v)] {
 		return m
 	}
 	m.Term = known.Term.number(v)
@@ -95,21 +96,21 @@ func (l *layout) request(name string, args interface{}) *raftsim.Message {
 	return m
 }
 
-// log is a view of a Raft's log. It holds until the Raft runs again.
+// log is a view of a Raft's log. It is valid until the Raft runs again.
 type log struct {
 	*layout
 	slice          reflect.Value
-	dummies        int
+	placeholders   int
 	snapshot, last uint64
 }
 
 func (l *layout) logOf(raft reflect.Value) log {
-	view := log{layout: l, slice: l.Log.in(raft), dummies: l.Dummies[0], snapshot: l.Snapshot.number(raft)}
+	view := log{layout: l, slice: l.Log.in(raft), placeholders: l.Placeholders[0], snapshot: l.Snapshot.number(raft)}
 	if view.snapshot > 0 {
-		view.dummies = l.Dummies[1]
+		view.placeholders = l.Placeholders[1]
 	}
 	view.last = view.snapshot
-	if n := l.Log.length(raft) - view.dummies; n > 0 {
+	if n := l.Log.length(raft) - view.placeholders; n > 0 {
 		view.last += uint64(n)
 	}
 	if end := l.End.number(raft); l.End != nil && end >= view.snapshot && end < view.last {
@@ -120,27 +121,27 @@ func (l *layout) logOf(raft reflect.Value) log {
 
 func (l *log) has(index uint64) bool { return index > l.snapshot && index <= l.last }
 
-// entry is empty for an index that the log does not have.
+// entry returns an empty entry for an index that the log does not have.
 func (l *log) entry(index uint64) raftsim.Entry {
 	if !l.has(index) {
 		return raftsim.Entry{}
 	}
-	v := l.slice.Index(int(index-l.snapshot) - 1 + l.dummies)
+	v := l.slice.Index(int(index-l.snapshot) - 1 + l.placeholders)
 	return raftsim.Entry{Term: l.EntryTerm.number(v), Command: commandOf(l.Command.in(v))}
 }
 
-// dummyTerm is that of the element before the first entry, or 0.
-func (l *log) dummyTerm() uint64 {
-	if l.dummies == 0 || l.slice.Len() < l.dummies {
+// placeholderTerm returns the term of the element before the first entry, or 0.
+func (l *log) placeholderTerm() uint64 {
+	if l.placeholders == 0 || l.slice.Len() < l.placeholders {
 		return 0
 	}
-	return l.EntryTerm.number(l.slice.Index(l.dummies - 1))
+	return l.EntryTerm.number(l.slice.Index(l.placeholders - 1))
 }
 
-// continues reports whether entries can follow the one at this place.
+// continues reports whether entries can follow the one with this index and term.
 func (l *log) continues(index, term uint64) bool {
 	return index <= l.snapshot || l.has(index) && l.entry(index).Term == term
 }
 
-// term is one of GetState or Start, as raftsim counts.
+// term converts a term of GetState or Start to raftsim's numbering.
 func (l *layout) term(term int) uint64 { return uint64(term + l.TermAdd) }

@@ -1,9 +1,10 @@
-// Package lab runs a Raft that has the interface of the MIT 6.5840 labs as a node
-// of raftsim. It stands for the lab's network, tester and service.
+// Package lab runs a Raft that has the interface of the MIT 6.5840 labs as a node of
+// raftsim. It replaces the lab's network, tester and service.
 //
-// The lab does not fix the names of a solution's fields and RPCs. So the build
-// command first runs a survey, which finds them by what they do, and puts its
-// result into the program.
+// The lab does not fix the names of a solution's fields and RPCs. So the build command
+// first runs a survey: a trial run that finds them by the values that they hold. It puts
+// the result into the program. A solution that the survey cannot read gets a note that
+// names a --field option; do not add a trial run for it.
 package lab
 
 import (
@@ -23,7 +24,7 @@ import (
 // surveyed is the layout, as JSON in base 64, filled up with "_". The build sets it.
 var surveyed string
 
-// Main is given the solution's function Make.
+// Main runs the node, or the survey. Its argument is the solution's function Make.
 func Main(create interface{}) {
 	if surveyed = strings.TrimRight(surveyed, "_"); surveyed == "" {
 		runSurvey(create, os.Args[2:])
@@ -38,8 +39,9 @@ func Main(create interface{}) {
 }
 
 func (l *layout) options() raftsim.Options {
-	// The lab never asks for a cluster of one, in which no reply starts anything.
-	// Its servers restart within one process, so files are at most logs.
+	// The lab never tests a cluster of one, which a solution that acts only on replies cannot
+	// run. The lab's servers restart within one process, so a solution's files hold at most
+	// its debugging output.
 	o := raftsim.Options{Name: "lab", ElectionTimeout: l.Timeout, Storage: "immediate", MinNodes: 3, ScratchFiles: true}
 	o.More = map[string]interface{}{"offers": []string{"snapshots"}}
 	if l.Snapshot != nil {
@@ -67,20 +69,20 @@ type node struct {
 	*server
 	sim     *raftsim.Node
 	service service
-	chance  *rand.Rand
+	random  *rand.Rand
 
-	current uint64 // the term
-	asks    uint64 // the last term in which it has asked for votes
-	led     uint64 // the last term in which it has sent entries or heartbeats
-	settled uint64 // the last term whose leader it has heard, or GetState has shown it to be
-	leads   bool
-	asked   time.Time // when a GetState began that has not returned
-	steps   int       // since then
-	held    uint64    // the last term in which its field had a vote
-	canvass chan bool // closed a step after a candidate has released its lock; nil if it does not hold it
-	votes   bool      // in this step
-	commit  uint64
-	terms   map[uint64]uint64 // of the last entries of snapshots that it was given
+	current     uint64 // the term
+	asks        uint64 // the last term in which it has asked for votes
+	led         uint64 // the last term in which it has sent entries or heartbeats
+	leaderKnown uint64 // the last term whose leader it has heard, or GetState has shown it to be
+	leads       bool
+	asked       time.Time // the start of a call of GetState that has not returned
+	steps       int       // the steps since that start
+	held        uint64    // the last term in which its field had a vote
+	unlocked    chan bool // closed a step after a candidate has released its lock; nil if it does not hold it
+	votes       bool      // it has voted in this step
+	commit      uint64
+	terms       map[uint64]uint64 // by index: the terms of the last entries of snapshots that it was given
 
 	notes, storedNotes notes
 	stored             [][]byte // what the disk has of the persister
@@ -97,10 +99,10 @@ type notes struct {
 }
 
 func (n *node) begin(sim *raftsim.Node) raftsim.Raft {
-	n.sim, n.chance = sim, rand.New(rand.NewSource(int64(sim.Seed)+3))
+	n.sim, n.random = sim, rand.New(rand.NewSource(int64(sim.Seed)+3))
 	n.load()
 	n.terms = map[uint64]uint64{0: 0}
-	n.service = service{node: n, wanted: make(chan bool, 1), hurry: make(chan bool)}
+	n.service = service{node: n, wanted: make(chan bool, 1), resume: make(chan bool)}
 	if saved, found := n.savedMark(); found {
 		n.terms[saved.index] = saved.term
 		n.service.restore(saved)
@@ -122,7 +124,8 @@ func (n *node) begin(sim *raftsim.Node) raftsim.Raft {
 	}
 }
 
-// checkSnapshot names a defect that would otherwise show as a log with shifted indexes.
+// checkSnapshot panics if the Raft has forgotten its snapshot's index. That defect would
+// otherwise show as a log with shifted indexes.
 func (n *node) checkSnapshot() {
 	saved, _ := n.savedMark()
 	if log := n.logOf(n.raft); n.Snapshot != nil && log.snapshot < saved.index && log.entry(saved.index).Term != saved.term {
@@ -144,13 +147,14 @@ func raise(number *uint64, to uint64) {
 	}
 }
 
-// hasVote is false only if the Raft needs a field for its vote, and that holds none.
-// A number that is no server's may still keep it from voting again.
+// hasVote returns false only if the Raft needs a field for its vote, and that holds none. A
+// number that is not a server's may still keep it from voting again.
 func (n *node) hasVote() bool {
 	return n.Vote == nil || n.VotesOnce || n.Vote.number(n.raft) > 0
 }
 
-// votesForItself goes by its grants if the field for the vote is not known.
+// votesForItself reports whether the node holds its own vote. If the field for the vote is
+// not known, it relies on the votes that the node has granted.
 func (n *node) votesForItself(term uint64) bool {
 	if n.Vote == nil {
 		return n.notes.VoteTerm != term || n.notes.Vote == n.sim.ID
@@ -164,7 +168,7 @@ func (n *node) vote(term uint64, candidate int) {
 	}
 }
 
-// shownVote is the one that it has acted on, until it clears its field.
+// shownVote returns the vote that the node has acted on, until the node clears its field.
 func (n *node) shownVote() int {
 	isNew, atRest := n.votes, n.asked.IsZero()
 	n.votes = false
@@ -237,8 +241,8 @@ func (n *node) store() {
 // promises nothing, but its reply does.
 const withoutOwnVote = "without its own vote"
 
-// call is labrpc's: a call without a reply fails, sometimes soon and sometimes
-// only after the next election.
+// call implements labrpc's Call. A call without a reply returns false, sometimes soon and
+// sometimes only after the next election.
 func (n *node) call(to int, method string, args, reply interface{}) bool {
 	m := n.request(method, args)
 	switch {
@@ -251,45 +255,45 @@ func (n *node) call(to int, method string, args, reply interface{}) bool {
 		n.correctAppend(m, reflect.ValueOf(args))
 	}
 	asks := m.Kind == "vote_request" || m.Text == withoutOwnVote
-	if n.AsksLocked && n.canvass == nil && (asks || n.Trials[shapeOf(method, reflect.ValueOf(args))]) {
-		n.canvass = make(chan bool)
+	if n.AsksLocked && n.unlocked == nil && (asks || n.PreVotes[shapeOf(method, reflect.ValueOf(args))]) {
+		n.unlocked = make(chan bool)
 	}
 	n.reach(m.Term)
-	got := n.sim.Call(to, m, time.Duration(n.chance.Intn(2))*2*n.Timeout[1])
+	got := n.sim.Call(to, m, time.Duration(n.random.Intn(2))*2*n.Timeout[1])
 	if got == nil {
 		return false
 	}
 	if m.Term > 0 && m.Term < n.current {
-		n.awaitCanvass()
+		n.awaitUnlock()
 	}
 	decode(got.Body, reply)
 	return true
 }
 
-// awaitCanvass keeps back a message that may bring a later term, while a candidate holds
-// its lock. If the message waited for that lock instead, the candidate could win and be
-// deposed within one step, and would seem to have sent entries without ever leading.
-func (n *node) awaitCanvass() {
-	for end := time.Now().Add(n.Timeout[1]); n.canvass != nil && time.Now().Before(end); {
+// awaitUnlock delays a message that may bring a later term, while a candidate holds its
+// lock. If the message waited for that lock instead, the candidate could win and be deposed
+// within one step, and would seem to have sent entries without ever leading.
+func (n *node) awaitUnlock() {
+	for end := time.Now().Add(n.Timeout[1]); n.unlocked != nil && time.Now().Before(end); {
 		select {
-		case <-n.canvass:
+		case <-n.unlocked:
 		case <-time.After(time.Until(end)):
 		}
 	}
 }
 
-// endCanvass lets those messages through in a later step, if GetState has returned.
-func (n *node) endCanvass() {
-	if over := n.canvass; over != nil && n.asked.IsZero() {
-		n.canvass = nil
+// noteUnlock lets those messages through in a later step, if GetState has returned.
+func (n *node) noteUnlock() {
+	if over := n.unlocked; over != nil && n.asked.IsZero() {
+		n.unlocked = nil
 		raftsim.Try(func() { time.AfterFunc(1, func() { close(over) }) })
 	}
 }
 
-// correctAppend goes by the sender's log. The first element of a request may be no
-// new entry, but the previous one, the placeholder, or the mark of a heartbeat. And a
-// leader may give -1 as the term of an entry that it knows the follower to have. The
-// follower is still held to having that entry.
+// correctAppend corrects a request by its sender's log. Its first element may not be a new
+// entry, but the previous one, the placeholder, or the mark of a heartbeat. And a leader
+// may give -1 as the term of an entry that it knows the follower to have. The follower is
+// still required to have that entry.
 func (n *node) correctAppend(m *raftsim.Message, args reflect.Value) {
 	known, log := n.Methods[m.Label], n.logOf(n.raft)
 	fitsWithout := func(leading int) bool {
@@ -314,7 +318,7 @@ func (n *node) correctAppend(m *raftsim.Message, args reflect.Value) {
 	}
 }
 
-// reach keeps up with the term while GetState cannot tell it.
+// reach raises the node's term while GetState cannot tell it.
 func (n *node) reach(term uint64) {
 	if term > n.current {
 		n.current, n.leads = term, false
@@ -326,11 +330,11 @@ func (n *node) serve(from int, m *raftsim.Message) *raftsim.Message {
 		n.terms[given.index] = given.term
 	}
 	if m.Term > n.current {
-		n.awaitCanvass()
+		n.awaitUnlock()
 	}
 	before := n.current
 	if m.Kind == "append_request" || m.Kind == "install_request" {
-		raise(&n.settled, m.Term)
+		raise(&n.leaderKnown, m.Term)
 	}
 	reply := n.handle(m.Label, m.Body)
 	r := &raftsim.Message{Label: m.Label + " reply", Body: encode(reply.Interface()), Term: m.Term}
@@ -348,7 +352,7 @@ func (n *node) serve(from int, m *raftsim.Message) *raftsim.Message {
 			r.Match = n.promised(m, known.Match, reply)
 		}
 	case m.Kind == "install_request" && m.Term <= before:
-		// The reply says no more than its term, and a new term need not be taken.
+		// The reply has only a term, and the receiver need not install a snapshot of a new term.
 		r.Kind, r.Granted = "install_response", m.Term == before
 	}
 	// The term in the reply itself may be the one from before the call.
@@ -360,10 +364,10 @@ func (n *node) serve(from int, m *raftsim.Message) *raftsim.Message {
 	return r
 }
 
-// promised is the last index that a successful reply stands for. That need not be
-// the request's last: a leader can ignore the replies to heartbeats, or go by an
-// index in the reply.
-func (n *node) promised(m *raftsim.Message, own *place, reply reflect.Value) uint64 {
+// promised returns the last index that a successful reply acknowledges. That need not be
+// the request's last: a leader can ignore the replies to heartbeats, or use an index in the
+// reply.
+func (n *node) promised(m *raftsim.Message, own *field, reply reflect.Value) uint64 {
 	log, end := n.logOf(n.raft), m.PrevIndex+uint64(m.Entries)
 	if m.Entries == 0 && !log.continues(m.PrevIndex, m.PrevTerm) {
 		return 0
@@ -390,7 +394,7 @@ func (n *node) ask() {
 			return
 		}
 	}
-	raftsim.Try(func() { signal(n.service.hurry) })
+	raftsim.Try(func() { signal(n.service.resume) })
 	if n.asked.IsZero() {
 		return
 	}
@@ -404,18 +408,19 @@ func (n *node) ask() {
 
 func (n *node) state() raftsim.State {
 	n.ask()
-	n.endCanvass()
+	n.noteUnlock()
 	log := n.logOf(n.raft)
 	if !n.asked.IsZero() {
 		n.reach(n.terms[log.snapshot])
 		n.reach(log.entry(log.last).Term)
 	}
-	// Some say that they lead only when their first entry is committed.
+	// Some solutions say that they lead only when their first entry is committed.
 	if n.leads {
-		n.settled = n.current
+		n.leaderKnown = n.current
 	}
-	leads := n.leads || n.led == n.current && n.settled < n.current && log.entry(log.last).Term == n.current
-	// One that leads a term in which it has not asked, and voted for another, has no vote of its own.
+	leads := n.leads || n.led == n.current && n.leaderKnown < n.current && log.entry(log.last).Term == n.current
+	// A leader has its own vote, unless it has voted for another node without campaigning in
+	// this term.
 	if leads && (n.notes.VoteTerm != n.current || n.notes.Vote != n.sim.ID && n.asks == n.current) {
 		n.vote(n.current, n.sim.ID)
 	}
@@ -427,7 +432,7 @@ func (n *node) state() raftsim.State {
 	} else if !known && log.snapshot == upcoming.index { // it has dropped more than it was told to
 		term = upcoming.term
 	} else if !known {
-		term = log.dummyTerm()
+		term = log.placeholderTerm()
 	}
 	n.notes.Snapshot = raftsim.Position{Index: log.snapshot, Term: term}
 	n.store()

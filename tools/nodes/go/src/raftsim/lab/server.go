@@ -16,12 +16,12 @@ type ClientEnd struct {
 	call func(method string, args, reply interface{}) bool
 }
 
-// Call sends a request and waits for the reply; false if none comes.
+// Call sends a request and waits for the reply. It returns false if none comes.
 func (e *ClientEnd) Call(method string, args, reply interface{}) bool {
 	return e.call(method[strings.LastIndex(method, ".")+1:], args, reply)
 }
 
-// What the Rafts of all generations of the lab have, beside Start.
+// api is what the Rafts of all years of the lab have, beside Start.
 type api interface {
 	GetState() (term int, leads bool)
 }
@@ -46,7 +46,7 @@ func newServer(create interface{}) *server {
 	}
 }
 
-// withSameDisk is a server that has not started, with a copy of the persister.
+// withSameDisk returns a server that has not started, with a copy of the persister.
 func (s *server) withSameDisk() *server {
 	other := newServer(s.create.Interface())
 	for i, field := range s.saved() {
@@ -76,7 +76,7 @@ func (s *server) propose(text string) (index, term int, leads bool) {
 	return int(results[0].Int()), int(results[1].Int()), results[2].Bool()
 }
 
-// whenMade is the Raft, for a goroutine that has begun before it.
+// whenMade waits until Make has returned, and returns the Raft.
 func (s *server) whenMade() api {
 	<-s.made
 	return s.api
@@ -101,20 +101,21 @@ func (s *server) invoke(name string, values ...interface{}) []reflect.Value {
 	return reflect.ValueOf(s.whenMade()).MethodByName(name).Call(arguments)
 }
 
-// canBeAsked is true in 2021 and 2022, where the service installs a snapshot.
-func (s *server) canBeAsked() bool {
-	return s.fits(askToInstall, 0, 0, []byte{}) && s.raft.MethodByName(askToInstall).Type().NumOut() == 1
+// hasCondInstall reports whether the Raft has the method of 2021 and 2022 by which the
+// service installs a snapshot.
+func (s *server) hasCondInstall() bool {
+	return s.fits(condInstall, 0, 0, []byte{}) && s.raft.MethodByName(condInstall).Type().NumOut() == 1
 }
 
-const askToInstall = "CondInstallSnapshot"
+const condInstall = "CondInstallSnapshot"
 
-func (s *server) agreesTo(d delivery) bool {
-	return s.invoke(askToInstall, d.term, d.index, d.snapshot)[0].Bool()
+func (s *server) callCondInstall(d delivery) bool {
+	return s.invoke(condInstall, d.term, d.index, d.snapshot)[0].Bool()
 }
 
-// snapshotMisfit tells how the Raft differs from the interface for snapshots that
-// the labs have since 2021; "" if it has that.
-func (s *server) snapshotMisfit() string {
+// snapshotMismatch returns how the Raft differs from the interface for snapshots that the
+// labs have since 2021, or "" if it does not.
+func (s *server) snapshotMismatch() string {
 	if !s.fits("Snapshot", 0, []byte{}) {
 		return "there is no Snapshot(int, []byte)"
 	}
@@ -123,8 +124,8 @@ func (s *server) snapshotMisfit() string {
 			return "ApplyMsg has no " + name
 		}
 	}
-	if !s.canBeAsked() && s.raft.MethodByName(askToInstall).IsValid() {
-		return askToInstall + " is not the lab's func(int, int, []byte) bool"
+	if !s.hasCondInstall() && s.raft.MethodByName(condInstall).IsValid() {
+		return condInstall + " is not the lab's func(int, int, []byte) bool"
 	}
 	return ""
 }
@@ -132,8 +133,8 @@ func (s *server) snapshotMisfit() string {
 // takeSnapshot calls Snapshot. Like the lab's tester, it ignores any result.
 func (s *server) takeSnapshot(index int, snapshot []byte) { s.invoke("Snapshot", index, snapshot) }
 
-// saved returns the persister's slices of bytes. Its methods differ between the
-// generations, and these do not.
+// saved returns the persister's slices of bytes. Unlike its methods, they are the same in
+// all years of the lab.
 func (s *server) saved() (fields []*[]byte) {
 	for disk, i := s.disk.Elem(), 0; i < disk.NumField(); i++ {
 		if field := disk.Field(i); field.Type() == reflect.TypeOf([]byte(nil)) {
@@ -175,7 +176,7 @@ func decode(gobs []byte, value interface{}) {
 type delivery struct {
 	isCommand, isSnapshot bool
 	index, term           int
-	command               string // none in an entry of the Raft's own
+	command               string // empty in an entry of the Raft's own
 	snapshot              []byte
 }
 
@@ -199,8 +200,8 @@ func deliveryOf(message reflect.Value) delivery {
 	}
 }
 
-// command is the type of all that Start is given, which tells it from what a
-// Raft puts into entries of its own.
+// command is the type of all values that Start is given. That tells them from what a Raft
+// puts into entries of its own.
 type command string
 
 func init() { gob.RegisterName("c", command("")) }
@@ -217,7 +218,7 @@ func commandOf(v reflect.Value) string {
 // mark is all that a snapshot holds, because raftsim keeps the state itself. It
 // is recognised in any message and in the persister, whatever surrounds it.
 type mark struct {
-	index, term uint64 // of the last entry
+	index, term uint64 // the position of the last entry
 	number      int    // its index as the service was told it
 }
 
@@ -236,7 +237,7 @@ func markIn(data []byte) (m mark, found bool) {
 	return m, err == nil
 }
 
-// savedMark returns the snapshot in the persister.
+// savedMark returns the snapshot in the persister, and whether there is one.
 func (s *server) savedMark() (mark, bool) {
 	if disk, has := s.disk.Interface().(interface{ ReadSnapshot() []byte }); has {
 		return markIn(disk.ReadSnapshot())

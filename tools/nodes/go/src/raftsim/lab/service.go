@@ -6,20 +6,20 @@ import (
 	"time"
 )
 
-// service reads applyCh and takes snapshots, in one goroutine as the lab's tester
-// does. It counts as the Raft tells it to, which is the log's way unless the Raft
-// hides entries of its own from it.
+// service reads applyCh and takes snapshots, in one goroutine as the lab's tester does. It
+// uses the indexes that the Raft delivers. Those are the log's, unless the Raft hides its
+// own entries from the service.
 type service struct {
 	*node
-	wanted chan bool // a snapshot
-	hurry  chan bool // ends a nap
+	wanted chan bool // asks for a snapshot
+	resume chan bool // ends a pause
 	stuck  string    // for the report of a deadlock
 
-	number   int // of the last entry
-	cut      int // of the last snapshot
+	number   int // the delivered index of the last entry
+	cut      int // the delivered index of the last snapshot
 	restored int
-	pending  []event // of this step
-	applied  mark    // what raftsim knows
+	pending  []event // the deliveries of this step
+	applied  mark    // the last entry that was reported to raftsim
 	upcoming mark    // the entry after that, if it was seen to hold a command
 }
 
@@ -43,17 +43,17 @@ func (s *service) run() {
 		}
 		if every := int(s.sim.SnapshotEvery); chosen == 1 || every > 0 && s.number >= s.cut+every {
 			s.snapshot()
-		} else if !s.leads && s.chance.Intn(32) == 0 {
-			s.nap()
+		} else if !s.leads && s.random.Intn(32) == 0 {
+			s.pause()
 		}
 	}
 }
 
-// nap lets messages arrive while the Raft is in the middle of its deliveries.
-func (s *service) nap() {
+// pause lets messages arrive while the Raft is in the middle of its deliveries.
+func (s *service) pause() {
 	select {
-	case <-time.After(time.Duration(s.chance.Int63n(int64(s.Timeout[0]/4) + 1))):
-	case <-s.hurry:
+	case <-time.After(time.Duration(s.random.Int63n(int64(s.Timeout[0]/4) + 1))):
+	case <-s.resume:
 	}
 }
 
@@ -63,16 +63,17 @@ func (s *service) take(d delivery) {
 	case d.isSnapshot:
 		s.install(d)
 	case !d.isCommand:
-	case s.Asks && d.index <= s.restored: // on its way when CondInstallSnapshot agreed
+	case s.CondInstalls && d.index <= s.restored: // it was in flight when CondInstallSnapshot agreed
 	case d.index <= s.number && s.isHarmlessRepeat(d):
 	default:
 		s.number, s.pending = d.index, append(s.pending, event{delivery: d})
 	}
 }
 
-// isHarmlessRepeat is for the labs before 2021, whose tester takes a command again.
+// isHarmlessRepeat reports whether a command is delivered again in a lab before 2021, whose
+// tester allows that.
 func (s *service) isHarmlessRepeat(d delivery) bool {
-	if s.snapshotMisfit() == "" {
+	if s.snapshotMismatch() == "" {
 		return false
 	}
 	log := s.logOf(s.raft)
@@ -80,9 +81,9 @@ func (s *service) isHarmlessRepeat(d delivery) bool {
 }
 
 func (s *service) install(d delivery) {
-	if s.Asks {
+	if s.CondInstalls {
 		s.stuck = "; the service is in CondInstallSnapshot(), and does not read applyCh meanwhile"
-		agrees := s.agreesTo(d)
+		agrees := s.callCondInstall(d)
 		if s.stuck = ""; !agrees {
 			return
 		}
@@ -117,8 +118,8 @@ func (s *service) snapshot() {
 	s.stuck = ""
 }
 
-// isHidden reports whether an entry before the last is one of the Raft's own. It
-// may drop those that follow the service's snapshot together with that.
+// isHidden reports whether an entry before the last is one of the Raft's own. The Raft may
+// drop such entries together with the service's snapshot that they follow.
 func (s *service) isHidden(log *log, index uint64) bool {
 	if log.has(index) {
 		return log.entry(index).Command == "" && index < log.last

@@ -14,19 +14,19 @@ import (
 const (
 	surveySize  = 5
 	surveyWait  = 20 * time.Second // for an election; the lab allows 5
-	doomed      = 8                // entries of a leader that is cut off
+	lostEntries = 8                // how many a leader takes while it is cut off
 	timeoutUnit = 50 * time.Millisecond
 
 	withoutLogLoss = "only terms, leaders and what is applied are checked"
 )
 
-// survey runs a cluster within this process, as the lab's tester does, and
-// notes which fields go with what it knows to be so. In each round a leader is
-// elected, takes commands and is cut off; it lags behind in the next one.
+// survey runs a cluster within this process, as the lab's tester does, and notes which
+// fields hold the values that it knows. In each round a leader is elected, takes commands
+// and is cut off; it lags behind in the next one.
 type survey struct {
 	findings
 	members []*member
-	leader  *member // of the last round
+	leader  *member // the leader of the last round
 	rounds  int
 	timeout []time.Duration
 
@@ -34,14 +34,14 @@ type survey struct {
 	anchor      string
 	anchorIndex uint64
 	commands    int
-	parting     string // a command that cuts off whoever receives it
+	lastCommand string // a command that cuts off each server that receives it
 
-	seesLog            bool            // logOf is right
+	knowsLog           bool            // logOf can be trusted
 	campaigns          map[string]bool // shapes of calls before the first leader
 	sent               map[string]bool
 	past               map[string]*exchange
-	ballot             *exchange // any request for a vote
-	installed, refused bool      // by CondInstallSnapshot
+	voteRequest        *exchange // any request for a vote
+	installed, refused bool      // what CondInstallSnapshot has answered
 }
 
 type member struct {
@@ -51,10 +51,11 @@ type member struct {
 	term         uint64
 	leads        bool
 	applied      int
-	heard, asked time.Time // its last request from another; its first call since
+	heard, asked time.Time // when it last got a request, and when it first made a call after that
 }
 
-// soon runs f, and waits a moment for it: a Raft may hold its lock for long.
+// soon runs f, and reports whether it has returned after a moment. A Raft may hold its lock
+// for long.
 func soon(f func()) bool {
 	done := make(chan bool, 1)
 	go func() { f(); done <- true }()
@@ -99,7 +100,7 @@ func (s *survey) all(holds func(*member) bool) func() bool {
 	}
 }
 
-// serve is the service.
+// serve reads a member's applyCh, as its service does.
 func (s *survey) serve(m *member) {
 	for {
 		for m.slow {
@@ -110,8 +111,8 @@ func (s *survey) serve(m *member) {
 			return
 		}
 		d := deliveryOf(message)
-		if d.isSnapshot && m.api != nil && m.canBeAsked() {
-			if !m.agreesTo(d) {
+		if d.isSnapshot && m.api != nil && m.hasCondInstall() {
+			if !m.callCondInstall(d) {
 				s.refused = true
 				continue
 			}
@@ -123,8 +124,8 @@ func (s *survey) serve(m *member) {
 	}
 }
 
-// begin starts the servers apart from each other. If their terms stay as they
-// are, what they send are pre-votes.
+// begin starts the servers, all cut off. If their terms stay as they are, their requests
+// are pre-votes.
 func (s *survey) begin(create interface{}) {
 	for id := 1; id <= surveySize; id++ {
 		s.members = append(s.members, &member{server: newServer(create), id: id, cut: true})
@@ -132,29 +133,29 @@ func (s *survey) begin(create interface{}) {
 	first := 0
 	for _, m := range s.members {
 		m := m
-		time.Sleep(1234567 * time.Nanosecond) // many seed their timeouts by the clock
+		time.Sleep(1234567 * time.Nanosecond) // many solutions seed their timeouts by the clock
 		m.heard = time.Now()
 		go s.serve(m)
 		m.start(m.id, surveySize, func(to int, name string, args, reply interface{}) bool {
 			return s.call(m, s.members[to-1], name, args, reply)
 		})
 		if m.id == 1 {
-			walk(m.raft, func(at place, _ reflect.Value) { s.lengths[at.Name] = at.length(m.raft) })
+			s.noteLengths(m.raft)
 			if first, _ = m.GetState(); first < 0 {
 				s.TermAdd = -first
 			}
 		}
 	}
 	s.timeout = s.timeouts(s.members)
-	s.Trials = map[string]bool{}
+	s.PreVotes = map[string]bool{}
 	if !s.await(2*time.Second, func() bool { return s.members[0].term > s.term(first) }) {
 		for shape := range s.campaigns {
-			s.Trials[shape] = true
+			s.PreVotes[shape] = true
 		}
 	}
 }
 
-// timeouts waits until servers that are cut off campaign.
+// timeouts waits until servers that are cut off campaign, and returns how long each took.
 func (s *survey) timeouts(followers []*member) (all []time.Duration) {
 	for _, m := range followers {
 		s.await(surveyWait/4, func() bool { return !m.asked.IsZero() })
@@ -165,7 +166,8 @@ func (s *survey) timeouts(followers []*member) (all []time.Duration) {
 	return all
 }
 
-// elect connects all but the last leader, and waits for one that they follow.
+// elect connects all servers but the last leader, and waits for a new one. It returns the
+// followers, or nil if none is elected.
 func (s *survey) elect() (followers []*member) {
 	for _, m := range s.members {
 		m.cut = m == s.leader
@@ -204,8 +206,8 @@ func (s *survey) position(command string) int {
 	return -1
 }
 
-// propose gives the leader a command and waits until the others apply it. The
-// mark has no index unless all went well.
+// propose gives the leader a command and waits until the others apply it. It returns the
+// command's position, whose index is 0 unless all went well.
 func (s *survey) propose() (at mark) {
 	s.commands++
 	text, leader := fmt.Sprint("command ", s.commands), s.leader
@@ -221,7 +223,7 @@ func (s *survey) propose() (at mark) {
 	if s.Log == nil && s.commands >= 3 {
 		s.findLog(leader.raft)
 	}
-	position, anchor := s.position(text), s.Dummies[0]-1
+	position, anchor := s.position(text), s.Placeholders[0]-1
 	if s.anchor != "" {
 		anchor = s.position(s.anchor)
 	}
@@ -241,7 +243,7 @@ func (s *survey) propose() (at mark) {
 	return at
 }
 
-// endsWith is false if the leader has appended an entry of its own behind the command.
+// endsWith returns false if the leader has appended an entry of its own behind the command.
 func (s *survey) endsWith(command string) bool {
 	log, next := s.Log.in(s.leader.raft), s.position(command)+1
 	return next == log.Len() || commandOf(s.Command.in(log.Index(next))) != "" || log.Index(next).IsZero()
@@ -260,8 +262,8 @@ func (s *survey) round(compacts bool) bool {
 	if at := marks[1]; compacts && at.index > 0 && marks[3].index > 0 {
 		s.compact(at)
 	}
-	if s.rounds++; s.rounds%2 == 1 { // not always, or the two would differ by a constant
-		s.part(marks[3])
+	if s.rounds++; s.rounds%2 == 1 { // not in each round, or last index and commit index would differ by a constant
+		s.leaveUncommitted(marks[3])
 	}
 	for _, m := range s.members {
 		m.cut = true
@@ -270,27 +272,28 @@ func (s *survey) round(compacts bool) bool {
 	return true
 }
 
-// play ends early if no leader is elected.
+// play runs so many rounds, or fewer if no leader is elected.
 func (s *survey) play(rounds int, compacts bool) {
 	for rounds > 0 && s.round(compacts) {
 		rounds--
 	}
 }
 
-// part leaves all with an entry that is not committed. Otherwise a last index
+// leaveUncommitted gives all servers an entry that is not committed. Otherwise a last index
 // could not be told from a commit index.
-func (s *survey) part(committed mark) {
+func (s *survey) leaveUncommitted(committed mark) {
 	s.commands++
-	s.parting = fmt.Sprint("command ", s.commands)
-	go s.leader.propose(s.parting)
+	s.lastCommand = fmt.Sprint("command ", s.commands)
+	go s.leader.propose(s.lastCommand)
 	s.await(time.Second, s.all(func(m *member) bool { return m.cut || m == s.leader }))
 	if committed.index > 0 && s.endsWith(s.anchor) {
 		s.sample(commitIndex, "", s.leader.raft, committed.index)
 	}
-	s.parting = ""
+	s.lastCommand = ""
 }
 
-// compact has all that have applied an entry before the anchor take a snapshot.
+// compact asks each server that has applied the entry, which is before the anchor, for a
+// snapshot.
 func (s *survey) compact(at mark) {
 	s.await(time.Second, func() bool { return s.leader.applied > at.number })
 	before := s.position(s.anchor)
@@ -300,16 +303,16 @@ func (s *survey) compact(at mark) {
 		if m.applied > at.number {
 			go m.takeSnapshot(at.number, at.bytes())
 			time.Sleep(100 * time.Millisecond)
-			saved, _ = m.savedMark() // some take snapshots only as leaders
+			saved, _ = m.savedMark() // some solutions take snapshots only as leaders
 			s.sample(snapshotIndex, "", m.raft, saved.index)
 		}
 	}
 	if after := s.position(s.anchor); after >= 0 && after < before {
-		s.Dummies[1] = after - int(s.anchorIndex-at.index-1)
+		s.Placeholders[1] = after - int(s.anchorIndex-at.index-1)
 	}
 }
 
-// run goes from the log to the messages, which it judges by the log, and then to
+// run finds the log, then the messages, which it compares with the log, and then the
 // snapshots. It reports after each part, because the Raft may crash in the next.
 func (s *survey) run(create interface{}) error {
 	s.begin(create)
@@ -331,26 +334,29 @@ func (s *survey) run(create interface{}) error {
 		s.End = s.find(logEnd, "")
 	}
 	s.report("calls are not checked, and snapshots are not tested")
-	s.seesLog = true
+	s.knowsLog = true
 	s.play(6, false)
 	s.findMethods()
 	s.VotesOnce = s.refusesWithinTerm()
 	s.Vote = s.find(theVote, "")
 	s.report("snapshots are not tested, and the end of the log was not confirmed")
 	hasLeftovers := s.leavesLeftovers()
-	if misfit := s.leader.snapshotMisfit(); misfit != "" {
-		s.notes = append(s.notes, misfit+", so snapshots are not tested")
+	if mismatch := s.leader.snapshotMismatch(); mismatch != "" {
+		s.notes = append(s.notes, mismatch+", so snapshots are not tested")
 	} else {
 		s.report("snapshots are not tested")
 		s.findSnapshots()
 	}
-	if s.ballot == nil && s.AsksLocked {
+	if s.voteRequest == nil && s.AsksLocked {
 		s.notes = append(s.notes, "GetState() was blocked during the elections, and no request made its receiver "+
 			"enter a term, so votes are not checked")
-	} else if s.ballot == nil {
+	} else if s.voteRequest == nil {
 		s.notes = append(s.notes, "no candidate raises its term before it asks for votes, so votes are not checked")
 	} else if !s.VotesOnce {
 		s.need(theVote, "", "a vote that a restart loses is noticed only when another is given")
+	}
+	if s.Commit == nil {
+		s.Commit = s.need(commitIndex, "", "an entry counts as committed only when it is applied")
 	}
 	if hasLeftovers {
 		s.End = s.need(logEnd, "", "entries that stay in the slice behind a conflict count as part of the log")
@@ -363,16 +369,16 @@ func (s *survey) run(create interface{}) error {
 }
 
 func (s *survey) findSnapshots() {
-	s.seesLog, s.Dummies[1] = false, -1
+	s.knowsLog, s.Placeholders[1] = false, -1
 	s.play(4, true)
 	s.findMethods()
-	if s.Dummies[1] < 0 {
+	if s.Placeholders[1] < 0 {
 		s.notes = append(s.notes, "no snapshot shortened the log in a trial run, so snapshots are not tested")
 	} else {
 		s.Snapshot = s.need(snapshotIndex, "", "snapshots are not tested")
 		s.Commit = s.find(commitIndex, "")
 	}
-	s.Asks = s.leader.canBeAsked() && (s.installed || !s.refused) // later labs keep the method, and never call it
+	s.CondInstalls = s.leader.hasCondInstall() && (s.installed || !s.refused) // later labs keep the method, and never call it
 }
 
 // confirmSnapshot decides between fields that agree so far. One may be the index
@@ -402,23 +408,24 @@ func (s *survey) confirmSnapshot() {
 	}
 }
 
-// leavesLeftovers has a leader lose entries. Some Rafts then leave them in the slice,
-// and only set back a field. In others, such a field may be a copy that is kept up lazily.
+// leavesLeftovers makes a leader lose entries, and reports whether they stay in the slice.
+// Some Rafts only set back a field. In others, such a field may be a copy that is updated
+// lazily, so it must not be trusted without this evidence.
 func (s *survey) leavesLeftovers() bool {
-	if s.seesLog = false; s.End != nil || s.elect() == nil {
+	if s.knowsLog = false; s.End != nil || s.elect() == nil {
 		return false
 	}
 	old, at := s.leader, s.propose()
 	if old.cut = true; at.index == 0 {
 		return false
 	}
-	for i := 0; i < doomed; i++ {
-		soon(func() { old.propose("doomed") })
+	for i := 0; i < lostEntries; i++ {
+		soon(func() { old.propose("lost") })
 	}
-	if !s.refresh(old) || s.logOf(old.raft).last < at.index+doomed {
+	if !s.refresh(old) || s.logOf(old.raft).last < at.index+lostEntries {
 		return false
 	}
-	s.sample(logEnd, "", old.raft, at.index+doomed)
+	s.sample(logEnd, "", old.raft, at.index+lostEntries)
 	if s.elect() == nil || s.propose().index == 0 {
 		return false
 	}
@@ -431,7 +438,8 @@ func (s *survey) leavesLeftovers() bool {
 	return true
 }
 
-// withoutLog is an error if the user has named one.
+// withoutLog notes why no log is checked. It returns an error if the user has named one
+// that was not found.
 func (s *survey) withoutLog() error {
 	found, name := s.Log != nil, s.given[theLog]
 	s.Log, s.Commit = nil, nil
@@ -461,7 +469,8 @@ func (s *survey) report(loss string) {
 			s.Timeout[1] = each
 		}
 	}
-	// They scale the clock. Round numbers let a failure replay after a change of the code.
+	// The timeouts scale the clock. Round numbers let a failure replay after a change of the
+	// code.
 	if s.Timeout[0] >= 2*timeoutUnit {
 		s.Timeout[0] = (s.Timeout[0] + timeoutUnit/10).Truncate(timeoutUnit)
 		s.Timeout[1] = (s.Timeout[1] + timeoutUnit*9/10).Truncate(timeoutUnit)
@@ -482,13 +491,7 @@ func (s *survey) report(loss string) {
 
 // runSurvey prints lines that begin with "layout", "loss", "found", "note" or "error".
 func runSurvey(create interface{}, fields []string) {
-	s := &survey{
-		findings: findings{
-			given: map[*meaning]string{}, evidence: map[subject]*samples{},
-			kinds: map[string]string{}, entries: map[string]*holding{}, lengths: map[string]int{},
-		},
-		campaigns: map[string]bool{}, sent: map[string]bool{}, past: map[string]*exchange{},
-	}
+	s := &survey{findings: newFindings(), campaigns: map[string]bool{}, sent: map[string]bool{}, past: map[string]*exchange{}}
 	err := s.give(fields)
 	if err == nil {
 		err = s.run(create)

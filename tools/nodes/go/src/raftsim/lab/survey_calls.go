@@ -11,9 +11,9 @@ type exchange struct {
 	from, to       *member
 	method         string
 	body           []byte
-	kind           string // none if it is not known
+	kind           string // empty if it is not known
 	term           uint64
-	index, logTerm uint64 // of the candidate's last entry, or the one before the entries
+	index, logTerm uint64 // the candidate's last entry, or the one before the entries
 	end            uint64 // the last index of the entries
 
 	// The request, if its sender holds its lock and may be a candidate. GetState cannot tell its term.
@@ -26,7 +26,7 @@ func (s *survey) call(from, to *member, name string, args, reply interface{}) bo
 	sent := reflect.New(reflect.TypeOf(args)) // the sender may use args again
 	decode(x.body, sent.Interface())
 	shape := shapeOf(name, sent)
-	isAlone := s.all(func(m *member) bool { return m.cut }) // so none can have won
+	isAlone := s.all(func(m *member) bool { return m.cut }) // so no server can have won
 	if s.leader == nil && !hasSlice(sent) && (s.refresh(from) || isAlone()) && s.all(func(m *member) bool { return !m.leads })() {
 		s.campaigns[shape] = true
 	}
@@ -46,11 +46,11 @@ func (s *survey) call(from, to *member, name string, args, reply interface{}) bo
 		time.Sleep(50 * time.Millisecond)
 		return false
 	}
-	if _, hasSnapshot := markIn(x.body); !hasSnapshot { // that may not restart the timer
+	if _, hasSnapshot := markIn(x.body); !hasSnapshot { // a snapshot may not restart the timer
 		to.heard, to.asked = time.Now(), time.Time{}
 	}
 	answer := encode(s.deliver(x).Interface())
-	if s.parting != "" && carries(sent, s.parting) {
+	if s.lastCommand != "" && carries(sent, s.lastCommand) {
 		to.cut = true
 		return false
 	}
@@ -60,7 +60,7 @@ func (s *survey) call(from, to *member, name string, args, reply interface{}) bo
 }
 
 func carries(args reflect.Value, command string) bool {
-	for _, entries := range holdings(args) {
+	for _, entries := range commandSlices(args) {
 		if _, has := entries.positions[command]; has {
 			return true
 		}
@@ -68,23 +68,23 @@ func carries(args reflect.Value, command string) bool {
 	return false
 }
 
-// hasSlice is true of a request that can carry entries, so it is not for votes.
+// hasSlice reports whether a request can carry entries, and so does not ask for a vote.
 func hasSlice(args reflect.Value) (has bool) {
-	walk(args, func(_ place, v reflect.Value) { has = has || v.Kind() == reflect.Slice })
+	walk(args, func(_ field, v reflect.Value) { has = has || v.Kind() == reflect.Slice })
 	return has
 }
 
 func (s *survey) studyRequest(x *exchange, shape string, args reflect.Value) {
-	log, carried := s.logOf(x.from.raft), holdings(args)
+	log, carried := s.logOf(x.from.raft), commandSlices(args)
 	_, hasSnapshot := markIn(x.body)
 	switch {
 	case hasSnapshot && carried == nil && s.kinds[x.method] != "append":
 		x.kind = "install"
-	case !s.seesLog || s.Trials[shape]:
+	case !s.knowsLog || s.PreVotes[shape]:
 		return
 	case s.campaigns[shape] && !x.from.leads:
 		x.kind, x.index, x.logTerm = "vote", log.last, log.entry(log.last).Term
-		s.ballot = x
+		s.voteRequest = x
 		s.sample(lastIndex, x.method, args, x.index)
 		s.sample(lastTerm, x.method, args, x.logTerm)
 	case carried != nil && x.locate(&log, carried[0], args):
@@ -105,8 +105,7 @@ func (s *survey) studyRequest(x *exchange, shape string, args reflect.Value) {
 func (s *survey) deliverLocked(x *exchange) reflect.Value {
 	to, args := x.to, x.locked
 	isKnown, termBefore := s.refresh(to), to.term
-	log := s.logOf(to.raft)
-	fits := x.kind == "vote" && x.isUpToDate(&log)
+	fits := x.kind == "vote" && x.fits(s.logOf(to.raft))
 	reply := to.handle(x.method, x.body)
 	if !isKnown || !s.refresh(to) || to.term == termBefore {
 		return reply
@@ -123,14 +122,18 @@ func (s *survey) deliverLocked(x *exchange) reflect.Value {
 	return reply
 }
 
-// isUpToDate tells whether the candidate's log is at least as up-to-date as this one.
-func (x *exchange) isUpToDate(log *log) bool {
+// fits reports whether a receiver with this log may accept the request: the entries
+// continue its log, or the candidate's log is at least as up-to-date.
+func (x *exchange) fits(log log) bool {
+	if x.kind != "vote" {
+		return log.continues(x.index, x.logTerm)
+	}
 	top := log.entry(log.last).Term
 	return x.logTerm > top || x.logTerm == top && x.index >= log.last
 }
 
-// locate finds the entries of a request in its sender's log.
-func (x *exchange) locate(log *log, carried holding, args reflect.Value) bool {
+// locate finds the entries of a request in its sender's log, and reports whether it could.
+func (x *exchange) locate(log *log, carried commandSlice, args reflect.Value) bool {
 	for index := uint64(1); index <= log.last; index++ {
 		if position, has := carried.positions[log.entry(index).Command]; has {
 			x.index = index - uint64(position) - 1
@@ -146,14 +149,10 @@ func (s *survey) deliver(x *exchange) reflect.Value {
 	if x.locked.IsValid() {
 		return s.deliverLocked(x)
 	}
-	if !s.seesLog || x.kind == "" || !s.refresh(to) {
+	if !s.knowsLog || x.kind == "" || !s.refresh(to) {
 		return to.handle(x.method, x.body)
 	}
-	log, termBefore := s.logOf(to.raft), to.term
-	fits := log.continues(x.index, x.logTerm)
-	if x.kind == "vote" {
-		fits = x.isUpToDate(&log)
-	}
+	termBefore, fits := to.term, x.fits(s.logOf(to.raft))
 	reply := to.handle(x.method, x.body)
 	s.studyReply(x, reply, termBefore, fits)
 	return reply
@@ -161,10 +160,8 @@ func (s *survey) deliver(x *exchange) reflect.Value {
 
 // studyReply learns from a reply where the paper leaves the receiver no choice.
 func (s *survey) studyReply(x *exchange, reply reflect.Value, termBefore uint64, fits bool) {
-	to, flag := x.to, success
-	if x.kind == "vote" {
-		flag = granted
-	}
+	to := x.to
+	_, _, flag := meaningsOf(x.kind)
 	switch {
 	case !s.refresh(to):
 	case termBefore > x.term || !fits:
@@ -181,10 +178,10 @@ func (s *survey) studyReply(x *exchange, reply reflect.Value, termBefore uint64,
 	}
 }
 
-// refusesWithinTerm asks a server for its vote in a new term twice: with an empty
-// log, and then with one that it cannot refuse.
+// refusesWithinTerm asks a server for its vote in a new term twice: with an empty log, and
+// then with one that is up to date. It reports whether both were refused.
 func (s *survey) refusesWithinTerm() (refuses bool) {
-	x := s.ballot
+	x := s.voteRequest
 	if x == nil || s.Methods[x.method] == nil || !s.refresh(x.to) {
 		return false
 	}

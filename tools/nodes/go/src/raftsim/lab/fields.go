@@ -3,15 +3,14 @@ package lab
 import (
 	"hash/fnv"
 	"reflect"
-	"regexp"
 	"strings"
 )
 
-// place is a field of a struct, possibly within other structs.
-type place struct {
-	Name string // "log.entries"
+// field is the path to a field of a struct, possibly within other structs.
+type field struct {
+	Name string // such as "log.entries"
 	Path []int  // numbers of fields; in a slice, 0 is its first element
-	Add  int64  // makes a number ours, as where it counts from 0, and a flag's "yes" 0
+	Add  int64  // added to a value, it gives raftsim's numbering, or 0 for a flag's "yes"
 
 	isBool bool // known in the survey only
 }
@@ -24,8 +23,9 @@ func inside(v reflect.Value) reflect.Value {
 	return v
 }
 
-// in returns the zero Value if the place is unknown, or v does not have it now.
-func (p *place) in(v reflect.Value) reflect.Value {
+// in returns the field's value in v. That is the zero Value if the field is unknown, or if
+// v does not have it now.
+func (p *field) in(v reflect.Value) reflect.Value {
 	if p == nil {
 		return reflect.Value{}
 	}
@@ -42,7 +42,7 @@ func (p *place) in(v reflect.Value) reflect.Value {
 	return inside(v)
 }
 
-// scalar makes a number of an integer, a bool or a string.
+// scalar returns a number for an integer, a bool or a string, and false for other values.
 func scalar(v reflect.Value) (int64, bool) {
 	switch {
 	case v.CanInt():
@@ -59,16 +59,17 @@ func scalar(v reflect.Value) (int64, bool) {
 	return 0, v.Kind() == reflect.Bool
 }
 
-// number is 0 for what is negative, which stands for "none", or missing.
-func (p *place) number(v reflect.Value) uint64 {
+// number returns the field's value in raftsim's numbering. It returns 0 if the field is
+// missing or negative, which stands for "none".
+func (p *field) number(v reflect.Value) uint64 {
 	if n, ok := scalar(p.in(v)); ok && n+p.Add > 0 {
 		return uint64(n + p.Add)
 	}
 	return 0
 }
 
-// set needs an exported field.
-func (p *place) set(v reflect.Value, number uint64) {
+// set is the reverse of number. It changes only an exported field.
+func (p *field) set(v reflect.Value, number uint64) {
 	if v = p.in(v); v.CanSet() && v.CanInt() {
 		v.SetInt(int64(number) - p.Add)
 	} else if v.CanSet() && v.CanUint() {
@@ -76,12 +77,12 @@ func (p *place) set(v reflect.Value, number uint64) {
 	}
 }
 
-func (p *place) yes(v reflect.Value) bool {
+func (p *field) yes(v reflect.Value) bool {
 	n, ok := scalar(p.in(v))
 	return ok && n+p.Add == 0
 }
 
-func (p *place) length(v reflect.Value) int {
+func (p *field) length(v reflect.Value) int {
 	if v = p.in(v); v.Kind() == reflect.Slice {
 		return v.Len()
 	}
@@ -89,16 +90,18 @@ func (p *place) length(v reflect.Value) int {
 }
 
 // walk visits the fields of root and of the structs of its module within it.
-func walk(root reflect.Value, visit func(place, reflect.Value)) {
+func walk(root reflect.Value, visit func(field, reflect.Value)) {
 	const deepest = 5
 	if root = inside(root); !root.IsValid() {
 		return
 	}
 	module := func(v reflect.Value) string { return strings.Split(v.Type().PkgPath(), "/")[0] }
-	var enter func(place, reflect.Value)
-	enter = func(at place, v reflect.Value) {
+	// A struct type without a name has no module.
+	isOwn := func(v reflect.Value) bool { return module(v) == module(root) || module(v) == "" || module(root) == "" }
+	var enter func(field, reflect.Value)
+	enter = func(at field, v reflect.Value) {
 		step := func(i int, name string, v reflect.Value) {
-			next := place{Name: strings.TrimPrefix(at.Name+name, "."), Path: append(at.Path[:len(at.Path):len(at.Path)], i)}
+			next := field{Name: strings.TrimPrefix(at.Name+name, "."), Path: append(at.Path[:len(at.Path):len(at.Path)], i)}
 			if v = inside(v); v.IsValid() && v.Type() != root.Type() && len(next.Path) <= deepest {
 				visit(next, v)
 				enter(next, v)
@@ -107,30 +110,30 @@ func walk(root reflect.Value, visit func(place, reflect.Value)) {
 		if v.Kind() == reflect.Slice && v.Len() > 0 && inside(v.Index(0)).Kind() == reflect.Struct {
 			step(0, "[0]", v.Index(0))
 		}
-		if v.Kind() == reflect.Struct && (module(v) == module(root) || v.Type().PkgPath() == "sync/atomic") {
+		if v.Kind() == reflect.Struct && (isOwn(v) || v.Type().PkgPath() == "sync/atomic") {
 			for i := 0; i < v.NumField(); i++ {
 				step(i, "."+v.Type().Field(i).Name, v.Field(i))
 			}
 		}
 	}
-	enter(place{}, root)
+	enter(field{}, root)
 }
 
-// holding is a slice with commands in its elements.
-type holding struct {
-	slice, command place
-	positions      map[string]int // of the commands
+// commandSlice is a slice with commands in its elements.
+type commandSlice struct {
+	slice, command field
+	positions      map[string]int // the position of each command
 }
 
-// holdings finds those of root.
-func holdings(root reflect.Value) (all []holding) {
-	walk(root, func(at place, slice reflect.Value) {
+// commandSlices returns all such slices within root.
+func commandSlices(root reflect.Value) (all []commandSlice) {
+	walk(root, func(at field, slice reflect.Value) {
 		if slice.Kind() != reflect.Slice || slice.Type().Elem().Kind() == reflect.Uint8 {
 			return
 		}
-		found := holding{slice: at, positions: map[string]int{}}
+		found := commandSlice{slice: at, positions: map[string]int{}}
 		for i := 0; i < slice.Len(); i++ {
-			walk(slice.Index(i), func(at place, v reflect.Value) {
+			walk(slice.Index(i), func(at field, v reflect.Value) {
 				if command := commandOf(v); command != "" {
 					found.command, found.positions[command] = at, i
 				}
@@ -143,41 +146,46 @@ func holdings(root reflect.Value) (all []holding) {
 	return all
 }
 
-// isCalled reports whether name is the place's, or the end of it.
-func (p *place) isCalled(name string) bool {
-	return strings.HasSuffix(strings.ToLower("."+p.Name), strings.ToLower("."+name))
+// likeness returns 2 for the field's whole name, 1 for its last parts, and otherwise 0.
+func (p *field) likeness(name string) int {
+	if p.Name == name {
+		return 2
+	} else if strings.HasSuffix(strings.ToLower("."+p.Name), strings.ToLower("."+name)) {
+		return 1
+	}
+	return 0
 }
 
-// samples are values of one type in which the same fact was known, such as the
-// term. The field that goes with the fact is the one that holds it.
+// samples are values of one type, each with a fact that was known about it, such as the
+// term. The field that changes with the fact is the one that holds it.
 type samples struct {
-	places []place // all that were seen
+	fields []field // all that were seen
 	facts  []uint64
-	values []map[string]int64 // for each fact, by the name of the place
+	values []map[string]int64 // for each fact, the value of each field by its name
 }
 
 func (s *samples) add(root reflect.Value, fact uint64) {
 	values := map[string]int64{}
-	walk(root, func(at place, v reflect.Value) {
+	walk(root, func(at field, v reflect.Value) {
 		n, ok := scalar(v)
 		if !ok {
 			return
 		}
 		values[at.Name] = n
-		for _, known := range s.places {
+		for _, known := range s.fields {
 			if known.Name == at.Name {
 				return
 			}
 		}
 		at.isBool = v.Kind() == reflect.Bool
-		s.places = append(s.places, at)
+		s.fields = append(s.fields, at)
 	})
 	s.facts, s.values = append(s.facts, fact), append(s.values, values)
 }
 
-// agreement is the share of samples in which the place has the fact. Each
-// different fact weighs the same, so that a constant does not score.
-func (s *samples) agreement(p place, isFlag bool) float64 {
+// agreement returns the share of samples in which the field has the fact. Each different
+// fact weighs the same, so that a constant does not score.
+func (s *samples) agreement(p field, isFlag bool) float64 {
 	all, right := map[uint64]int{}, map[uint64]int{}
 	for i, fact := range s.facts {
 		n, ok := s.values[i][p.Name]
@@ -200,8 +208,8 @@ func (s *samples) agreement(p place, isFlag bool) float64 {
 	return float64(sum) / float64(1000*len(all))
 }
 
-// additions are the values of Add that are worth a try for a place.
-func (s *samples) additions(p place, isFlag bool) []int64 {
+// additions returns the values of Add that are worth a try for a field.
+func (s *samples) additions(p field, isFlag bool) []int64 {
 	if !isFlag {
 		return []int64{0, 1, -1}
 	}
@@ -215,9 +223,9 @@ func (s *samples) additions(p place, isFlag bool) []int64 {
 	return all
 }
 
-// steadyFlags are the bools that are the same in every "yes".
-func (s *samples) steadyFlags() (steady []place) {
-	for _, p := range s.places {
+// steadyFlags returns the bools that are the same in every "yes".
+func (s *samples) steadyFlags() (steady []field) {
+	for _, p := range s.fields {
 		if values := s.additions(p, true); p.isBool && len(values) == 1 {
 			p.Add = values[0]
 			steady = append(steady, p)
@@ -226,21 +234,15 @@ func (s *samples) steadyFlags() (steady []place) {
 	return steady
 }
 
-// best returns the place that agrees most; nil if none does enough. A name that
-// the user has given counts alone, if the type has it. The usual name only
-// decides between equals.
-func (s *samples) best(m *meaning, given string) (best *place) {
-	places, most := s.places, m.enough
-	for _, p := range s.places {
-		if given != "" && p.isCalled(given) {
-			places, most = []place{p}, 0
-		}
-	}
-	usual := regexp.MustCompile("(?i)" + m.usual)
-	for _, p := range places {
+// best returns the field that agrees most, or nil if none agrees enough. A name that the
+// user has given outweighs any agreement. The usual name, and then the shorter path, only
+// decide between equals.
+func (s *samples) best(m *meaning, given string) (best *field) {
+	most := m.enough
+	for _, p := range s.fields {
 		for _, p.Add = range s.additions(p, m.isFlag) {
-			score := s.agreement(p, m.isFlag) + 1e-5*float64(10-len(p.Path))
-			if usual.MatchString(p.Name) {
+			score := 2*float64(p.likeness(given)) + s.agreement(p, m.isFlag) + 1e-5*float64(10-len(p.Path))
+			if m.isUsualName(p.Name) {
 				score += 1e-4
 			}
 			if found := p; score > most {
