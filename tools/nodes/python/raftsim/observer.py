@@ -12,7 +12,7 @@ from .pipe import Json
 from .scheduler import scheduler
 
 # A command is one word, which is found again in whatever the Raft wraps around it.
-COMMAND = re.compile("cmd([0-9a-f]*)x")
+COMMAND = re.compile("cmd((?:[0-9a-f]{2})*)x")
 
 ROLES = {"pre.?(cand|vot)": "pre-candidate", "cand|^c$": "candidate",
          "lead|master|^l$": "leader", "follow|slave|^f$": "follower"}
@@ -47,15 +47,16 @@ class Observer:
         # What the user's file has shown correctly in this life. See is_untried().
         self.shown: set[str] = set()
 
-    def names_of_nodes(self) -> dict[str, int]:
-        names = dict.fromkeys(["None", "-1", "0", "", "False", "null"], 0)
-        for node, own in addresses.given.items():
-            for host, port in own:
-                for name in host, addresses.ip(host):
-                    names.update(dict.fromkeys(
-                        [f"{name}:{port}", f"http://{name}:{port}", str([name, port]),
-                         f"http://{name}:{port}/", str((name, port))], node))
-                names.update({host: node, str(port): node} if host else {})
+    def names_of_nodes(self) -> dict[str, int | None]:
+        """Returns the node for each text of a vote; None if several nodes have it."""
+        names: dict[str, int | None] = {}
+        for (ip, port), node in addresses.routes.items():
+            for host in [ip, *(name for name, its in addresses.ips.items() if its == ip)]:
+                for name in (host, str(port), f"{host}:{port}", f"http://{host}:{port}",
+                             f"http://{host}:{port}/", str([host, port]),
+                             str((host, port))):
+                    names[name] = node if names.get(name, node) == node else None
+        names.update(dict.fromkeys(["None", "-1", "0", "", "False", "null"], 0))
         names.update((str(self.node.node_id(node)), node) for node in self.node.nodes)
         return names
 

@@ -1,0 +1,287 @@
+"""What the observer makes of the values that state() and entry() return."""
+
+import collections
+import copy
+import enum
+
+from kit import Table, finding, mistake, module
+
+observer = module("observer")
+addresses = module("addresses").addresses
+scheduler = module("scheduler").scheduler
+
+A, B, NO_OP, C = [1, "cmd0ax"], [1, "cmd0bx"], [2, None], [2, "cmd0cx"]
+LONG = [[1, f"cmd{i:02x}x"] for i in range(8)]
+
+
+class Node(module("node").Node):
+    me, nodes, first_start = 2, [1, 2, 3], True
+
+    def entry(self, entry):
+        return entry[0], entry[1]
+
+
+def step(role="follower", term=1, vote=None, log=(), commit=0, told=(), busy=False):
+    """Returns a step that ends in this state. The node has written to the nodes `told`
+    in it. If it is `busy`, a thread is in the middle of a change."""
+    return {"state": (role, term, vote, log, commit), "told": set(told), "busy": busy}
+
+
+FRESH = step(term=0)
+ELECTED = [FRESH, step(vote=1), step(vote=1, log=[A, B], commit=2)]
+
+
+def watch(**attributes):
+    """Returns an observer of node 2, whose class has these attributes."""
+    node = type("Mine", (Node,), attributes)()
+    addresses.begin(2, {other: node.address(other) for other in node.nodes})
+    return observer.Observer(node)
+
+
+def answer_to(watcher, steps):
+    """Returns the answer of the last step."""
+    for each in steps:
+        answer = {}
+        scheduler.unfinished = int(each["busy"])
+        watcher.update(each["state"], each["told"], answer)
+        watcher.report(answer)
+    return answer
+
+
+class Role(enum.IntEnum):
+    FOLLOWER = 0
+    PRE_CANDIDATE = 1
+
+
+class LeaderState:
+    pass
+
+
+class Roles(Table):
+    ROWS = {
+        "a word": ("Follower", "follower"),
+        "a letter": ("C", "candidate"),
+        "another word for the leader": ("MASTER", "leader"),
+        "a pre-vote": ("prevote", "pre-candidate"),
+        "a member of an Enum": (Role.PRE_CANDIDATE, "pre-candidate"),
+        "a class": (LeaderState, "leader"),
+        "an object": (LeaderState(), "leader"),
+        "a number": (0, mistake(
+            "the role in state() is 0. Return 'follower', 'candidate' or 'leader', as "
+            "in ('follower', 'candidate', 'leader')[raft.role].")),
+    }
+
+    def run_row(self, value):
+        return watch().role_of(value)
+
+
+def by_name(self, node):
+    return f"node{node}", 8000
+
+
+class Votes(Table):
+    ROWS = {
+        "a number": ({}, 3, 3),
+        "a number as text": ({}, "3", 3),
+        "none": ({}, None, 0),
+        "-1": ({}, -1, 0),
+        "a port": ({}, 9003, 3),
+        "a host and a port": ({}, "127.0.0.1:9001", 1),
+        "localhost for 127.0.0.1": ({}, "localhost:9001", 1),
+        "a pair": ({}, ("127.0.0.1", 9001), 1),
+        "a pair that has been JSON": ({}, ["127.0.0.1", 9001], 1),
+        "a URL": ({}, "http://127.0.0.1:9003/", 3),
+        "a host of its own": ({"address": by_name}, "node1", 1),
+        "the IP address of such a host": ({"address": by_name}, "10.99.0.1:8000", 1),
+        "a host that all nodes have": ({}, "127.0.0.1", mistake("the vote in state()")),
+        "a port that all nodes have": (
+            {"address": by_name}, 8000, mistake("the vote in state()")),
+        "nodes that count from 0": ({"node_id": lambda _, node: node - 1}, 0, 1),
+        "a name": ({"node_id": lambda _, node: f"n{node}"}, "n3", 3),
+        "a name that is not declared": ({}, "n3", mistake(
+            "the vote in state() is 'n3', which names no node. Define node_id(self, "
+            "node) to return what your Raft calls node 1, 2, ...")),
+        "a vote that is not shown": ({"shows_vote": False}, "anything", 0),
+    }
+
+    def run_row(self, attributes, value):
+        return watch(**attributes).vote_of(value)
+
+
+class Entries(Table):
+    ROWS = {
+        "a command": ((3, "cmd0ax"), {"term": 3, "command": "0a"}),
+        "an empty command": ((3, "cmdx"), {"term": 3, "command": ""}),
+        "a command in a text": ((3, "SET k cmd0ax"), {"term": 3, "command": "0a"}),
+        "a command in bytes": ((3, b"\x80cmd0ax."), {"term": 3, "command": "0a"}),
+        "a command in a dict": ((3, {"cmd": "cmd0ax"}), {"term": 3, "command": "0a"}),
+        "a similar word": ((3, "cmdexec cmd0bx"), {"term": 3, "command": "0b"}),
+        "an entry of the Raft's own": ((3, None), {"term": 3}),
+        "no pair": ((3,), mistake("entry() returned (3,). Write: return term, command")),
+        "a term as text": (("3", None), mistake(
+            "the term from entry() is '3', but must be an int.")),
+        "a placeholder": ((0, None), mistake(
+            "the log in state() has an entry of term 0: (0, None). If that is a "
+            "placeholder, leave it out: log[1:]. If your first leader has term 0, add 1 "
+            "to the terms in state() and entry().")),
+    }
+
+    def run_row(self, pair):
+        return watch(entry=lambda _, element: element).entry_of(pair)
+
+
+def short(answer):
+    """Returns the changes of the log: where it is cut, and each new command or term."""
+    return answer.get("truncate"), [
+        entry.get("command", entry["term"]) for entry in answer.get("append", [])]
+
+
+LOST = ("the log in state() has lost its first {} entries, as by a snapshot. The kit "
+        "needs the whole log: in start(), turn compaction off, or set its threshold to "
+        "10**9.")
+
+
+class Logs(Table):
+    ROWS = {
+        "it grows": (step(log=[A]), step(log=[A, B, NO_OP]), (None, ["0b", 2])),
+        "it stays": (step(log=[A, B]), step(log=copy.deepcopy([A, B])), (None, [])),
+        "it is cut": (step(log=[A, B]), step(log=[A]), (2, [])),
+        "its end is replaced": (step(log=[A, B]), step(log=[A, C]), (2, ["0c"])),
+        "a committed entry is replaced": (
+            step(log=[A, B, C], commit=3), step(log=[A, NO_OP, C]), (2, [2, "0c"])),
+        "an element changes, and its entry does not": (
+            step(log=[A + ["new"], B]), step(log=[A + ["done"], B]), (None, [])),
+        "a deque": (step(), step(log=collections.deque([A])), (None, ["0a"])),
+        "the values of a dict": (step(), step(log={1: A}.values()), (None, ["0a"])),
+        "a dict": (step(log={1: A}), mistake(
+            "the log in state() is {1: [1, 'cmd0ax']}. Return a list of its entries")),
+        "a snapshot takes its start": (
+            step(log=LONG, commit=6), step(log=LONG[4:], commit=6),
+            mistake(LOST.format(4))),
+        "a leader's snapshot takes all of it": (
+            step(log=LONG, commit=8), step("leader", log=[], commit=8, told=[1]),
+            mistake(LOST.format(8))),
+        "a follower drops it as it answers": (
+            step(log=LONG, commit=8), step(log=[], commit=8, told=[1]), (1, [])),
+        "it loses entries that are not committed": (
+            step(log=LONG, commit=2), step(log=LONG[7:], commit=2), (1, ["07"])),
+    }
+
+    def run_row(self, *steps):
+        return short(answer_to(watch(), steps))
+
+
+class ChangesInPlace(Table):
+    ROWS = {"the last entry": (3, (4, ["ff"])),
+            "the first entry that is not applied": (1, (2, ["ff", 2, "0c"]))}
+
+    def run_row(self, position):
+        watcher, log = watch(), copy.deepcopy([A, B, NO_OP, C])
+        answer_to(watcher, [step(log=log, commit=1)])
+        log[position][1] = "cmdffx"
+        return short(answer_to(watcher, [step(log=log, commit=1)]))
+
+
+class Commits(Table):
+    ROWS = {
+        "what is committed is applied": (step(log=[A, B], commit=1), (1, 1)),
+        "only once": (step(log=[A], commit=1), step(log=[A], commit=1), (1, None)),
+        "not beyond the log": (step(log=[A], commit=5), (1, 1)),
+        "a commit index may fall": (step(log=[A], commit=1), step(log=[A]), (0, None)),
+    }
+
+    def run_row(self, *steps):
+        answer = answer_to(watch(), steps)
+        return answer["commit"], answer.get("applied")
+
+
+LEADS = step("leader", 2, 2)
+
+
+class RolesAndVotes(Table):
+    ROWS = {
+        "a leader that notes no vote has its own": (step("leader", 2), ("leader", 2)),
+        "a vote that is cleared stands": (step(vote=1), step(), ("follower", 1)),
+        "but not in the next term": (step(vote=1), step(term=2), ("follower", 0)),
+        "a second vote is shown": (step(vote=1), step(vote=3), ("follower", 3)),
+        "a leader has raised its term, and not yet stepped down": (
+            LEADS, step("leader", 3, 2, busy=True), ("follower", 0)),
+        "it stays so while the thread is held up": (
+            LEADS, *[step("leader", 3, 2, busy=True)] * 2, ("follower", 0)),
+        "at rest, it is believed": (
+            LEADS, step("leader", 3, 2, busy=True), step("leader", 3, 2), ("leader", 2)),
+        "a new vote waits for its term": (
+            step(vote=1), step(vote=3, busy=True), ("follower", 1)),
+        "an answer shows that an old vote was given again": (
+            step(vote=1), step(term=2, vote=1, told=[1], busy=True), ("follower", 1)),
+        "a candidate's old vote is left to raftsim": (
+            step(vote=1), step("candidate", 2, 1, busy=True), ("candidate", 1)),
+    }
+
+    def run_row(self, *steps):
+        answer = answer_to(watch(), steps)
+        return answer["role"], answer["vote"]
+
+
+class Mistakes(Table):
+    """A value that was never right is a mistake in the user's file."""
+
+    ROWS = {
+        "too few values": (step() | {"state": ("follower", 0, None, [])}, mistake(
+            "state() returned ('follower', 0, None, []). Write: return role, term, vote, "
+            "log, number_of_committed_entries")),
+        "terms from -1": (step(term=-1), mistake(
+            "the term in state() is -1. Terms begin at 0: add 1, also in entry().")),
+        "a commit index from -1": (step(commit=-1), mistake(
+            "the last value of state() is -1. It is the number of committed entries, and "
+            "so begins at 0. If your indexes begin at 0, add 1.")),
+        "a commit index from 1": (step(term=0, commit=1), mistake(
+            "state() says that 1 entries are committed in an empty log. Subtract 1 from "
+            "its last value.")),
+        "nodes from 0": (FRESH, step("candidate", vote=1), mistake(
+            "node 2 campaigns, and its vote in state() is 1. raftsim numbers nodes from "
+            "1. Define node_id(self, node) to return what your Raft calls them, such as "
+            "node - 1.")),
+        "a candidate that notes no vote is no mistake": (FRESH, step("candidate"), 0),
+        "nor one whose number for no vote is 0": (
+            step(term=0, vote=0), step("candidate", vote=0), 0),
+        "nor a candidate that later votes for a rival": (
+            FRESH, step("candidate", vote=2), step("candidate", vote=1, told=[1]), 1),
+        "a name for the leader that shows only after an election": (
+            FRESH, step("candidate", vote=2), step("primary", vote=2),
+            mistake("the role in state() is 'primary'")),
+    }
+
+    def run_row(self, *steps):
+        return answer_to(watch(), steps)["vote"]
+
+
+class Findings(Table):
+    """A value that goes wrong after it was right is a finding."""
+
+    ROWS = {
+        "the commit index": (
+            step(log=[A, B], commit=-1), finding("its commit index went from 2 to -1")),
+        "the term": (step(term=None), finding("its term went from 1 to None")),
+        "the vote": (
+            step(vote=7), finding("the vote in state() is 7, which names no node")),
+        "the role": (step("zombie"), finding("the role in state() is 'zombie'")),
+        "the log": (step(log=None), finding("the log in state() is None")),
+        "the term of an entry": (step(log=[A, B, [0, None]]), finding(
+            "the log in state() has an entry of term 0: [0, None]")),
+        "an entry": (step(log=[A, B, None]), finding("entry(None) raised TypeError")),
+    }
+
+    def run_row(self, last):
+        return answer_to(watch(), [*ELECTED, last])
+
+
+class Restarts(Table):
+    """After a restart, even the first value is the Raft's."""
+
+    ROWS = {"a term as text": (step(term="1"), finding("it restarted with the term '1'")),
+            "an unknown vote": (step(vote="n3"), finding("the vote in state() is 'n3'")),
+            "a placeholder": (step(log=[[0, None]]), finding("the log in state() has"))}
+
+    def run_row(self, first):
+        return answer_to(watch(first_start=False), [first])
