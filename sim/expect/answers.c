@@ -1,5 +1,4 @@
-/* Whether clients got their answers: "answers_at_least" and "answered_within".
- */
+/* Checks the clients' answers: "answers_at_least" and "answered_within". */
 #include <inttypes.h>
 #include <string.h>
 
@@ -49,7 +48,7 @@ void expect__judge_answered_within(struct sim_expect_tracker *tracker,
     const struct sim_wait *wait =
         sim_clients_longest_wait(tracker->clients, stretch->watched, end_us);
     if (wait->waited_us <= within_us) {
-        /* What was given up will never be answered. */
+        /* An operation that was given up will never be answered. */
         wait = sim_clients_longest_given_up(tracker->clients, stretch->watched);
         if (wait->waited_us == 0) {
             return;

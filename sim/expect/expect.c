@@ -12,7 +12,7 @@ static struct stretch *begun(const struct sim_expect_tracker *tracker, size_t i)
     return &tracker->stretches[tracker->cursor.begun[i]];
 }
 
-/* What may still come true is looked for before each event. */
+/* Returns when the next sample is needed: at once, while a miss is watched. */
 static uint64_t next_edge(const struct sim_expect_tracker *tracker)
 {
     uint64_t next_us = tracker->n_awaited > 0 ? 0 : tracker->opens_us;
@@ -90,7 +90,7 @@ static void close_stretch(struct sim_expect_tracker *tracker,
     tracker->n_awaiting -= stretch->awaits_election;
 }
 
-/* Opens and closes all whose edge is not after `now_us`. */
+/* Opens and closes all windows whose edge is not after `now_us`. */
 static void pass_edges(struct sim_expect_tracker *tracker, uint64_t now_us,
                        const struct sim_expect_sample *sample)
 {
@@ -154,7 +154,7 @@ static void note_lost_leader(struct sim_expect_tracker *tracker,
     }
 }
 
-/* What was missed comes true now: it is so since the last call. */
+/* Notes the misses that have come true since the last call. */
 static void look_for_late(struct sim_expect_tracker *tracker,
                           const struct sim_expect_sample *sample)
 {
@@ -228,8 +228,7 @@ static void judge_violation(struct sim_expect_tracker *tracker,
                                    : "none");
 }
 
-/* A violation that is expected ends the run: what goes on then is not judged.
- */
+/* Returns whether an expected violation ended the run before its duration. */
 static bool is_cut_short(const struct sim_expect_tracker *tracker,
                          const struct sim_violation *violation)
 {
@@ -238,7 +237,7 @@ static bool is_cut_short(const struct sim_expect_tracker *tracker,
            violation->time_us <= tracker->ended_us;
 }
 
-/* Stretches that the run did not reach to their end. */
+/* Notes the windows whose end the run did not reach. */
 static void judge_cut_short(struct sim_expect_tracker *tracker, uint64_t now_us)
 {
     uint32_t first = tracker->n_missed;

@@ -1,14 +1,13 @@
-/* Whether a run did what its scenario expects (/expect).
+/* Checks whether a run did what its scenario expects (/expect).
  *
- * An expectation is about a stretch of time, [from, until): what happens at
- * `from` belongs to it, what happens at `until` does not. It is told the state
- * of the run where a stretch begins or ends, and when a leader appears, and it
- * keeps what it needs; between those moments it costs one comparison.
+ * An expectation is about a time window [from, until). The tracker gets the
+ * state of the run when a window begins or ends, and when a leader appears.
+ * Between those moments it costs one comparison.
  *
- * What was missed is awaited until the run is over, so that its text can say
- * when it came after all: "; node 3 became leader at 2.31 s, 0.31 s too late".
+ * A missed expectation is watched until the run is over, so that its text can
+ * say when it came true: "; node 3 became leader at 2.31 s, 0.31 s too late".
  *
- * A stretch that the run did not reach to its end is unmet. One without an end
+ * A window whose end the run did not reach is unmet. A window without an end
  * lasts to the end of the run.
  */
 #ifndef SIM_EXPECT_H
@@ -28,9 +27,8 @@ struct sim_expect_sample {
     uint32_t leader;       /* the live leader of the highest term; SIM_NONE */
     const sim_tip *tips;   /* the logs in the nodes' memory, by node number
                               ([0] is unused); SIM_NO_TIP: the node is down */
-    const struct sim_configuration *members; /* by the log of `leader`, or of
-                                                the last one that there was;
-                                                NULL: nobody can say */
+    const struct sim_configuration
+        *members;       /* in the log of `leader`; NULL: there is no leader */
     uint64_t snapshots; /* made by nodes of their own state machine, so far */
     uint64_t installs;  /* taken over from a leader */
     uint64_t reads;     /* answered, other than through the log */
@@ -52,19 +50,19 @@ struct sim_expect_miss {
 
 struct sim_expect_tracker;
 
-/* `expect` and `tree` outlive the tracker. */
+/* Returns a new tracker. `expect` and `tree` must outlive it. */
 struct sim_expect_tracker *sim_expect_new(const struct sim_expect *expect,
                                           const struct sim_log_tree *tree);
 
-/* Lets the clients note what the scenario expects them to feel. Before anything
- * is done with them; they outlive the tracker's judging. */
+/* Lets the clients record the waits that the scenario sets limits for. Call it
+ * before they start. They must live until sim_expect_finish() has returned. */
 void sim_expect_watch(struct sim_expect_tracker *tracker,
                       const struct sim_scenario *scenario,
                       struct sim_clients *clients);
 
-/* The next time at which a stretch begins or ends; 0 if something that was
- * missed is awaited; SIM_UNLIMITED if none. It changes only in
- * sim_expect_advance() and sim_expect_end(). */
+/* Returns the next time at which a window begins or ends, 0 while a miss is
+ * watched, or SIM_UNLIMITED. Only sim_expect_advance() and sim_expect_end()
+ * change it. */
 uint64_t sim_expect_next_us(const struct sim_expect_tracker *tracker);
 
 /* Call it
@@ -75,9 +73,8 @@ uint64_t sim_expect_next_us(const struct sim_expect_tracker *tracker);
 void sim_expect_advance(struct sim_expect_tracker *tracker, uint64_t now_us,
                         const struct sim_expect_sample *sample);
 
-/* The scenario's duration is over: judges what lasts until then. `heals`:
- * faults end now, before the run goes on. Otherwise sim_expect_finish() does
- * it. */
+/* Checks the windows that last until the end of the scenario's duration.
+ * `heals` says that faults end now. sim_expect_finish() calls it if need be. */
 void sim_expect_end(struct sim_expect_tracker *tracker, uint64_t now_us,
                     const struct sim_expect_sample *sample, bool heals);
 
@@ -91,12 +88,12 @@ sim_expect_finish(struct sim_expect_tracker *tracker, uint64_t now_us,
                   const struct sim_violation *violation,
                   struct sim_expect_miss misses[SIM_EXPECT_MAX_MISSES]);
 
-/* Clients stop at `now_us`: a wait that was too long for a time window, and
- * still goes on, is judged as a whole. */
+/* Notes that clients stop at `now_us`, so that a wait that was too long for a
+ * window, and still goes on, is reported with its whole length. */
 void sim_expect_follow_waits(struct sim_expect_tracker *tracker,
                              uint64_t now_us);
 
-/* Adds the expectations that something older than their time fulfilled. */
+/* Adds a remark for each expectation that was met before it mattered. */
 void sim_expect_remark(const struct sim_expect_tracker *tracker,
                        const struct sim_scenario *scenario,
                        struct sim_remarks *remarks);

@@ -1,4 +1,4 @@
-/* What a stretch did not keep. */
+/* The check of each key of a time window. */
 #include <inttypes.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -37,14 +37,14 @@ void expect__note(struct sim_expect_tracker *tracker,
     }
 }
 
-/* "leader 3" or "no leader". */
+/* Returns "leader 3" or "no leader". */
 static struct sim_words leader_words(uint32_t leader)
 {
     return leader == SIM_NONE ? sim_words("no leader")
                               : sim_words("leader %" PRIu32, leader);
 }
 
-/* --- judging ------------------------------------------------------------- */
+/* --- checks --------------------------------------------------------------- */
 
 struct sim_words expect__in_words(const char *name)
 {
@@ -57,9 +57,9 @@ struct sim_words expect__in_words(const char *name)
     return words;
 }
 
-/* A number that a stretch has to reach, or to stay below. */
+/* A number that a window has to reach, or to stay below. */
 struct count {
-    const char *what; /* as keys have it: "write_error" */
+    const char *what; /* its name in keys: "write_error" */
     uint64_t at_least, at_most;
     size_t field; /* its offset in struct sim_expect_sample */
     enum sim_topic too_few, too_many;

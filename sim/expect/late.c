@@ -1,4 +1,4 @@
-/* What was missed, and came true later. */
+/* Misses that came true later. */
 #include "sim/base/text.h"
 #include "sim/expect/internal.h"
 

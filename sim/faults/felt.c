@@ -1,5 +1,6 @@
-/* Whether a fault that took effect made a difference to any node: a cut of a
- * node that is down does not, unless the node comes back before it ends. */
+/* Finds out whether a fault that took effect made a difference to any node: a
+ * cut of a node that is down does not, unless the node comes back before it
+ * ends. */
 #include "sim/faults/injector_internal.h"
 
 static bool is_up(const struct sim_cluster *cluster, uint32_t node)
@@ -7,7 +8,7 @@ static bool is_up(const struct sim_cluster *cluster, uint32_t node)
     return node == SIM_NONE || cluster->machines[node].node != NULL;
 }
 
-/* How often the nodes were started, and wrote in their latest lives. */
+/* Returns how often the nodes were started, and wrote in their latest lives. */
 static struct fault_use use_of(const struct sim_cluster *cluster,
                                const struct sim_set *nodes)
 {
@@ -64,7 +65,7 @@ static bool sets_usual_disk(const struct sim_injector *injector,
             action->fsync_error_ppm == usual.fsync_error_ppm);
 }
 
-/* --- why nothing feels it so far; NULL: something does -------------------- */
+/* --- each returns why the fault makes no difference so far, or NULL ------- */
 
 static const char *look_at_links(const struct sim_cluster *cluster,
                                  struct active_fault *fault)
@@ -126,7 +127,7 @@ static const char *look_at_clocks(const struct sim_injector *injector,
 
 /* --- notes ---------------------------------------------------------------- */
 
-/* The place of its action among the steps and nemeses. */
+/* Returns the note of a step's or a nemesis' action, or NULL for another. */
 static struct fault_note *note_of(const struct sim_injector *injector,
                                   const struct sim_action *action)
 {

@@ -19,7 +19,8 @@ static void start_again(struct sim_injector *injector, uint32_t node)
     }
 }
 
-/* One that is up goes down first, as in a crash. */
+/* Starts the node, after a crash if it was up. Returns whether either
+ * happened. */
 static bool restart(struct sim_injector *injector,
                     const struct sim_action *action, uint32_t node)
 {
@@ -96,9 +97,9 @@ static bool expire_timer(struct sim_injector *injector,
 
 /* --- disks ---------------------------------------------------------------- */
 
-/* The node's disk gets each latency, and the chance of errors, from the latest
- * fault that says one, or from the scenario. It is full, or hangs, as long as
- * one fault says so. */
+/* Sets each latency of the disk, and its chance of errors, from the latest
+ * fault that has one, or from the scenario. The disk is full, or hangs, as long
+ * as one fault says so. */
 static void mix_disk(struct sim_injector *injector, uint32_t node)
 {
     struct sim_cluster *cluster = injector->cluster;
@@ -150,8 +151,8 @@ static bool disturb_disk(struct sim_injector *injector,
     return true;
 }
 
-/* A node that went down because a write failed starts again when the trouble of
- * its disk is over, unless it is to be down for another reason. */
+/* Ends a fault of the disk. A node that went down because a write failed starts
+ * again, unless it is to be down for another reason. */
 static void mend_disk(struct sim_injector *injector, uint32_t node)
 {
     const struct sim_machine *machine = &injector->cluster->machines[node];
@@ -269,7 +270,7 @@ static enum sim_operation operation_of(const struct sim_action *action)
     return SIM_OPERATION_READ;
 }
 
-/* The script's step whose action it is, from 1 on; 0: it is of a nemesis. */
+/* Returns the action's step in the script, from 1 on, or 0 for a nemesis. */
 static uint32_t step_of(const struct sim_scenario *scenario,
                         const struct sim_action *action)
 {

@@ -7,7 +7,8 @@
 
 /* --- steps ---------------------------------------------------------------- */
 
-/* What healing and requests find to do depends on what the seed did before. */
+/* Returns the kind of remark for an idle step. What healing and requests find
+ * to do depends on what the seed did before. */
 static enum sim_remark_kind kind_of(const struct sim_fault *fault)
 {
     if (fault->optional) {

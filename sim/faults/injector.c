@@ -34,7 +34,8 @@ void sim_injector_free(struct sim_injector *injector)
 
 /* --- faults that last ----------------------------------------------------- */
 
-/* Machines that are down or paused say so themselves. */
+/* Returns whether the action halts a machine, which the cluster counts
+ * itself. */
 static bool halts(const struct sim_action *action)
 {
     return sim_action_effect(action) == SIM_EFFECT_DOWN ||
@@ -103,8 +104,8 @@ const struct sim_action *injector__holder(const struct sim_injector *injector,
     return latest != NULL ? latest->action : NULL;
 }
 
-/* Gives it the first free slot. Healing undoes faults in the order of their
- * slots, so that order is in the hashes. */
+/* Gives the fault the first free slot. Healing undoes faults in the order of
+ * their slots, so that order is in the hashes. */
 static void remember(struct sim_injector *injector,
                      const struct active_fault *fault)
 {
@@ -159,8 +160,8 @@ void injector__release(struct sim_injector *injector, enum sim_action_kind kind,
 
 /* --- applying ------------------------------------------------------------- */
 
-/* Whether a machine that is down or paused stays so for longer by this fault
- * than by all others. */
+/* Returns whether a machine that is down or paused stays so for longer by this
+ * fault than by all others. */
 static bool prolongs(const struct sim_injector *injector,
                      const struct active_fault *fault)
 {
@@ -182,7 +183,7 @@ static bool prolongs(const struct sim_injector *injector,
     return false;
 }
 
-/* True if it changed something. */
+/* Runs the fault's handler, and returns whether it changed something. */
 static bool take_effect(struct sim_injector *injector,
                         const struct active_fault *fault)
 {

@@ -4,7 +4,7 @@
  * conditions, a slow disk, a drifting clock, machines down or paused "for" a
  * time) are remembered until they are undone or healed. Faults overlap freely:
  * a link is open when nothing blocks it any more. A request for other members
- * or another leader is no fault: see sim/faults/operator.h.
+ * or another leader is not a fault: see sim/faults/operator.h.
  */
 #ifndef SIM_INJECTOR_H
 #define SIM_INJECTOR_H
@@ -14,7 +14,8 @@
 
 struct sim_injector;
 
-/* `clients` get the script's proposals. Both outlive the injector. */
+/* Returns an injector. `clients` get the script's proposals. Both arguments
+ * must outlive it. */
 struct sim_injector *sim_injector_new(struct sim_cluster *cluster,
                                       struct sim_clients *clients);
 void sim_injector_free(struct sim_injector *injector);
@@ -28,44 +29,45 @@ enum sim_fault_outcome {
     SIM_FAULT_DONE,
 };
 
-/* The action happens, if its targets exist now; `prng` makes its choices.
- * `action` outlives the fault. If it lasts, an event to undo it comes after
- * `*duration_us` (NULL: it stays). */
+/* Applies the action if its targets exist now, and returns the outcome. `prng`
+ * makes its choices, and the target "it" means `trigger_node`. `action` must
+ * outlive the fault. If that lasts, an event undoes it after `*duration_us`
+ * (NULL: it stays). */
 enum sim_fault_outcome sim_injector_apply(struct sim_injector *injector,
                                           const struct sim_action *action,
                                           struct sim_prng *prng,
                                           const uint64_t *duration_us);
 
-/* After each event: nodes that were asked to hand over before they stop go down
- * when they have. */
+/* Stops the nodes that have transferred their leadership in the last event. */
 void sim_injector_look(struct sim_injector *injector);
 
-/* SIM_QUEUE_UNDO. False if it was healed meanwhile: then nothing is done. */
+/* Handles a SIM_QUEUE_UNDO. Returns false if the fault was already healed. */
 bool sim_injector_undo(struct sim_injector *injector, uint32_t slot,
                        uint64_t serial);
 
-/* All is well again: nothing lasts, every machine is up and runs. */
+/* Ends all faults, and starts or resumes every machine. */
 void sim_injector_heal(struct sim_injector *injector);
 
-/* The nodes that faults of this kind last at, such as SIM_ACTION_DISK. */
+/* Returns the nodes that have a fault of this kind, such as SIM_ACTION_DISK. */
 struct sim_set sim_injector_nodes(const struct sim_injector *injector,
                                   enum sim_action_kind kind);
 
-/* Whether the node is handing over its leadership, to go down after that. */
+/* Returns whether the node is handing over its leadership, to go down after
+ * that. */
 bool sim_injector_is_stopping(const struct sim_injector *injector,
                               uint32_t node);
 
-/* Whether links are cut, held or changed. */
+/* Returns whether links are cut, held or changed. */
 bool sim_injector_has_links(const struct sim_injector *injector);
 
-/* Why this action of a step or a nemesis made no difference to any node, though
- * it took effect; NULL if it did, or never took effect. After the run, or to
- * ask no more: what begins to matter later is not noticed. Lives for ever. */
+/* Returns as a static text why this action of a step or a nemesis took effect
+ * but made no difference to any node; else NULL. Call it after the run, because
+ * an effect that begins after the call is not noticed. */
 const char *sim_injector_why_idle(const struct sim_injector *injector,
                                   const struct sim_action *action);
 
-/* Faults that last at this moment, apart from machines that are down or
- * paused: the cluster knows of those. One that is about to go down counts. */
+/* Returns the number of faults that last now, without machines that are down or
+ * paused, which the cluster knows. One that is about to go down counts. */
 uint32_t sim_injector_count(const struct sim_injector *injector);
 
 #endif

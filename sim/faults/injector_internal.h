@@ -11,12 +11,12 @@
 #include "sim/faults/injector.h"
 #include "sim/faults/reach.h"
 
-/* Of some nodes together. */
+/* The starts and writes of some nodes together. */
 struct fault_use {
     uint64_t lives, writes;
 };
 
-/* Of all faults of one action. */
+/* The effect of all faults of one action. */
 struct fault_note {
     bool felt;        /* one made a difference */
     const char *idle; /* why the latest did not; NULL: it did, or there is none
@@ -30,8 +30,8 @@ struct active_fault {
     uint64_t serial;
     uint64_t until_us;      /* SIM_UNLIMITED: until something heals it */
     const char *idle;       /* why it made no difference so far; NULL: it did */
-    struct sim_set awaited; /* it makes one if these start, or write, */
-    struct fault_use used;  /* and that is how far they were */
+    struct sim_set awaited; /* nodes whose start or write would make one */
+    struct fault_use used;  /* their counts when it began */
 };
 
 struct sim_injector {
@@ -42,7 +42,7 @@ struct sim_injector {
     uint32_t n_items;
     uint32_t n_active;
     uint64_t last_serial;
-    struct sim_reach reach;              /* of the fault being applied */
+    struct sim_reach reach; /* the targets of the fault being applied */
     uint64_t leaving[SIM_MAX_NODES + 1]; /* by node: when it goes down, even if
                                             it still leads; 0: it does not */
     uint32_t n_leaving;
@@ -63,42 +63,42 @@ struct fault_handler {
     bool is_silent; /* the cluster reports an event of each node instead */
 };
 
-/* Of an action that is not the operator's. */
+/* Returns the handler of an action that is not the operator's. */
 const struct fault_handler *injector__handler(const struct sim_action *action);
 
-/* Whether the fault in this slot is of that kind and lasts at the node. A crash
- * and a stop are of one kind. */
+/* Returns whether the fault in this slot is of that kind and lasts at the node.
+ * A crash and a stop are of one kind. */
 bool injector__holds(const struct active_fault *fault,
                      enum sim_action_kind kind, uint32_t node);
 
-/* The action of the latest such fault; NULL if there is none. */
+/* Returns the action of the latest such fault, or NULL. */
 const struct sim_action *injector__holder(const struct sim_injector *injector,
                                           enum sim_action_kind kind,
                                           uint32_t node);
 
-/* A node that is brought back is not held by such faults any more. */
+/* Takes a node that is brought back out of all such faults. */
 void injector__release(struct sim_injector *injector, enum sim_action_kind kind,
                        uint32_t node);
 
-/* What the faults that last, or else the scenario, make of the node's clock. */
+/* Returns the rate of the node's clock by the faults, or else the scenario. */
 int32_t injector__clock_rate(const struct sim_injector *injector,
                              uint32_t node);
 
-/* No link is blocked or held any more, or has other conditions. */
+/* Ends all faults of links. */
 void injector__heal_network(struct sim_injector *injector);
 
-/* The machine goes down, at once or when its node has handed over. True if it
- * was up. */
+/* Stops the machine, at once or when its node has transferred its leadership.
+ * Returns whether it was up. */
 bool injector__stop(struct sim_injector *injector,
                     const struct sim_action *action, uint32_t node);
 
-/* It stays up after all, or is down. */
+/* Calls off a stop that waits for a transfer. */
 void injector__stay(struct sim_injector *injector, uint32_t node);
 
-/* A fault begins: it has no slot, and has not changed anything yet. */
+/* Notes a fault that begins, before it has a slot or has changed anything. */
 void injector__note(struct sim_injector *injector, struct active_fault *fault);
 
-/* It ends, and nothing is undone yet. The second: all. */
+/* Decide whether one fault, or each, made a difference, before it is undone. */
 void injector__settle(const struct sim_injector *injector,
                       struct active_fault *fault);
 void injector__settle_all(const struct sim_injector *injector);

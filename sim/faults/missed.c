@@ -7,7 +7,8 @@
 #include "sim/base/memory.h"
 #include "sim/faults/faults_internal.h"
 
-/* How far an event goes, of those that may go further than a step needs. */
+/* Returns the index or term of an event that may go further than a step
+ * needs. */
 static uint64_t reach_of(enum sim_event_kind kind, uint64_t term,
                          uint64_t index)
 {
@@ -16,7 +17,7 @@ static uint64_t reach_of(enum sim_event_kind kind, uint64_t term,
                                                                    : 0;
 }
 
-/* The same trigger, which every reach is enough for. */
+/* Returns the same trigger for any index or term. */
 static struct sim_trigger from_zero(const struct sim_trigger *trigger)
 {
     struct sim_trigger any = *trigger;
@@ -59,7 +60,7 @@ void faults__begin_past(struct sim_faults *faults)
     }
 }
 
-/* Of two moments, the earlier one is kept only if it went further. */
+/* Keeps the earlier of two moments only if it went further. */
 void faults__note_past(struct sim_faults *faults,
                        const struct sim_happening *happening)
 {

@@ -2,10 +2,10 @@
  * 3.10). */
 #include "sim/faults/injector_internal.h"
 
-/* Of clients and of the operator come other tags. */
+/* Clients and the operator use other tags. */
 #define TAG UINT64_MAX
 
-/* Whether the node leads and can give that away. */
+/* Asks a leader to transfer its leadership, and returns whether it accepts. */
 static bool hands_over(struct sim_cluster *cluster, uint32_t node)
 {
     if (!sim_cluster_runs(cluster, node) ||

@@ -1,5 +1,5 @@
-/* Takes the trials of the audit in turn, and attempts each until it is passed
- * or its time is over. */
+/* Takes the liveness checks of the audit in turn, and attempts each until it
+ * passes or its time is over. */
 #include "sim/liveness/audit.h"
 
 #include <inttypes.h>
@@ -8,7 +8,7 @@
 #include "sim/liveness/audit_checks.h"
 #include "sim/stall/pace.h"
 
-/* The trials themselves cause up to seven. */
+/* The checks themselves cause up to seven elections. */
 #define MAX_ELECTIONS 14u
 
 struct sim_audit sim_audit_new(struct sim_cluster *cluster,
@@ -52,7 +52,7 @@ static void set_deadline(struct sim_audit *audit,
     }
 }
 
-/* Finds the next node that the trial is for. */
+/* Moves to the next node that the check is for. Returns false if none is. */
 static bool find_node(struct sim_audit *audit,
                       const struct liveness_check *check)
 {
@@ -70,12 +70,12 @@ static bool find_node(struct sim_audit *audit,
     return false;
 }
 
-/* Goes on to the next node of the trial, or else to the next trial. */
+/* Goes on to the next node of the check, or else to the next check. */
 static void go_on(struct sim_audit *audit)
 {
     const struct sim_cluster *cluster = audit->cluster;
     const struct liveness_check *check = &audit__checks[audit->row];
-    /* They are made at the leader, or while there is one. */
+    /* These checks need to know the leader. */
     bool checks_promises =
         cluster->scenario->expect.keeps_promises && cluster->knows_leaders;
     while (check->state != NULL && !((check->in_every_run || checks_promises) &&
@@ -167,7 +167,7 @@ static void close_attempt(struct sim_audit *audit,
     }
 }
 
-/* Another leader, or entries that came first, give the trial its time anew. */
+/* Fails the check, unless a new leader or older entries justify more time. */
 static void pass_deadline(struct sim_audit *audit,
                           const struct liveness_check *check)
 {
@@ -182,7 +182,7 @@ static void pass_deadline(struct sim_audit *audit,
     }
 }
 
-/* One move; false if there is none to make now. */
+/* Advances by one transition. Returns false if none is possible now. */
 static bool move(struct sim_audit *audit)
 {
     const struct sim_cluster *cluster = audit->cluster;
@@ -232,8 +232,8 @@ static bool is_always_late(const struct sim_cluster *cluster, uint32_t node)
            cluster->scenario->raft.election_timeout_min_us;
 }
 
-/* If no quorum is quicker than the others, the scenario expects its slow nodes
- * to work. */
+/* Finds the nodes that the checks may count on. If no quorum is quicker than
+ * the others, the scenario expects its slow nodes to work. */
 static void find_reliable(struct sim_audit *audit)
 {
     const struct sim_cluster *cluster = audit->cluster;

@@ -44,7 +44,8 @@ static bool has_state(const struct sim_audit *audit, uint32_t node)
            !sim_set_has(&audit->cluster->witnesses, node);
 }
 
-/* The next full voter after the trial's node, in a circle; SIM_NONE. */
+/* Returns the next full voter after the check's node, cyclically, or
+ * SIM_NONE. */
 static uint32_t find_other_voter(const struct sim_audit *audit)
 {
     const struct sim_cluster *cluster = audit->cluster;
@@ -58,7 +59,7 @@ static uint32_t find_other_voter(const struct sim_audit *audit)
     return SIM_NONE;
 }
 
-/* Whether the leader's log is committed, and every member has it. With
+/* Returns whether the leader's log is committed, and every member has it. With
  * `as_applied`, what the leader has not applied does not count. */
 static bool is_settled(const struct sim_audit *audit, bool as_applied)
 {
@@ -79,8 +80,9 @@ static bool is_settled(const struct sim_audit *audit, bool as_applied)
 
 /* --- every request is answered -------------------------------------------- */
 
-/* A command of a former leader waits for an entry at its index, which may never
- * come. One of an older term waits for one of the leader's (paper, 5.4.2). */
+/* Passes when no request waits at the node. A command of a former leader may
+ * wait for ever for an entry at its index, and one of an older term for an
+ * entry of the leader's term (paper, 5.4.2). */
 static enum liveness_state all_are_answered(struct sim_audit *audit)
 {
     const struct sim_machine *machine = machine_of(audit);
@@ -156,8 +158,8 @@ static bool has_reads(struct sim_audit *audit)
     return sim_cluster_can(audit->cluster, SIM_FEATURE_READS);
 }
 
-/* A follower may send its clients to the leader, but not keep them waiting for
- * nothing. */
+/* Passes when the read is served. A follower may send its clients to the leader
+ * instead, but not keep them waiting for nothing. */
 static enum liveness_state read_is_served(struct sim_audit *audit)
 {
     enum liveness_state state = is_served(audit);
@@ -170,8 +172,7 @@ static enum liveness_state read_is_served(struct sim_audit *audit)
 
 /* --- no request waits for a timer ----------------------------------------- */
 
-/* Twice what a request takes in half of all cases, if nothing waits for a
- * timer. */
+/* Returns twice the median time of a request that waits for no timer. */
 static uint64_t quick_us(const struct sim_audit *audit)
 {
     bool has_witnesses = !sim_set_is_empty(&audit->cluster->witnesses);
@@ -248,10 +249,10 @@ static uint64_t transfer_ends_us(const struct sim_audit *audit)
     return audit->attempt_us + 2 * options_of(audit)->election_timeout_max_us;
 }
 
-/* Clients' tags and the operator's stay below. */
+/* The tags of clients and of the operator are lower. */
 #define TAG (UINT64_C(3) << 62)
 
-/* `to`: SIM_NONE leaves the choice to the leader. */
+/* Requests a transfer; SIM_NONE leaves the choice to the leader. */
 static void transfer(struct sim_audit *audit, uint32_t to)
 {
     struct sim_input input = {.kind = SIM_INPUT_TRANSFER};
@@ -284,8 +285,8 @@ static enum liveness_state is_transferred(struct sim_audit *audit)
                                                              : CHECK_WAITS;
 }
 
-/* A transfer may have ended the leases of a term, so the leader has to be new.
- */
+/* Returns whether a lease is certain to come. A transfer may have ended the
+ * leases of a term, so the leader has to be new. */
 static bool can_hold_lease(struct sim_audit *audit)
 {
     const struct sim_cluster *cluster = audit->cluster;
@@ -306,7 +307,7 @@ static enum liveness_state is_served_by_lease(struct sim_audit *audit)
     return state == CHECK_PASSED && !by_lease ? CHECK_AGAIN : state;
 }
 
-/* The first lease may never be renewed. */
+/* Passes for a later lease only, because the first may never be renewed. */
 static enum liveness_state is_served_by_later_lease(struct sim_audit *audit)
 {
     enum liveness_state state = is_served_by_lease(audit);
@@ -321,8 +322,8 @@ static void write_before_read(struct sim_audit *audit)
     ask_node(audit, SIM_PROBE_WRITE, audit->cluster->leader);
 }
 
-/* A follower needs what the leader has only just committed, and no heartbeat
- * goes out for a read by lease. */
+/* Passes if a read by lease is quick right after a write. A follower then needs
+ * what was only just committed, and no heartbeat goes out for that read. */
 static enum liveness_state reads_what_was_written(struct sim_audit *audit)
 {
     uint64_t now_us = audit->cluster->now_us;
@@ -360,8 +361,9 @@ static uint32_t find_spare_voter(const struct sim_audit *audit)
     return SIM_NONE;
 }
 
-/* With nodes that are down for good, the others may all be needed. A change
- * names the scenario's witnesses, whether the nodes know of any or not. */
+/* Chooses a voter to remove, and returns whether there is one. With nodes that
+ * are down for good, the others may all be needed. A change names the
+ * scenario's witnesses, whether the nodes know of any or not. */
 static bool can_change(struct sim_audit *audit)
 {
     const struct sim_cluster *cluster = audit->cluster;
@@ -379,7 +381,7 @@ static bool has_subject(struct sim_audit *audit)
     return audit->subject != SIM_NONE;
 }
 
-/* A new voter has to catch up first. */
+/* Returns whether the removed node can catch up, as a new voter has to. */
 static bool can_add_subject(struct sim_audit *audit)
 {
     return has_subject(audit) && sim_set_has(&audit->reliable, audit->subject);
@@ -418,8 +420,8 @@ static void add_subject(struct sim_audit *audit)
     request(audit, SIM_ACTION_ADD);
 }
 
-/* An election may undo a change that was not committed; then it is asked for
- * again. */
+/* Passes when every member has the change. An election may undo a change that
+ * was not committed; then it is requested again. */
 static enum liveness_state is_changed(struct sim_audit *audit)
 {
     enum sim_wish_state state = sim_operator_state(audit->op, audit->mark);
@@ -433,7 +435,8 @@ static enum liveness_state is_changed(struct sim_audit *audit)
     return is_settled(audit, false) ? CHECK_PASSED : CHECK_WAITS;
 }
 
-/* A Raft may have no learners, and new voters are learners first. */
+/* Passes also for a refusal, because a Raft may have no learners, and new
+ * voters are learners first. */
 static enum liveness_state is_changed_or_refused(struct sim_audit *audit)
 {
     bool is_refused = sim_operator_count(audit->op).refused > audit->refusals;
@@ -454,8 +457,8 @@ static void burst(struct sim_audit *audit)
     }
 }
 
-/* 0: it is not over. A program may append entries of its own all the time, and
- * need not show that they are committed. */
+/* Returns how long the burst took, or 0 if it is not over. A program may append
+ * entries of its own all the time, and need not show their commit. */
 static uint64_t burst_us(const struct sim_audit *audit)
 {
     bool is_over =
@@ -469,7 +472,7 @@ static bool knows_leaders(struct sim_audit *audit)
     return audit->cluster->leader != SIM_NONE;
 }
 
-/* What links and disks explain needs no comparison. */
+/* Measures a burst, and passes if links and disks explain its time. */
 static enum liveness_state measure_healed(struct sim_audit *audit)
 {
     uint64_t took_us = burst_us(audit);
@@ -513,7 +516,8 @@ static bool was_slow(struct sim_audit *audit)
     return audit->healed_us > 0;
 }
 
-/* The first burst meets a leader that has only just begun. */
+/* Passes unless the restarted cluster is twice as fast. The first burst does
+ * not count, because it meets a leader that has only just begun. */
 static enum liveness_state measure_fresh(struct sim_audit *audit)
 {
     uint64_t took_us = burst_us(audit);

@@ -23,25 +23,23 @@ struct sim_last_requests {
     bool go_on; /* the probe waits for an answer */
     enum sim_probe_request request;
     uint64_t asked_us;
-    struct sim_turn turn; /* looked at when the deadline was set */
-    uint64_t number;      /* of the deadline */
-    struct sim_question
-        missed; /* about the request that got no answer; all zero: none */
+    struct sim_turn turn;       /* sampled when the deadline was set */
+    uint64_t number;            /* identifies the deadline */
+    struct sim_question missed; /* why one got no answer; all zero: none */
 };
 
-/* Nothing is asked for yet. All three outlive it. */
 struct sim_last_requests sim_last_requests_new(struct sim_cluster *cluster,
                                                struct sim_clients *clients,
                                                struct sim_tolerance *tolerance);
 
-/* The clients are silent. */
+/* Makes the first request. The other clients must be silent. */
 void sim_last_requests_begin(struct sim_last_requests *last);
 
-/* After each event: goes on to the next request when one is answered. */
+/* Goes on to the next request if the last event has answered this one. */
 void sim_last_requests_look(struct sim_last_requests *last);
 
-/* SIM_QUEUE_DEADLINE of this number: tells the checker if the request that it
- * was set for still waits. */
+/* Handles the SIM_QUEUE_DEADLINE of this number: reports to the checker if the
+ * request that it was set for still waits. */
 void sim_last_requests_deadline(struct sim_last_requests *last,
                                 uint64_t number);
 

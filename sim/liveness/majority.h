@@ -39,8 +39,8 @@ bool sim_majority_is_away(const struct sim_cluster *cluster, uint32_t node,
  * 4.2.3). */
 bool sim_majority_was_removed(const struct sim_cluster *cluster, uint32_t node);
 
-/* Whether a majority works at this moment. `leader_stays`: and, once it has a
- * leader, nothing makes correct nodes elect another one. */
+/* Returns whether a majority works at this moment. `leader_stays`: and, once it
+ * has a leader, nothing makes correct nodes elect another one. */
 bool sim_majority_works(const struct sim_cluster *cluster,
                         const struct sim_injector *injector, bool leader_stays);
 

@@ -4,7 +4,7 @@
 
 #include "sim/base/text.h"
 
-/* So often at most the probe asks again because leaders changed. */
+/* The probe asks again at most this often because leaders changed. */
 #define MAX_REPEATS 10u
 
 struct sim_progress sim_progress_new(struct sim_cluster *cluster,
@@ -45,7 +45,7 @@ static void begin(struct sim_progress *progress)
                          progress->number);
 }
 
-/* The first member that has not applied what is needed; SIM_NONE: all have. */
+/* Returns the first member that has not applied enough, or SIM_NONE. */
 static uint32_t find_straggler(const struct sim_progress *progress)
 {
     const struct sim_cluster *cluster = progress->cluster;
@@ -63,8 +63,8 @@ static uint32_t find_straggler(const struct sim_progress *progress)
     return SIM_NONE;
 }
 
-/* Nobody leads, as far as that can be told. A node that does not show its role
- * is known by its messages, and alone it sends none. */
+/* Returns whether it is certain that no node leads. A node that does not show
+ * its role is known by its messages, and alone it sends none. */
 static bool has_no_leader(const struct sim_cluster *cluster)
 {
     bool may_be_mute =
@@ -74,7 +74,7 @@ static bool has_no_leader(const struct sim_cluster *cluster)
            sim_cluster_knows_leaders(cluster);
 }
 
-/* What a change of the members has left to do; NULL if nothing. */
+/* Returns what a change of the members has left to do, or NULL. */
 static const char *unsettled(const struct sim_progress *progress)
 {
     const struct sim_cluster *cluster = progress->cluster;
@@ -88,8 +88,8 @@ static const char *unsettled(const struct sim_progress *progress)
                : "it is not a voter in its own log";
 }
 
-/* How far all have to apply. A program may keep entries without a command from
- * its state machine, so for it that is as far as any node has. */
+/* Returns how far all have to apply. A program may keep entries without a
+ * command from its state machine, so for it that is as far as any node has. */
 static uint64_t index_to_reach(const struct sim_cluster *cluster)
 {
     if (!cluster->traits.skips_empty_entries) {
@@ -128,9 +128,9 @@ static uint64_t count_answered(const struct sim_progress *progress)
     return counters.answered - counters.reads + counters.scripted_answered;
 }
 
-/* There are more commands than the cluster can take: in the last quarter of the
- * wait, those before the probe's were still being committed, or other clients'
- * are answered and the probe's is not. */
+/* Returns whether there are more commands than the cluster can take: in the
+ * last quarter of the wait, those before the probe's were still being
+ * committed, or other clients' are answered and the probe's is not. */
 static bool is_overloaded(const struct sim_progress *progress)
 {
     bool others_are_answered =
@@ -153,7 +153,7 @@ static bool is_catching_up(const struct sim_progress *progress)
                 progress->seen_applied);
 }
 
-/* From the last quarter of the wait on, answers and commits are counted. */
+/* Samples answers and commits when the last quarter of the wait begins. */
 static void look_at_time(struct sim_progress *progress)
 {
     uint64_t within_us = progress->cluster->scenario->expect.progress_within_us;
@@ -220,9 +220,9 @@ void sim_progress_look(struct sim_progress *progress, bool undone)
     }
 }
 
-/* The probe's command was committed, but its leader is none any more. The next
- * one may commit nothing before it gets a command of its own term (5.4.2), and
- * need not have a no-op for that. */
+/* Returns whether the probe's command was committed by a former leader. The
+ * next one may commit nothing before it gets a command of its own term (5.4.2),
+ * and need not have a no-op for that. */
 static bool has_to_ask_again(const struct sim_progress *progress)
 {
     return progress->committed && find_straggler(progress) != SIM_NONE &&
@@ -230,7 +230,7 @@ static bool has_to_ask_again(const struct sim_progress *progress)
            progress->repeats < MAX_REPEATS;
 }
 
-/* The wait ends unjudged, and it is said why. */
+/* Ends the wait without a result, and reports why. */
 static void end_for_overload(struct sim_progress *progress)
 {
     struct sim_cluster *cluster = progress->cluster;
@@ -243,7 +243,7 @@ static void end_for_overload(struct sim_progress *progress)
                                                  .number = progress->backlog});
 }
 
-/* What a wait still lacks, as a topic and in words. */
+/* Finds what a wait still lacks, as a topic and in words. */
 static void find_missing(const struct sim_progress *progress,
                          struct sim_question *question, struct sim_text *text)
 {

@@ -6,11 +6,11 @@
 #include "sim/base/text.h"
 #include "sim/check/checks.h"
 
-/* However soon a scenario wants progress when nothing is broken, a cluster that
- * is half broken has so much time. */
+/* A cluster that is partly broken has at least this much time, however soon the
+ * scenario wants progress when nothing is broken. */
 #define LEAST_PATIENCE_US UINT64_C(10000000)
 
-/* Between two looks at all clients. */
+/* The time between two looks at all clients. */
 #define PAUSE_US UINT64_C(100000)
 
 struct sim_served sim_served_new(struct sim_cluster *cluster,
@@ -39,7 +39,7 @@ struct sim_served sim_served_new(struct sim_cluster *cluster,
     };
 }
 
-/* Whether anything is not as it was. */
+/* Updates the state, and returns whether it has changed. */
 static bool take_state(struct sim_served *served)
 {
     const struct sim_cluster *cluster = served->cluster;

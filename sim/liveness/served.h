@@ -5,8 +5,8 @@
  * or came up, a state machine was busy, or the operator was granted something.
  * When a majority has worked for progress_within since then (for 10 s if that
  * is less), and the clients had the time to ask every server twice,
- *   - no client has waited for all that time while nobody was answered who
- * asked for the same;
+ *   - no client has waited for all that time while no other client got an
+ *     answer to the same kind of request;
  *   - no more leaders are elected than there are nodes.
  */
 #ifndef SIM_SERVED_H
@@ -18,7 +18,7 @@
 #include "sim/liveness/majority.h"
 #include "sim/stall/stall.h"
 
-/* What begins the time anew when it changes. */
+/* The time begins anew when any of these changes. */
 struct sim_served_state {
     uint64_t faults, starts, crashes, changes, configurations, granted;
     uint32_t n_running;
@@ -31,25 +31,25 @@ struct sim_served {
     const struct sim_faults *faults;
     const struct sim_operator *op;
     bool on;
-    uint64_t patience_us; /* until leaders have to stay, */
-    uint64_t within_us;   /* and clients have to have answers */
+    uint64_t patience_us; /* after this, leaders have to stay */
+    uint64_t within_us;   /* after this, clients have to have answers */
     struct sim_served_state state;
-    uint64_t since_us; /* it is as it is */
+    uint64_t since_us; /* the last change of `state` */
     uint64_t next_look_us;
-    bool counts_elections;      /* patience_us is over: */
-    uint64_t elections;         /* so many there were then */
-    struct sim_question missed; /* about what it found; all zero: none */
+    bool counts_elections;      /* patience_us is over */
+    uint64_t elections;         /* the count at that time */
+    struct sim_question missed; /* why it failed; all zero: it did not */
 };
 
-/* All outlive it. */
+/* Returns the initial state. All arguments must outlive it. */
 struct sim_served sim_served_new(struct sim_cluster *cluster,
                                  const struct sim_clients *clients,
                                  const struct sim_injector *injector,
                                  const struct sim_faults *faults,
                                  const struct sim_operator *op);
 
-/* After each event, in which a damage was `undone` or not: tells the checker if
- * clients are not served. */
+/* Reports to the checker if clients are not served. Call it after each event;
+ * `undone` says that a fault ended in it. */
 void sim_served_look(struct sim_served *served, bool undone);
 
 #endif

@@ -118,7 +118,7 @@ bool sim_rec_commits_first(const struct sim_recorder *rec, uint32_t record)
            r->view.commit_index <= before.last.index;
 }
 
-/* The part of its log by whose latest configuration the node goes. */
+/* Returns the part of the log whose latest configuration the node uses. */
 static sim_tip in_force(const struct sim_recorder *rec, uint32_t node,
                         sim_tip tip, const struct sim_view *view)
 {
@@ -211,7 +211,8 @@ uint32_t sim_rec_crash_between(const struct sim_recorder *rec, uint32_t node,
 
 /* --- logs ----------------------------------------------------------------- */
 
-/* A log that came back from the disk as it was in memory did not come then. */
+/* Returns the last record in which the log's having `entry` became `has`. A log
+ * that came back from the disk as it was in memory did not change then. */
 static uint32_t turned(const struct sim_recorder *rec, uint32_t node,
                        sim_tip entry, uint32_t record, bool has)
 {
@@ -321,7 +322,7 @@ const struct sim_configuration *sim_rec_members(const struct sim_recorder *rec,
     return sim_memberships_of(rec->memberships, tip);
 }
 
-/* --- who counted ---------------------------------------------------------- */
+/* --- quorums -------------------------------------------------------------- */
 
 uint64_t sim_rec_term_of_vote(const struct sim_recorder *rec,
                               const struct rec_message *sent)
@@ -340,8 +341,8 @@ uint64_t sim_rec_term_of_vote(const struct sim_recorder *rec,
                : 0;
 }
 
-/* A message that cannot be read, of a node that has voted so in that term: a
- * thread may send its answer when the node has gone on to a later one. */
+/* Returns whether the message is unreadable, and its sender voted for its
+ * receiver in `term`. A thread may answer when the node is in a later term. */
 static bool may_be_late_vote(const struct sim_recorder *rec,
                              const struct rec_message *sent, uint64_t term)
 {
@@ -383,8 +384,8 @@ struct sim_set sim_rec_votes(const struct sim_recorder *rec, uint32_t record,
     return votes;
 }
 
-/* Up to that record. A thread may send its answer when the node has gone on to
- * a later term. */
+/* Returns whether the node had the entry in `term` or later, up to the record.
+ * A thread may send its answer when the node has gone on to a later term. */
 static bool had_in_term(const struct sim_recorder *rec, uint32_t record,
                         uint64_t term, sim_tip entry)
 {
@@ -401,8 +402,8 @@ static bool had_in_term(const struct sim_recorder *rec, uint32_t record,
     return false;
 }
 
-/* Of an answer that does not say how far the log matches, the disk tells. A
- * message that cannot be read may tell all that its sender had. */
+/* Returns whether the message acknowledges the entry. If it has no match index,
+ * the sender's disk decides. An unreadable one may cover all its sender had. */
 static bool acknowledges(const struct sim_recorder *rec,
                          const struct rec_message *sent, uint64_t term,
                          sim_tip entry)

@@ -12,7 +12,7 @@
 
 /* --- records -------------------------------------------------------------- */
 
-/* One more, all zero but for time and place. Valid until the next. */
+/* Returns a new record with its time and node. It is valid until the next. */
 static struct rec_record *add(struct sim_recorder *rec, enum rec_kind kind,
                               uint32_t node)
 {
@@ -42,7 +42,7 @@ static struct rec_record *add(struct sim_recorder *rec, enum rec_kind kind,
     return record;
 }
 
-/* To be written to. */
+/* Returns the record's rare fields for writing. */
 static struct rec_rare *rare_of(struct sim_recorder *rec,
                                 struct rec_record *record)
 {
@@ -52,7 +52,7 @@ static struct rec_rare *rare_of(struct sim_recorder *rec,
     return record->rare;
 }
 
-/* Returns the place of a copy. */
+/* Copies the text into `texts`, and returns its offset. */
 static size_t keep_text(struct sim_recorder *rec, const char *words,
                         size_t size)
 {
@@ -183,7 +183,7 @@ void sim_recorder_set_time(struct sim_recorder *rec, uint64_t step,
     rec->time_us = time_us;
 }
 
-/* The step that failed is of the first node that the violation names. */
+/* Takes the failed step from the first node that the violation names. */
 void sim_recorder_end(struct sim_recorder *rec, enum sim_check check,
                       const struct sim_violation *violation)
 {
@@ -392,7 +392,7 @@ void sim_recorder_leaves(struct sim_recorder *rec, uint32_t number)
     sent->fate = REC_UNDER_WAY;
 }
 
-/* One of two copies may have come through. */
+/* Keeps the fate if another copy has already arrived. */
 void sim_recorder_lost(struct sim_recorder *rec, uint32_t number,
                        enum rec_fate fate)
 {

@@ -25,23 +25,23 @@
 #define REC_NONE UINT32_MAX
 
 enum rec_kind {
-    REC_START,   /* begins; `view` as created, `tip` from the disk */
+    REC_START,   /* `view` as created, `tip` from the disk */
     REC_CRASH,   /* `view` and `tip` of the last moment in memory */
     REC_STEP,    /* `view` and `tip` after it */
     REC_DURABLE, /* `disk` and `tip` of the disk; the view is of no meaning */
-    REC_EVENT,   /* of the world */
+    REC_EVENT,   /* an event of the world */
 };
 
-/* What few records have. A long run has millions of the others. */
+/* The fields that few records need. A long run has millions of the others. */
 struct rec_rare {
-    uint64_t first_index;          /* START: of the entries on its disk */
-    struct sim_world_event *event; /* EVENT: its own; else NULL */
+    uint64_t first_index;          /* START: the first entry on its disk */
+    struct sim_world_event *event; /* EVENT: owned; else NULL */
     /* STEP: */
-    struct sim_position snapshot;        /* that it wrote; {0, 0}: none */
-    struct sim_position restored;        /* that it took; {0, 0}: none */
-    uint64_t change_index;               /* of `verdict`; 0: none */
-    enum sim_verdict_of_session verdict; /* of the first applied command that
-                                            was not fresh */
+    struct sim_position snapshot; /* that it wrote; {0, 0}: none */
+    struct sim_position restored; /* that it took; {0, 0}: none */
+    uint64_t change_index;        /* the entry of `verdict`; 0: none */
+    enum sim_verdict_of_session
+        verdict;          /* for the first applied command that was not fresh */
     uint32_t transfer_to; /* TRANSFER; SIM_NONE: the best suited */
     uint64_t closed;      /* session that was closed by an applied entry */
 };
@@ -53,9 +53,9 @@ struct rec_record {
     bool by_write : 1;             /* CRASH */
     /* STEP: */
     bool lease : 1;         /* READ */
-    bool accepted : 1;      /* what is asked for was */
+    bool accepted : 1;      /* the request was accepted */
     bool put_off : 1;       /* it was rejected with SIM_LATER */
-    bool answered : 1;      /* READ: it was, or was rejected */
+    bool answered : 1;      /* READ: it was answered or rejected */
     bool in_session : 1;    /* PROPOSAL */
     bool is_unreported : 1; /* it has not been told yet that its latest hard
                                state is durable */
@@ -66,8 +66,8 @@ struct rec_record {
     sim_tip tip;
     uint64_t step;
     uint64_t time_us;
-    const struct sim_node_options *options; /* of the node in this life; NULL:
-                                               nothing is known */
+    const struct sim_node_options
+        *options;          /* the node's in this life; NULL: unknown */
     struct rec_rare *rare; /* its own, or the recorder's, which is all zero */
     struct sim_view view;
     /* STEP: */
@@ -75,7 +75,7 @@ struct rec_record {
     uint32_t n_applied;      /* entries */
     uint32_t ready, n_ready; /* tags of reads that may be answered, in
                                 struct sim_recorder's `tags` */
-    uint64_t tag;            /* what is asked for; 0: nothing */
+    uint64_t tag;            /* the request's; 0: none */
     uint64_t local_us;       /* the node's clock */
     uint64_t deadline_us;    /* its timer after it; SIM_NEVER */
     union {
@@ -107,11 +107,11 @@ enum rec_fate {
 
 struct rec_message {
     uint32_t from, to;
-    uint32_t made;      /* record of the step that made it */
+    uint32_t made;      /* the step that made it */
     uint32_t arrived;   /* record of the first step it came to, or REC_NONE */
     uint64_t left_us;   /* SIM_NEVER: it did not */
-    uint64_t left_step; /* the last step by then */
-    uint32_t left;      /* records by then */
+    uint64_t left_step; /* the last step before it left */
+    uint32_t left;      /* the number of records then */
     enum rec_fate fate;
     uint64_t lost_us;
     struct sim_message message;
@@ -122,7 +122,7 @@ struct rec_operation {
     uint32_t client;
     uint32_t node; /* that answered; SIM_NONE: none did so far */
     uint64_t called_us, answered_us;
-    size_t text; /* of its end, in struct sim_recorder's `texts`; SIZE_MAX: it
+    size_t text; /* its result, in struct sim_recorder's `texts`; SIZE_MAX: it
                     has not ended */
 };
 
@@ -131,8 +131,8 @@ struct sim_recorder {
     struct sim_memberships *memberships;
     uint32_t n;
     bool leases;   /* nodes may answer reads by lease */
-    bool is_shown; /* to people. Else operations get no words, which take longer
-                      than all rules */
+    bool is_shown; /* people will see the records. Else operations get no text,
+                      which costs more than all rules */
     uint64_t step, time_us;
     uint32_t *latest; /* by node: its last START, CRASH or STEP; REC_NONE */
     uint32_t *stored; /* by node: its last START or DURABLE; REC_NONE */
@@ -153,46 +153,45 @@ struct sim_recorder {
     enum sim_check check; /* that ended the run; SIM_CHECK_COUNT: none */
     uint32_t failed;      /* the step that failed it; REC_NONE */
     struct sim_timeline timeline; /* whole; sim/stall/watch.h writes it */
-    bool refused; /* the run ended as the simulator refused what the last step
-                     put out: its log may be another than it wrote */
+    bool refused; /* the simulator refused the last step's outputs, so its log
+                     may differ from what it wrote */
 };
 
-/* `tree` holds the logs; it and the memberships outlive the recorder. `leases`:
- * nodes may answer reads by lease if they are asked so. */
+/* Returns a recorder. `tree` holds the logs; it and the memberships must
+ * outlive the recorder. `leases` says that nodes may answer reads by lease. */
 struct sim_recorder *sim_recorder_new(const struct sim_log_tree *tree,
                                       struct sim_memberships *memberships,
                                       uint32_t n_nodes, bool leases);
 void sim_recorder_free(struct sim_recorder *rec);
 
-/* What the node can do, and its settings from now on. Both outlive the
- * recorder. */
+/* Sets the node's type and its settings from now on. Both must outlive it. */
 void sim_recorder_set_node(struct sim_recorder *rec, uint32_t node,
                            const struct sim_node_type *type,
                            const struct sim_node_options *options);
 
-/* Time and step of the calls that come with none. */
+/* Sets the time and the step of the calls that come with none. */
 void sim_recorder_set_time(struct sim_recorder *rec, uint64_t step,
                            uint64_t time_us);
 
-/* As sim_checker_boot(). The disk has entries from `first_index` on. */
+/* Records a start, as sim_checker_boot(). The disk begins at `first_index`. */
 void sim_recorder_boot(struct sim_recorder *rec, uint32_t node, sim_tip durable,
                        struct sim_hard_state hard_state,
                        const struct sim_view *view, uint64_t first_index);
 
-/* `received`: the number of the message that is the input, or REC_NONE. */
+/* Records a step. `received` is the number of its input message, or
+ * REC_NONE. */
 void sim_recorder_step(struct sim_recorder *rec,
                        const struct sim_observation *seen, uint32_t received);
 
-/* As sim_checker_durable(). After a crash it is what survived it. */
+/* Records the disk, as sim_checker_durable(); after a crash, what survived. */
 void sim_recorder_durable(struct sim_recorder *rec, uint32_t node,
                           sim_tip durable, struct sim_hard_state hard_state);
 
-/* `node` is about to crash. `by_write`: because a write failed. */
+/* Records that `node` is about to crash; `by_write`: because a write failed. */
 void sim_recorder_crash(struct sim_recorder *rec, uint32_t node, bool by_write);
 
-/* A message of the last step of `node`, which may have to wait for a write.
- * Returns its number, for when it leaves its machine or a copy of it is lost.
- */
+/* Records a message of the last step of `node`, which may have to wait for a
+ * write. Returns its number, for when it leaves or a copy of it is lost. */
 uint32_t sim_recorder_send(struct sim_recorder *rec, uint32_t node, uint32_t to,
                            const struct sim_message *message);
 void sim_recorder_leaves(struct sim_recorder *rec, uint32_t number);
@@ -203,12 +202,12 @@ void sim_recorder_lost(struct sim_recorder *rec, uint32_t number,
 void sim_recorder_event(struct sim_recorder *rec,
                         const struct sim_world_event *event);
 
-/* A client begins or ends an operation, if the action says so. */
+/* Records the start or end of a client's operation, if the action has one. */
 void sim_recorder_ask(struct sim_recorder *rec,
                       const struct sim_client_action *action);
 
-/* The run ended because `check` failed: with that violation, or, for NULL,
- * because its last step broke the contract. */
+/* Records that `check` ended the run: with that violation, or, for NULL,
+ * because the last step broke the contract. */
 void sim_recorder_end(struct sim_recorder *rec, enum sim_check check,
                       const struct sim_violation *violation);
 

@@ -1,5 +1,5 @@
-/* The timeline: what the world around the nodes was like, and who led, from one
- * change to the next. Every run keeps one (see sim/stall/watch.h).
+/* The timeline: what the world around the nodes was like, and which node led,
+ * from one change to the next. Every run keeps one (see sim/stall/watch.h).
  *
  * A recorded run keeps all of it. Any other keeps at least the last
  * SIM_TIMELINE_RECENT epochs; the oldest then stands for all time before it.
@@ -44,17 +44,17 @@ enum sim_state {
     SIM_STATE_LINKS_FAULTY = 1
                              << 8, /* those links are open, but slow or lossy */
     SIM_STATE_LEADING = 1 << 9,    /* in its own view */
-    SIM_STATE_LEADER = 1 << 10,    /* the epoch's; of SIM_NONE: there is none */
+    SIM_STATE_LEADER = 1 << 10,    /* the epoch's leader; for SIM_NONE: none */
     SIM_STATE_NO_MEMBERS = 1 << 11, /* it is up, and its log names none */
 
-    /* Of SIM_NONE, which stands for the cluster: */
+    /* These are for SIM_NONE, which stands for the cluster: */
     SIM_STATE_NO_MAJORITY = 1 << 12,    /* no node can lead */
     SIM_STATE_ONLY_WITNESSES = 1 << 13, /* and only witnesses have a majority */
     SIM_STATE_OUT_OF_REACH = 1 << 14,   /* one can, but clients reach no node
                                            that is connected to a majority */
 
-    /* Of a node again: */
-    SIM_STATE_BUSY = 1 << 15, /* paused: by its state machine, which works */
+    /* This is for a node again: */
+    SIM_STATE_BUSY = 1 << 15, /* paused by its busy state machine */
 
     /* A node works unless it has one of these. */
     SIM_STATES_NOT_WORKING =
@@ -68,12 +68,12 @@ struct sim_epoch_node {
     struct sim_set degraded; /* others, to which a fault delays or drops them */
 };
 
-/* A time in which none of this changed. */
+/* A time in which no state, link, leader or membership changed. */
 struct sim_epoch {
     uint64_t from_us;
     uint32_t n;                       /* nodes */
     uint32_t leader;                  /* the live one of the highest term */
-    struct sim_configuration members; /* by the newest log of a working node */
+    struct sim_configuration members; /* in a working node's newest log */
     struct sim_epoch_node of[];       /* [0] to [n] */
 };
 
@@ -84,18 +84,18 @@ struct sim_timeline {
     size_t count, capacity;
 };
 
-/* Begins with an epoch without faults and without a leader. */
+/* Returns a timeline with one epoch, which has no faults and no leader. */
 struct sim_timeline sim_timeline_new(uint32_t n_nodes, bool is_bounded);
 void sim_timeline_free(struct sim_timeline *timeline);
 
-/* An empty epoch to fill in. sim_timeline_commit() then keeps it unless it is
- * like the one before. Both invalidate pointers to epochs. */
+/* Returns an empty epoch to fill in. sim_timeline_commit() then keeps it unless
+ * it is like the one before. Both invalidate pointers to epochs. */
 struct sim_epoch *sim_timeline_draft(struct sim_timeline *timeline,
                                      uint64_t now_us);
 void sim_timeline_commit(struct sim_timeline *timeline);
 
-/* The epoch of this number, below `count`; the number of the epoch of a time;
- * that epoch. */
+/* Return the epoch of a number below `count`, the number of the epoch at a
+ * time, and that epoch. */
 const struct sim_epoch *sim_timeline_get(const struct sim_timeline *timeline,
                                          size_t number);
 size_t sim_timeline_find(const struct sim_timeline *timeline, uint64_t time_us);
@@ -109,27 +109,28 @@ struct sim_extent {
     uint64_t last_us;            /* when it last ended */
 };
 
-/* When the node had all of these states. */
+/* Returns when the node had all of these states. */
 struct sim_extent sim_timeline_extent(const struct sim_timeline *timeline,
                                       struct sim_interval time, uint32_t node,
                                       uint32_t states);
 
-/* The nodes that had all of these states for `least_us` or more, and at all. */
+/* Returns the nodes that ever had all these states, for `least_us` or more. */
 struct sim_set sim_timeline_nodes(const struct sim_timeline *timeline,
                                   struct sim_interval time, uint32_t states,
                                   uint64_t least_us);
 
-/* The nodes that have any of these states; 0: all nodes. */
+/* Returns the nodes that have any of these states; for 0, all nodes. */
 struct sim_set sim_epoch_nodes(const struct sim_epoch *epoch, uint32_t states);
 
-/* Those of `among` that are up and not paused. */
+/* Returns the nodes of `among` that are up and not paused. */
 struct sim_set sim_epoch_running(const struct sim_epoch *epoch,
                                  const struct sim_set *among);
 
-/* Whether the node's clock is wrong enough to matter. */
+/* Returns whether the node's clock is wrong enough to matter. */
 bool sim_epoch_has_wrong_clock(const struct sim_epoch *epoch, uint32_t node);
 
-/* Whether anything is wrong with these nodes, or the links between them. */
+/* Returns whether anything is wrong with these nodes, or the links between
+ * them. */
 bool sim_epoch_has_faults(const struct sim_epoch *epoch,
                           const struct sim_set *among);
 

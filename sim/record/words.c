@@ -5,7 +5,7 @@
 #include "sim/base/percent.h"
 #include "sim/record/queries.h"
 
-/* A message that was under way for longer is worth a word. */
+/* A longer time in flight is worth mentioning. */
 #define LONG_WAY_US UINT64_C(50000)
 
 void sim_rec_add_set(struct sim_text *text, const struct sim_set *set)

@@ -7,7 +7,7 @@
 #include "sim/explain/story.h"
 #include "sim/run/internal.h"
 
-/* Why the event that a step waits for did not come. */
+/* Returns the topic under which a missing event is diagnosed. */
 static enum sim_topic topic_of_event(const struct sim_trigger *trigger)
 {
     switch (trigger->event) {
@@ -57,7 +57,7 @@ simulation__question_of_step(const struct sim_simulation *simulation,
     return question;
 }
 
-/* That of an unmet expectation, within the time that the run had. */
+/* Returns the question of an unmet expectation, limited to the run's time. */
 static struct sim_question question_of(const struct sim_simulation *simulation,
                                        uint32_t number)
 {
@@ -77,7 +77,7 @@ static struct sim_question question_of(const struct sim_simulation *simulation,
     return question;
 }
 
-/* That of the violation, if it is one of progress; else NULL. */
+/* Returns the question of a violation of progress, or NULL. */
 static const struct sim_question *
 question_of_progress(const struct sim_simulation *simulation)
 {

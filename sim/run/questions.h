@@ -1,17 +1,17 @@
-/* What sim_simulation_tell_obstacle() puts into words, as data. */
+/* The diagnosis of sim_simulation_tell_obstacle(), as data. */
 #ifndef SIM_RUN_QUESTIONS_H
 #define SIM_RUN_QUESTIONS_H
 
 #include "sim/simulation.h"
 #include "sim/stall/stall.h"
 
-/* What was missed and why, for the same `number`. A run without `explain` has
- * no causes. They point into `question`, and that into the run. */
+/* Finds what was missed and why, for the same `number`. A run without `explain`
+ * has no causes. They point into `question`, and that into the run. */
 void sim_simulation_diagnose(const struct sim_simulation *simulation,
                              uint32_t number, struct sim_question *question,
                              struct sim_diagnosis *diagnosis);
 
-/* The step that broke the result's `rule`; 0: none did. */
+/* Returns the step that broke the result's `rule`, or 0. */
 uint64_t sim_simulation_step_of_breach(const struct sim_simulation *simulation);
 
 #endif

@@ -11,11 +11,10 @@
  *       numbers as such. "number" is the node, the client, or the place in
  *       /faults or /nemeses. Above 2^53 - 1 they are strings.
  *   "acts": […]
- *       what was done when, and to whom: sim/random/acts.h. For readers; a
- *       run that follows does not need it.
- *   "steps": ["152340 2 timer", "152911 3 message vote_request 2", …]
- *       each step: its time in microseconds, the node, the input, and of a
- *       message its kind and who sent it.
+ *       what was done when, and to which nodes: sim/random/acts.h. For readers;
+ * a run that follows does not need it. "steps": ["152340 2 timer", "152911 3
+ * message vote_request 2", …] each step: its time in microseconds, the node,
+ * the input, and of a message its kind and its sender.
  */
 #ifndef SIM_RECORDING_JSON_H
 #define SIM_RECORDING_JSON_H
@@ -28,15 +27,15 @@
 void sim_recording_write(const struct sim_recording *recording,
                          struct sim_json_writer *writer);
 
-/* Reads them back out of `object`, to be freed; what does not fit is noted as a
- * problem, and NULL given. */
+/* Returns the recording in `object`, which the caller frees. Notes a problem
+ * and returns NULL if it is invalid. */
 struct sim_recording *sim_recording_read(struct sim_json *json,
                                          const struct sim_json_value *object);
 
 #define SIM_RECORDED_STEP_SIZE 80u
 
-/* "152911 3 message vote_request 2", in `text` of SIM_RECORDED_STEP_SIZE bytes.
- * Returns it. */
+/* Returns "152911 3 message vote_request 2" in `text`, which has
+ * SIM_RECORDED_STEP_SIZE bytes. */
 const char *sim_recorded_step_print(const struct sim_recorded_step *step,
                                     char *text);
 

@@ -36,8 +36,8 @@ void sim_simulation_put_timers(const struct sim_simulation *simulation,
     sim_why_put_timers(simulation->cluster->recorder, json, name);
 }
 
-/* What was missed; a step that never happened comes first, because the rest may
- * follow from it. */
+/* Returns the miss to explain. A step that never happened comes first, because
+ * the rest may follow from it. */
 static uint32_t first_missed(const struct sim_result *result)
 {
     for (uint32_t i = 0; i < result->n_unmet; i++) {

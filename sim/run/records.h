@@ -10,17 +10,17 @@
 void sim_simulation_put_records(const struct sim_simulation *simulation,
                                 struct sim_json_writer *json, const char *name);
 
-/* The same of the time from `from_us` to `to_us` alone: these are "from_us" and
- * "end_us" then, and "whole_us" is the run's time. */
+/* Writes only the time from `from_us` to `to_us`, which become "from_us" and
+ * "end_us". "whole_us" is the run's time. */
 void sim_simulation_put_part(const struct sim_simulation *simulation,
                              uint64_t from_us, uint64_t to_us,
                              struct sim_json_writer *json, const char *name);
 
-/* The timers of all its records: see sim_why_put_timers(). */
+/* Writes the timers of all records: see sim_why_put_timers(). */
 void sim_simulation_put_timers(const struct sim_simulation *simulation,
                                struct sim_json_writer *json, const char *name);
 
-/* Writes the `story` of that run, which has failed, with its evidence: see
+/* Writes the explanation of a failed run with its evidence: see
  * sim/explain/exhibits.h. */
 void sim_simulation_put_evidence(const struct sim_simulation *simulation,
                                  const struct sim_why_story *story,

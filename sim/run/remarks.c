@@ -1,5 +1,5 @@
-/* What a run had and did not test (sim/base/remarks.h). Looked at once, when it
- * is over. */
+/* Finds the parts of a scenario that a finished run did not test
+ * (sim/base/remarks.h). */
 #include <stdio.h>
 #include <string.h>
 
@@ -17,8 +17,8 @@ static void remark_clients(const struct sim_simulation *simulation,
     }
 }
 
-/* Clients of the script that only servers which were down or cut off could have
- * heard. */
+/* Remarks on clients of the script that asked only servers which were down or
+ * cut off. */
 static void remark_script(const struct sim_simulation *simulation,
                           struct sim_remarks *remarks)
 {
@@ -38,7 +38,7 @@ static void remark_script(const struct sim_simulation *simulation,
     }
 }
 
-/* Chances that never came true. Only those that nothing else could hide. */
+/* Remarks on chances that never came true, if nothing else could hide them. */
 static void remark_chances(const struct sim_simulation *simulation,
                            struct sim_remarks *remarks)
 {
@@ -69,7 +69,7 @@ static void remark_chances(const struct sim_simulation *simulation,
     }
 }
 
-/* What the scenario asks of a host, and this implementation does not permit. */
+/* Remarks on host settings that this implementation does not permit. */
 static void remark_host(const struct sim_cluster *cluster,
                         struct sim_remarks *remarks)
 {
@@ -94,7 +94,7 @@ static void remark_host(const struct sim_cluster *cluster,
     }
 }
 
-/* What its text shows, as far as a run does not show it better. */
+/* Adds the remarks on the scenario's text, unless the run has better ones. */
 static void remark_text(const struct sim_scenario *scenario,
                         struct sim_remarks *remarks)
 {

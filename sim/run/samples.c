@@ -7,14 +7,14 @@
 
 /* The leader that was elected last. */
 struct office {
-    uint32_t node; /* SIM_NONE: it has lost its place */
+    uint32_t node; /* SIM_NONE: it no longer leads */
     uint32_t life;
     uint64_t term;       /* 0: there was none yet */
-    bool was_needless;   /* that it lost its place */
+    bool was_needless;   /* it lost its role needlessly */
     uint64_t struck_us;  /* since when no leader works; SIM_NEVER */
-    uint64_t last_index; /* of its log at that time */
+    uint64_t last_index; /* its last index at that time */
     bool saw_fault;      /* while it led */
-    uint64_t lost_us;    /* when it lost its place */
+    uint64_t lost_us;    /* when it lost its role */
 };
 
 struct sim_sampler {
@@ -29,7 +29,7 @@ struct sim_sampler {
     struct office office;
     uint64_t *faults_us; /* without an answer since, oldest first */
     size_t n_faults, capacity;
-    uint64_t unanswered_us; /* when a client last stopped waiting in vain */
+    uint64_t unanswered_us; /* when a client last gave up waiting */
     struct sim_histogram latencies;
 };
 
@@ -48,7 +48,7 @@ void sim_samples_clear(struct sim_samples *samples)
     *samples = (struct sim_samples){.commits = 0};
 }
 
-/* A wait from `since_us` until now. */
+/* Adds a wait from `since_us` until now. */
 static void add(struct sim_sampler *sampler, enum sim_sampled what,
                 uint64_t since_us, bool is_censored)
 {
@@ -79,8 +79,8 @@ static void close_faults(struct sim_sampler *sampler, uint64_t asked_us)
             sampler->n_faults * sizeof *sampler->faults_us);
 }
 
-/* A client that never gets its session has asked for no operation, but its wait
- * must not go unseen. */
+/* Samples the end of a request. A client that never gets its session has asked
+ * for no operation, but its wait must not go unseen. */
 static void note_request(struct sim_request_watcher *self,
                          const struct sim_request_end *end)
 {
@@ -116,8 +116,9 @@ static bool passes(const struct sim_network *network, uint32_t from,
            !sim_network_drops_all(network, from, to, kind);
 }
 
-/* Nodes that have gone on to a later term while the leader was struck do not
- * make it work again. */
+/* Returns whether the leader runs and exchanges messages with a majority,
+ * whatever else is broken. Nodes that went on to a later term while it could
+ * not do so do not count. */
 static bool works(const struct sim_sampler *sampler)
 {
     const struct sim_cluster *cluster = sampler->cluster;
@@ -201,7 +202,7 @@ static void note_election(struct sim_sampler *sampler)
 
 /* --- the run -------------------------------------------------------------- */
 
-/* Several at one moment are one. */
+/* Notes a fault; several at one moment count as one. */
 static void note_fault(struct sim_sampler *sampler)
 {
     uint64_t now_us = sampler->cluster->now_us;
@@ -262,9 +263,10 @@ struct sim_sampler *sim_sampler_new(struct sim_cluster *cluster,
     return sampler;
 }
 
-/* A run that never had a leader has waited for one from its start. A leader
- * that commits new entries works, whatever it looks like. Slow or lossy links
- * strike no leader, but may leave the cluster without one for good. */
+/* Censors an open wait for a leader. A run that never had a leader has waited
+ * from its start. A leader that commits new entries works, whatever it looks
+ * like. Slow or lossy links strike no leader, but may leave the cluster without
+ * one for good. */
 static void end_office(struct sim_sampler *sampler)
 {
     const struct office *office = &sampler->office;

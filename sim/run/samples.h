@@ -28,11 +28,11 @@
 #include "sim/clients/waits.h"
 #include "sim/faults/faults.h"
 
-/* So many waits took so long. */
+/* A number of waits of the same length. */
 struct sim_sample {
     uint64_t us;
     uint64_t count;
-    bool is_censored; /* they had not ended by then, and were not seen to */
+    bool is_censored; /* they had not ended when observation did */
 };
 
 struct sim_sample_list {
@@ -43,7 +43,7 @@ struct sim_sample_list {
 enum sim_sampled {
     SIM_SAMPLED_TO_LEADER,
     SIM_SAMPLED_TO_ANSWER,
-    SIM_SAMPLED_LATENCY, /* of answers, as exact as histogram.h */
+    SIM_SAMPLED_LATENCY, /* as exact as histogram.h */
     SIM_SAMPLED_COUNT,
 };
 
@@ -51,7 +51,7 @@ enum sim_sampled {
 struct sim_samples {
     struct sim_sample_list waits[SIM_SAMPLED_COUNT];
     uint64_t commits;
-    bool shows_leaders; /* else there is nothing about them */
+    bool shows_leaders; /* else leaders are not sampled */
     uint64_t needless_elections;
 };
 
@@ -62,8 +62,8 @@ void sim_samples_clear(struct sim_samples *samples);
 
 struct sim_simulation;
 
-/* Before the first event: the run fills `samples`, which are whole once it has
- * a verdict. (simulation.c) */
+/* Lets the run fill `samples`, which are complete once it has a verdict. Call
+ * it before the first event. It is defined in simulation.c. */
 void sim_simulation_sample(struct sim_simulation *simulation,
                            struct sim_samples *samples);
 
@@ -71,14 +71,14 @@ void sim_simulation_sample(struct sim_simulation *simulation,
 
 struct sim_sampler;
 
-/* All arguments outlive it. */
+/* Returns a new sampler. All arguments must outlive it. */
 struct sim_sampler *sim_sampler_new(struct sim_cluster *cluster,
                                     struct sim_clients *clients,
                                     const struct sim_injector *injector,
                                     const struct sim_faults *faults,
                                     struct sim_samples *samples);
 
-/* After each event; `undone`: a fault has ended in it. */
+/* Takes samples after an event; `undone` says that a fault ended in it. */
 void sim_sampler_look(struct sim_sampler *sampler, bool undone);
 
 /* Censors what is still open, and frees the sampler, which may be NULL. */

@@ -7,7 +7,7 @@
 
 struct sim_service_damage {
     uint64_t time_us;
-    size_t n_entries; /* that existed then */
+    size_t n_entries; /* in the log tree at that time */
 };
 
 void sim_service_free(struct sim_service *service)
@@ -24,7 +24,7 @@ void sim_service_pass(struct sim_service *service,
     service->seen_us = time_us;
 }
 
-/* The latest entry that is committed, as some node's log has it. */
+/* Returns the latest committed entry in some node's log, or SIM_NO_TIP. */
 static sim_tip find_committed(const struct sim_cluster *cluster)
 {
     for (uint32_t node = 1; node <= cluster->n; node++) {

@@ -1,4 +1,4 @@
-/* Before the first start: who the members are, and what their disks hold. */
+/* The first members, and what their disks hold before the first start. */
 #include <stdlib.h>
 
 #include "sim/base/memory.h"
@@ -45,8 +45,8 @@ cluster__initial_members(const struct sim_scenario *scenario,
                : members;
 }
 
-/* Commands of /initial are alike wherever index and term are: Raft would have
- * made them so. Eight bytes that are no client's command. */
+/* Appends the entries of /initial, and returns the new tip. Equal indexes and
+ * terms get equal commands, as in Raft: eight bytes that no client sends. */
 static sim_tip grow_initial_log(struct sim_log_tree *tree, sim_tip tip,
                                 const struct sim_initial *initial)
 {
@@ -77,7 +77,7 @@ static const struct sim_initial *initial_of(const struct sim_scenario *scenario,
     return NULL;
 }
 
-/* What the members of a new cluster begin with. */
+/* The state that the members of a new cluster begin with. */
 struct beginning {
     sim_snapshot_number snapshot; /* or SIM_NO_SNAPSHOT */
     sim_tip log;
@@ -120,8 +120,8 @@ static struct beginning begin_cluster(struct sim_cluster *cluster)
     return begin;
 }
 
-/* `begin`, or the scenario's /initial on top of it: its terms count from entry
- * 1 on, whoever wrote that. */
+/* Puts `begin` on the disk, with the scenario's /initial on top of it. The
+ * terms of /initial count from entry 1 on, even if bootstrap() wrote that. */
 static void preload(struct sim_cluster *cluster, uint32_t node,
                     struct beginning begin)
 {
@@ -137,7 +137,7 @@ static void preload(struct sim_cluster *cluster, uint32_t node,
     }
     sim_disk_preload(cluster->machines[node].disk, begin.snapshot, begin.log,
                      begin.hard_state);
-    /* It is committed before anybody runs. */
+    /* That entry is committed before any node runs. */
     if ((cluster->type->assumes & SIM_ASSUMES_FIRST_ENTRY) != 0) {
         observers__preload(cluster, node, begin.log, begin.hard_state);
     }

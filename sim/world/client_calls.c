@@ -3,7 +3,7 @@
 #include "sim/base/memory.h"
 #include "sim/world/cluster_internal.h"
 
-/* From a client to the node, or back. */
+/* Draws and returns a delay from a client to the node, or back. */
 static uint64_t client_delay_us(struct sim_cluster *cluster, uint32_t node)
 {
     return sim_distribution_draw(&cluster->scenario->workload.delay,
@@ -24,7 +24,7 @@ static struct sim_waking *waking_of(struct sim_cluster *cluster,
     return &cluster->wakings[client];
 }
 
-/* An event for what the client asked for last, unless one comes before it. */
+/* Queues an event for the client's latest wake-up, unless one comes earlier. */
 static void queue_waking(struct sim_cluster *cluster, uint32_t client,
                          struct sim_waking *waking)
 {

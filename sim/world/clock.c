@@ -61,12 +61,12 @@ void sim_clock_jump(struct sim_clock *clock, uint64_t now_us, uint64_t by_us)
 uint64_t sim_clock_local_from_virtual(const struct sim_clock *clock,
                                       uint64_t t_us)
 {
-    /* A time before the base would be far beyond it. */
+    /* This also catches a time before the base, which wraps around. */
     assert(t_us - clock->base_us <= SIM_MAX_DURATION_US);
     if (clock->speed_ppm == MILLION) {
         return clock->base_local_us + (t_us - clock->base_us);
     }
-    /* Whole seconds and the rest apart: the whole product needs 79 bits. */
+    /* Seconds and the rest are multiplied apart: the product needs 79 bits. */
     uint64_t elapsed_us = t_us - clock->base_us;
     uint64_t seconds = elapsed_us / MILLION;
     uint64_t rest_us = elapsed_us % MILLION;

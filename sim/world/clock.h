@@ -20,16 +20,17 @@
 #define SIM_CLOCK_MIN_RATE_PPM (-900000)
 #define SIM_CLOCK_MAX_RATE_PPM 9000000
 
-/* A value: copy and drop it as you like. Read it by the functions only. */
+/* A value that may be copied and dropped. Read it only through the
+ * functions. */
 struct sim_clock {
     uint64_t base_us;       /* virtual time of the last change */
     uint64_t base_local_us; /* what it showed then */
-    uint32_t speed_ppm;     /* of virtual time: 100000 to 10000000 */
+    uint32_t speed_ppm;     /* relative to virtual time: 10^5 to 10^7 */
 };
 
-/* A clock that shows `offset_us` (at most SIM_MAX_DURATION_US) at virtual time
- * 0 and gains `rate_ppm` (SIM_CLOCK_MIN_RATE_PPM to SIM_CLOCK_MAX_RATE_PPM) on
- * virtual time. */
+/* Returns a clock that shows `offset_us` (at most SIM_MAX_DURATION_US) at
+ * virtual time 0 and gains `rate_ppm` (SIM_CLOCK_MIN_RATE_PPM to
+ * SIM_CLOCK_MAX_RATE_PPM) on virtual time. */
 struct sim_clock sim_clock_new(uint64_t offset_us, int32_t rate_ppm);
 
 /* Runs at another rate from virtual time `now_us` on. In this and in
@@ -43,14 +44,14 @@ int32_t sim_clock_rate_ppm(const struct sim_clock *clock);
  * at 2^62 microseconds of local time, so that it never overflows. */
 void sim_clock_jump(struct sim_clock *clock, uint64_t now_us, uint64_t by_us);
 
-/* What the clock shows at virtual time `t_us`, which is not before the last
- * change and at most SIM_MAX_DURATION_US after it. */
+/* Returns what the clock shows at virtual time `t_us`, which is not before the
+ * last change and at most SIM_MAX_DURATION_US after it. */
 uint64_t sim_clock_local_from_virtual(const struct sim_clock *clock,
                                       uint64_t t_us);
 
-/* The least virtual time, not before the last change, at which the clock shows
- * `local_us` or more, if nothing changes; UINT64_MAX if that is beyond 64
- * bits. After each change, ask again. */
+/* Returns the least virtual time, not before the last change, at which the
+ * clock shows `local_us` or more, if nothing changes; UINT64_MAX if that is
+ * beyond 64 bits. After each change, ask again. */
 uint64_t sim_clock_virtual_from_local(const struct sim_clock *clock,
                                       uint64_t local_us);
 

@@ -1,5 +1,5 @@
-/* What a crash leaves of unfinished writes, what rots, and what a start finds.
- */
+/* What a crash leaves of unfinished writes, and corruption that a start
+ * finds. */
 #undef NDEBUG
 #include <assert.h>
 
@@ -13,7 +13,7 @@ static uint64_t entries_of(const struct sim_disk *disk,
     return disk__index_of(disk, write->tip) - disk__index_of(disk, write->base);
 }
 
-/* How many changes of the log a write has that follows on the log `before`. */
+/* Returns the number of changes that a write makes to the log `before`. */
 static uint64_t log_parts_of(const struct sim_disk *disk, sim_tip before,
                              const struct sim_disk_write *write)
 {
@@ -30,8 +30,7 @@ static uint64_t parts_of(const struct sim_disk *disk, sim_tip before,
     return parts + log_parts_of(disk, before, write);
 }
 
-/* The parts of the first `n` writes; of their changes of the log only, or all.
- */
+/* Returns the number of parts, or of log changes, in the first `n` writes. */
 static uint64_t count_parts(const struct sim_disk *disk, size_t n, bool of_log)
 {
     uint64_t parts = 0;
@@ -121,9 +120,9 @@ static void keep_first_parts(struct sim_disk *disk, uint64_t parts, bool tears)
 
 /* --- what a crash leaves -------------------------------------------------- */
 
-/* Three files that are synced one after the other. What is whole behind the
- * first record of the log that is not says nothing to a reader: it cannot be
- * told from what an older file left there. */
+/* Keeps what three files leave that are synced one after the other. Whole
+ * records behind the first broken one of the log are lost too, because a reader
+ * cannot tell them from what an older file left there. */
 static void keep_in_any_order(struct sim_disk *disk, struct sim_prng *prng)
 {
     size_t n_hard_states = (size_t)sim_prng_between(prng, 0, disk->count);
@@ -153,7 +152,7 @@ static void keep_in_any_order(struct sim_disk *disk, struct sim_prng *prng)
     disk__forget_from(disk, n_hard_states);
 }
 
-/* All before an entry that was being written, if one was. */
+/* Keeps all before an entry that was being written, if one was. */
 static void keep_up_to_an_entry(struct sim_disk *disk, struct sim_prng *prng)
 {
     uint64_t entries = 0;
@@ -214,9 +213,9 @@ void sim_disk_crash(struct sim_disk *disk, enum sim_unfinished unfinished,
     disk->phase = disk->count > 0 ? DISK_RECOVERING : DISK_IDLE;
 }
 
-/* --- rot, and what a start finds ------------------------------------------ */
+/* --- corruption, and what a start finds ----------------------------------- */
 
-/* An entry that is on the disk, drawn; 0 if there is none. */
+/* Returns a random index of an entry on the disk, or 0 if there is none. */
 static uint64_t draw_entry(struct sim_disk *disk)
 {
     uint64_t last = disk__index_of(disk, disk->tip);

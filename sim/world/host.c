@@ -58,7 +58,8 @@ void host__free(struct sim_host *host)
 
 /* --- lateness ------------------------------------------------------------- */
 
-/* When something is over that begins at `from_us`, which is now or later. */
+/* Draws and returns the end of a delay that begins at `from_us`, now or
+ * later. */
 static uint64_t draw_end(struct sim_cluster *cluster, struct sim_host *host,
                          const struct sim_distribution *time, uint64_t from_us)
 {
@@ -215,7 +216,7 @@ static struct sim_event take_from_inbox(struct sim_host *host)
     return event;
 }
 
-/* One input an event, because the run looks at the cluster after each. */
+/* Serves one input, because the run looks at the cluster after each event. */
 static void serve_inbox(struct sim_cluster *cluster, uint32_t node)
 {
     struct sim_host *host = cluster->machines[node].host;

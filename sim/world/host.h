@@ -6,7 +6,7 @@
  *              ticks: for it, late ticks would be a slow clock.
  *   writes     are reported after they became durable, with all that have
  *              finished by then.
- *   messages   leave after they may. They are judged when they may, which is
+ *   messages   leave after they may. They are checked when they may, which is
  *              the stricter moment, and a crash does not take them back.
  *   snapshots  are handed in after their image was taken, if the node has
  *              begin_snapshot(); there is one at a time.
@@ -27,19 +27,19 @@ struct sim_host {
     const struct sim_host_settings *settings; /* the scenario's */
     struct sim_prng luck;
     uint64_t longest_us;    /* the most by which it was ever late */
-    uint64_t late_until_us; /* when the last of all that was over, or will be */
+    uint64_t late_until_us; /* when its lateness ended, or will end */
     struct sim_event
         *inbox; /* ring of inputs that wait for the state machine */
     size_t inbox_capacity;
-    uint8_t *image; /* of `life.snapshot` */
+    uint8_t *image; /* the image in `life.snapshot` */
     size_t image_capacity;
 
     struct sim_host_life {
-        uint64_t timer_us;       /* when the timer that is late fires, */
-        uint64_t timer_local_us; /* and its deadline, by the node's clock */
+        uint64_t timer_us;       /* when the late timer fires */
+        uint64_t timer_local_us; /* its deadline, by the node's clock */
         uint64_t reported_write_id;
-        bool owes_report;   /* of later writes, */
-        uint64_t report_us; /* which is due then */
+        bool owes_report;   /* later writes are not reported yet */
+        uint64_t report_us; /* when that report is due */
         bool saves;         /* `snapshot` is not handed in yet */
         struct sim_input snapshot;
         uint64_t busy_until_us;    /* the state machine works until then */
@@ -50,40 +50,42 @@ struct sim_host {
     } life;          /* all zero while the machine is down */
 };
 
-/* NULL if the scenario never makes this node's host late. */
+/* Returns a host, or NULL if the scenario never makes this one late. */
 struct sim_host *host__new(const struct sim_cluster *cluster, uint32_t node,
                            uint64_t seed);
 void host__free(struct sim_host *host);
 
 /* The others are for machines that have a host. */
 
-/* The machine goes down: what waited is lost. */
+/* Drops all that waited when the machine goes down. */
 void host__end_life(struct sim_cluster *cluster, uint32_t node);
 
-/* SIM_QUEUE_HOST, at a machine that is not paused. */
+/* Handles a SIM_QUEUE_HOST at a machine that is not paused. */
 void host__event(struct sim_cluster *cluster, const struct sim_event *event);
 
-/* Whether the event, an input for the node, waits for the state machine; it is
- * handled again afterwards. */
+/* Returns whether the event, an input for the node, waits for the state
+ * machine; it is handled again afterwards. */
 bool host__keeps(struct sim_cluster *cluster, uint32_t node,
                  const struct sim_event *event);
 
-/* When the node's timer, which is due, fires: now, or later. */
+/* Returns when the node's timer, which is due, fires: now, or later. */
 uint64_t host__timer_us(struct sim_cluster *cluster, uint32_t node);
 
-/* A batch of the disk is complete: the node will be told. Before the messages
- * that waited for it leave. */
+/* Plans the report of a completed batch. Call it before the messages that
+ * waited for the batch leave. */
 void host__owe_report(struct sim_cluster *cluster, uint32_t node);
 
-/* When a message leaves that may leave now, and that waited for this write. */
+/* Returns when a message leaves that may leave now, and waited for this
+ * write. */
 uint64_t host__departure_us(struct sim_cluster *cluster, uint32_t node,
                             uint64_t after_write);
 
-/* Whether this SNAPSHOT is handed in later; the host then keeps a copy. */
+/* Returns whether this SNAPSHOT is handed in later; the host then keeps a
+ * copy. */
 bool host__saves(struct sim_cluster *cluster, uint32_t node,
                  const struct sim_input *input);
 
-/* The state machine works on an APPLY or a RESTORE. */
+/* Keeps the state machine busy with an APPLY or a RESTORE. */
 void host__work(struct sim_cluster *cluster, uint32_t node,
                 const struct sim_output *output);
 

@@ -1,7 +1,7 @@
 /* The leader of the moment, and the members by its log. */
 #include "sim/world/cluster_internal.h"
 
-/* A leader's unreadable configuration is for the checker; the members stay. */
+/* Takes the leader's members. Unreadable ones are left to the checker. */
 static void look_at_leaders_members(struct sim_cluster *cluster)
 {
     if (cluster->leader == SIM_NONE) {

@@ -7,7 +7,7 @@
 
 #include "sim/base/memory.h"
 
-/* Letters lie in blocks of so many, which stay where they are. */
+/* Packets are allocated in blocks of this many, which never move. */
 #define BLOCK 64u
 
 struct sim_mail {
@@ -73,7 +73,7 @@ static uint32_t take_slot(struct sim_mail *mail)
     return mail->free_slots[mail->n_free];
 }
 
-/* What the letter is besides is left to the caller. */
+/* Returns a new packet whose union is left to the caller. */
 static struct sim_letter *put(struct sim_mail *mail, uint32_t from, uint32_t to,
                               const uint8_t *bytes, size_t size)
 {
@@ -90,7 +90,7 @@ static struct sim_letter *put(struct sim_mail *mail, uint32_t from, uint32_t to,
     return letter;
 }
 
-/* What a letter between nodes has covers what the other kinds have. */
+/* The fields for messages between nodes cover those of the other kinds. */
 static_assert(offsetof(struct sim_letter, recorded) >=
                   offsetof(struct sim_letter, reply) + sizeof(struct sim_reply),
               "sim_mail_put() leaves something of the letter before");

@@ -7,7 +7,7 @@
 
 struct sim_message_rules;
 
-/* NULL if the scenario has no rules; they outlive the result. */
+/* Returns NULL if the scenario has no rules. They must outlive the result. */
 struct sim_message_rules *
 sim_message_rules_new(const struct sim_scenario *scenario);
 void sim_message_rules_free(struct sim_message_rules *rules);

@@ -12,19 +12,18 @@ void observers__free(struct sim_cluster *cluster);
 
 /* --- nodes ---------------------------------------------------------------- */
 
-/* The node was created from `image`. */
+/* Reports that the node was created from `image`. */
 void observers__start(struct sim_cluster *cluster, uint32_t node,
                       const struct sim_image *image);
 
-/* A step begins. Then it is over, or the node gave no answer that can be used.
- */
+/* Report the start of a step, then its end or that its outputs are unusable. */
 void observers__begin_step(struct sim_cluster *cluster,
                            const struct sim_observation *seen);
 void observers__step(struct sim_cluster *cluster,
                      const struct sim_observation *seen);
 void observers__drop_step(struct sim_cluster *cluster);
 
-/* The node is gone; and then, what survived on its disk has been told. */
+/* Report a crash, and then that all which survived on the disk was reported. */
 void observers__crash(struct sim_cluster *cluster, uint32_t node);
 void observers__down(struct sim_cluster *cluster, uint32_t node);
 
@@ -34,36 +33,36 @@ void observers__client(struct sim_cluster *cluster,
 
 /* --- disks ---------------------------------------------------------------- */
 
-/* The disk holds a log that is committed before any node runs. */
+/* Reports a log on the disk that is committed before any node runs. */
 void observers__preload(struct sim_cluster *cluster, uint32_t node, sim_tip log,
                         struct sim_hard_state hard_state);
 
-/* A write became durable, on a disk that had the log `before`. */
+/* Reports that a write became durable on a disk that had the log `before`. */
 void observers__write(struct sim_cluster *cluster, uint32_t node,
                       sim_tip before, const struct sim_disk_write *write);
 
-/* A hard state that is durable at once: the disk is shown before the step, and
- * the write is told after it. */
+/* Report a hard state that is durable at once: the disk before the step, and
+ * the write after it. */
 void observers__disk(struct sim_cluster *cluster, uint32_t node);
 void observers__hard_state_written(struct sim_cluster *cluster, uint32_t node,
                                    uint64_t write_id);
 
-/* The disk has lost what it had reported as durable. */
+/* Report what a program has recovered, and that a disk lost durable writes. */
 void observers__recovery(struct sim_cluster *cluster, uint32_t node,
                          sim_tip tip, struct sim_hard_state hard_state);
 void observers__loss(struct sim_cluster *cluster, uint32_t node);
 
-/* It has a corrupted record now, or none any more. */
+/* Reports that the disk has a corrupted record now, or no longer has one. */
 void observers__corruption(struct sim_cluster *cluster, uint32_t node,
                            bool is_corrupted);
 
-/* It was read back for a start. */
+/* Reports that the disk was read back for a start. */
 void observers__read_back(struct sim_cluster *cluster, uint32_t node,
                           bool is_torn, bool is_corrupted);
 
 /* --- messages ------------------------------------------------------------- */
 
-/* A step made it; it leaves its machine. */
+/* Report that a step made the message, and that it leaves its machine. */
 void observers__send(struct sim_cluster *cluster, struct sim_letter *letter);
 void observers__leave(struct sim_cluster *cluster,
                       const struct sim_letter *letter);
@@ -82,8 +81,8 @@ void observers__fate(struct sim_cluster *cluster,
 
 /* --- the past: see reclaim.c ---------------------------------------------- */
 
-/* Whether nothing may be let go: the run is recorded, or has a violation whose
- * words are made of what is there. */
+/* Returns whether nothing may be reclaimed: the run is recorded, or has a
+ * violation whose text needs the past. */
 bool observers__need_all(const struct sim_cluster *cluster);
 
 /* Adds the logs that they will ask about, as sim_checker_tips() does. */
@@ -91,12 +90,12 @@ void observers__add_tips(const struct sim_cluster *cluster,
                          const struct sim_set *gone, struct sim_tips *live,
                          struct sim_tips *asked);
 
-/* The part of the log `tip`, up to `index` at most, that they can do without;
- * SIM_NO_TIP: none. */
+/* Returns the part of the log `tip`, up to `index` at most, that they can do
+ * without, or SIM_NO_TIP. */
 sim_tip observers__spare(const struct sim_cluster *cluster, sim_tip tip,
                          uint64_t index, const struct sim_set *gone);
 
-/* They forget what lies below `index`, and name the configurations that they
+/* Lets them forget all below `index`, and name the configurations that they
  * still hold. */
 void observers__let_go(struct sim_cluster *cluster, uint64_t index,
                        const struct sim_set *gone,

@@ -1,7 +1,7 @@
-/* Which entries are on a machine's disk without their payload: a witness'. */
+/* The entries that a witness has on its disk without their payload. */
 #include "sim/world/cluster_internal.h"
 
-/* Where a tree node's bit is, and which it is there. */
+/* Return the word that has a tree node's bit, and its mask. */
 static uint64_t omitted_word(sim_tip tip)
 {
     return tip / 64;

@@ -23,7 +23,7 @@ static struct sim_entry *read_log(const struct sim_logs *logs,
     return entries;
 }
 
-/* The disk stands for what the program shows, so it becomes what was found. */
+/* Sets the disk, which stands for what the program shows, to what it found. */
 static void take_recovery(struct sim_cluster *cluster, uint32_t node,
                           const struct sim_image *found)
 {

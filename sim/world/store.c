@@ -49,7 +49,7 @@ void sim_store_free(struct sim_store *store)
     free(store);
 }
 
-/* The bytes of `a`, then those of `b`; to be freed. */
+/* Returns the bytes of `a`, then those of `b`; the caller frees them. */
 static const uint8_t *join(const struct sim_data *a, const struct sim_data *b)
 {
     uint8_t *bytes = sim_calloc(a->size + b->size + 1, 1);
@@ -80,7 +80,7 @@ void sim_store_change(struct sim_store *store,
     }
 }
 
-/* Where the key is, or has to be entered. */
+/* Returns the position at which the key is, or has to be inserted. */
 static size_t place_of(const struct sim_store *store, const char *key)
 {
     size_t low = 0;

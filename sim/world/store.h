@@ -16,14 +16,14 @@ void sim_store_free(struct sim_store *store); /* may be NULL */
 void sim_store_change(struct sim_store *store,
                       const struct sim_data_changes *changes);
 
-/* What this sync covers is durable; UINT64_MAX: everything. */
+/* Makes durable what this sync covers; UINT64_MAX covers everything. */
 void sim_store_sync(struct sim_store *store, uint64_t sync);
 
-/* Of the changes that are not durable, none, all or a prefix is left. */
+/* Keeps none, all or a prefix of the changes that are not durable. */
 void sim_store_crash(struct sim_store *store, enum sim_unfinished unfinished,
                      struct sim_prng *prng);
 
-/* What is durable, sorted by key; valid until that changes. */
+/* Returns what is durable, sorted by key; it is valid until that changes. */
 const struct sim_data *sim_store_read(const struct sim_store *store,
                                       size_t *count);
 
