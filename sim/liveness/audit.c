@@ -11,21 +11,6 @@
 /* The checks themselves cause up to seven elections. */
 #define MAX_ELECTIONS 14u
 
-struct sim_audit sim_audit_new(struct sim_cluster *cluster,
-                               struct sim_clients *clients,
-                               const struct sim_faults *faults,
-                               struct sim_operator *op,
-                               struct sim_tolerance *tolerance)
-{
-    return (struct sim_audit){
-        .cluster = cluster,
-        .clients = clients,
-        .faults = faults,
-        .op = op,
-        .tolerance = tolerance,
-        .last_requests = sim_last_requests_new(cluster, clients, tolerance)};
-}
-
 void audit__wake(struct sim_audit *audit, uint64_t time_us)
 {
     sim_event_queue_push(audit->cluster->queue, time_us, SIM_QUEUE_DEADLINE,
@@ -100,7 +85,7 @@ static void fail(struct sim_audit *audit, const struct liveness_check *check)
     struct sim_text text = sim_text_in(words, sizeof words);
     bool has_faults = audit->tolerance->is_demanded;
     audit->goes_on = false;
-    if (has_faults && !sim_tolerance_review(audit->tolerance)) {
+    if (has_faults && !sim_majority_tolerates_faults(audit->tolerance)) {
         return;
     }
     sim_text_put(&text, "after the run, with ");

@@ -24,6 +24,7 @@
 
 #include "sim/liveness/last_requests.h"
 
+/* The owner sets the pointers; the other fields begin as zero. */
 struct sim_audit {
     struct sim_cluster *cluster;
     struct sim_clients *clients;
@@ -61,12 +62,6 @@ struct sim_audit {
     uint32_t paced_by;  /* the leader when `healed_us` was measured */
     uint64_t healed_us; /* the quickest burst of commands; 0: quick enough */
 };
-
-struct sim_audit sim_audit_new(struct sim_cluster *cluster,
-                               struct sim_clients *clients,
-                               const struct sim_faults *faults,
-                               struct sim_operator *op,
-                               struct sim_tolerance *tolerance);
 
 /* Begins the audit when the run is over. Does nothing if there are no checks,
  * if the scenario expects no progress, or if something is broken that need not

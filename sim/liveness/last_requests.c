@@ -3,14 +3,6 @@
 
 #include <inttypes.h>
 
-struct sim_last_requests sim_last_requests_new(struct sim_cluster *cluster,
-                                               struct sim_clients *clients,
-                                               struct sim_tolerance *tolerance)
-{
-    return (struct sim_last_requests){
-        .cluster = cluster, .clients = clients, .tolerance = tolerance};
-}
-
 static bool is_offered(const struct sim_cluster *cluster,
                        enum sim_probe_request request)
 {
@@ -93,7 +85,7 @@ void sim_last_requests_deadline(struct sim_last_requests *last, uint64_t number)
     }
     last->go_on = false;
     if (last->tolerance->is_demanded &&
-        !sim_tolerance_review(last->tolerance)) {
+        !sim_majority_tolerates_faults(last->tolerance)) {
         return;
     }
     sim_text_put(&text, "after the run, with ");

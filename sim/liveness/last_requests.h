@@ -11,11 +11,12 @@
 
 #include "sim/clients/clients.h"
 #include "sim/faults/faults.h"
-#include "sim/liveness/tolerance.h"
+#include "sim/liveness/majority.h"
 #include "sim/stall/stall.h"
 #include "sim/stall/turn.h"
 #include "sim/world/cluster.h"
 
+/* The owner sets the pointers; the other fields begin as zero. */
 struct sim_last_requests {
     struct sim_cluster *cluster;
     struct sim_clients *clients;
@@ -27,10 +28,6 @@ struct sim_last_requests {
     uint64_t number;            /* identifies the deadline */
     struct sim_question missed; /* why one got no answer; all zero: none */
 };
-
-struct sim_last_requests sim_last_requests_new(struct sim_cluster *cluster,
-                                               struct sim_clients *clients,
-                                               struct sim_tolerance *tolerance);
 
 /* Makes the first request. The other clients must be silent. */
 void sim_last_requests_begin(struct sim_last_requests *last);

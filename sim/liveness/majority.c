@@ -1,6 +1,17 @@
 #include "sim/liveness/majority.h"
 
+#include <inttypes.h>
+
+#include "sim/faults/faults.h"
+
 #define PPM INT64_C(1000000)
+
+/* Programs give up a call after 50 ms of their own time, or later. A call may
+ * take two round trips, because it has to connect first. */
+#define SHORT_ROUND_TRIP_US UINT64_C(25000)
+
+/* Sums of a few of these do not overflow. */
+#define ENDLESS_US SIM_MAX_DURATION_US
 
 /* --- by the scenario ------------------------------------------------------ */
 
@@ -36,47 +47,28 @@ bool sim_majority_is_timely(const struct sim_cluster *cluster)
                                          (uint64_t)(PPM + fastest_ppm);
 }
 
-/* --- at this moment ------------------------------------------------------- */
+/* --- the core, and the other nodes ---------------------------------------- */
 
-static bool is_usual(const struct sim_cluster *cluster, uint32_t a, uint32_t b)
-{
-    return sim_network_is_usual(cluster->network, a, b) &&
-           sim_network_is_usual(cluster->network, b, a);
-}
+struct survey {
+    const struct sim_cluster *cluster;
+    struct sim_set disks, clocks; /* the nodes with such a fault */
+    struct sim_set core;
+};
 
 static bool is_linked(const struct sim_cluster *cluster, uint32_t node,
                       const struct sim_set *to)
 {
     SIM_SET_FOR_EACH (other, to) {
-        if (!is_usual(cluster, node, other)) {
+        if (!sim_network_is_usual(cluster->network, node, other) ||
+            !sim_network_is_usual(cluster->network, other, node)) {
             return false;
         }
     }
     return true;
 }
 
-bool sim_majority_is_away(const struct sim_cluster *cluster, uint32_t node,
-                          const struct sim_set *from)
-{
-    SIM_SET_FOR_EACH (other, from) {
-        if (!sim_network_is_blocked(cluster->network, node, other) ||
-            !sim_network_is_blocked(cluster->network, other, node)) {
-            return false;
-        }
-    }
-    return true;
-}
-
-bool sim_majority_was_removed(const struct sim_cluster *cluster, uint32_t node)
-{
-    struct sim_set members =
-        sim_configuration_members(sim_cluster_members(cluster));
-    return !sim_set_has(&members, node) &&
-           !sim_configuration_is_empty(&cluster->machines[node].members);
-}
-
-/* The largest set of voters that all reach each other which is found by
- * beginning with each of them in turn. */
+/* Returns the largest set of linked nodes that is found by beginning with each
+ * of the usable ones in turn. */
 static struct sim_set find_core(const struct sim_cluster *cluster,
                                 const struct sim_set *usable)
 {
@@ -99,71 +91,246 @@ static struct sim_set find_core(const struct sim_cluster *cluster,
     return best;
 }
 
-/* Voters that run, and that only links can disturb. */
-static struct sim_set find_usable(const struct sim_cluster *cluster,
-                                  const struct sim_set *voters,
-                                  const struct sim_set *damaged)
+static bool lacks_clients(const struct sim_machine *machine)
 {
+    return machine->requests_cut > 0 || machine->answers_cut > 0;
+}
+
+/* Returns the faults of this moment, with the core among these `nodes`. */
+static struct survey survey_of(const struct sim_cluster *cluster,
+                               const struct sim_injector *injector,
+                               const struct sim_set *nodes)
+{
+    struct survey survey = {
+        .cluster = cluster,
+        .disks = sim_injector_nodes(injector, SIM_ACTION_DISK),
+        .clocks = sim_injector_nodes(injector, SIM_ACTION_CLOCK)};
     struct sim_set usable = {0};
     for (uint32_t node = 1; node <= cluster->n; node++) {
-        const struct sim_machine *machine = &cluster->machines[node];
-        if (sim_set_has(voters, node) && sim_cluster_runs(cluster, node) &&
-            !sim_set_has(damaged, node) && machine->requests_cut == 0 &&
-            machine->answers_cut == 0) {
+        if (sim_set_has(nodes, node) && sim_cluster_runs(cluster, node) &&
+            !sim_set_has(&survey.disks, node) &&
+            !sim_set_has(&survey.clocks, node) &&
+            !lacks_clients(&cluster->machines[node])) {
             sim_set_add(&usable, node);
         }
     }
-    return usable;
+    survey.core = find_core(cluster, &usable);
+    return survey;
 }
 
-struct sim_set sim_majority_core(const struct sim_cluster *cluster,
-                                 const struct sim_injector *injector,
-                                 const struct sim_set *nodes)
+static bool is_absent(const struct survey *survey, uint32_t node)
 {
-    struct sim_set disks = sim_injector_nodes(injector, SIM_ACTION_DISK);
-    struct sim_set clocks = sim_injector_nodes(injector, SIM_ACTION_CLOCK);
-    struct sim_set damaged = sim_set_union(&disks, &clocks);
-    struct sim_set usable = find_usable(cluster, nodes, &damaged);
-    return find_core(cluster, &usable);
-}
-
-bool sim_majority_works(const struct sim_cluster *cluster,
-                        const struct sim_injector *injector, bool leader_stays)
-{
-    const struct sim_configuration *members = sim_cluster_members(cluster);
-    const struct sim_node_options *raft = &cluster->scenario->raft;
-    struct sim_set disks = sim_injector_nodes(injector, SIM_ACTION_DISK);
-    struct sim_set clocks = sim_injector_nodes(injector, SIM_ACTION_CLOCK);
-    struct sim_set damaged = sim_set_union(&disks, &clocks);
-    struct sim_set core =
-        sim_majority_core(cluster, injector, &members->voters);
-    bool steps_down = raft->check_quorum &&
-                      sim_cluster_can(cluster, SIM_FEATURE_CHECK_QUORUM);
-    bool is_robust = raft->pre_vote &&
-                     sim_cluster_can(cluster, SIM_FEATURE_PRE_VOTE) &&
-                     (leader_stays || steps_down);
-    if (sim_configuration_is_joint(members) ||
-        !sim_set_is_empty(&members->witnesses) ||
-        !sim_set_has_majority(&core, &members->voters)) {
-        return false;
+    const struct sim_network *network = survey->cluster->network;
+    if (!sim_cluster_runs(survey->cluster, node)) {
+        return true;
     }
-    for (uint32_t node = 1; node <= cluster->n; node++) {
-        bool is_harmless = sim_set_has(&core, node) ||
-                           !sim_cluster_runs(cluster, node) ||
-                           sim_majority_is_away(cluster, node, &core) ||
-                           (!sim_set_has(&damaged, node) &&
-                            !sim_majority_was_removed(cluster, node) &&
-                            is_linked(cluster, node, &core));
-        bool keeps_clients = !steps_down && !sim_set_has(&core, node) &&
-                             sim_cluster_runs(cluster, node) &&
-                             cluster->machines[node].view.role == SIM_LEADER;
-        if (keeps_clients && !leader_stays) {
-            return false;
-        }
-        if (!is_harmless && (!is_robust || sim_set_has(&disks, node) ||
-                             (leader_stays && sim_set_has(&clocks, node)))) {
+    SIM_SET_FOR_EACH (other, &survey->core) {
+        if (other == node || !sim_network_is_blocked(network, node, other) ||
+            !sim_network_is_blocked(network, other, node)) {
             return false;
         }
     }
     return true;
+}
+
+static bool leads(const struct sim_cluster *cluster, uint32_t node)
+{
+    return sim_cluster_runs(cluster, node) &&
+           cluster->machines[node].view.role == SIM_LEADER;
+}
+
+/* Returns whether the node knows members, and is not one in the leader's log.
+ * No leader tells it anything, so it may campaign for ever (dissertation,
+ * 4.2.3). */
+static bool was_removed(const struct sim_cluster *cluster, uint32_t node)
+{
+    struct sim_set members =
+        sim_configuration_members(sim_cluster_members(cluster));
+    return !sim_set_has(&members, node) &&
+           !sim_configuration_is_empty(&cluster->machines[node].members);
+}
+
+static bool has_check_quorum(const struct sim_cluster *cluster)
+{
+    return cluster->scenario->raft.check_quorum &&
+           sim_cluster_can(cluster, SIM_FEATURE_CHECK_QUORUM);
+}
+
+static bool has_pre_vote(const struct sim_cluster *cluster)
+{
+    return cluster->scenario->raft.pre_vote &&
+           sim_cluster_can(cluster, SIM_FEATURE_PRE_VOTE);
+}
+
+/* --- while faults come and go --------------------------------------------- */
+
+/* Returns whether a node outside the core may keep that from working. */
+static bool may_disturb(const struct survey *survey, uint32_t node,
+                        bool leader_stays)
+{
+    const struct sim_cluster *cluster = survey->cluster;
+    bool may_keep_clients = !leader_stays && !has_check_quorum(cluster);
+    bool has_bad_clock = sim_set_has(&survey->clocks, node);
+    if (may_keep_clients && leads(cluster, node)) {
+        return true;
+    }
+    if (is_absent(survey, node)) {
+        return false;
+    }
+    if (sim_set_has(&survey->disks, node) || (leader_stays && has_bad_clock)) {
+        return true;
+    }
+    bool may_campaign = has_bad_clock || was_removed(cluster, node) ||
+                        !is_linked(cluster, node, &survey->core);
+    return may_campaign && (may_keep_clients || !has_pre_vote(cluster));
+}
+
+bool sim_majority_is_undisturbed(const struct sim_cluster *cluster,
+                                 const struct sim_injector *injector,
+                                 bool leader_stays)
+{
+    const struct sim_configuration *members = sim_cluster_members(cluster);
+    struct survey survey = survey_of(cluster, injector, &members->voters);
+    bool works = !sim_configuration_is_joint(members) &&
+                 sim_set_is_empty(&members->witnesses) &&
+                 sim_set_has_majority(&survey.core, &members->voters);
+    for (uint32_t node = 1; works && node <= cluster->n; node++) {
+        works = sim_set_has(&survey.core, node) ||
+                !may_disturb(&survey, node, leader_stays);
+    }
+    return works;
+}
+
+/* --- while faults stay ---------------------------------------------------- */
+
+/* Returns the longest round trip from the node to any that is not absent. */
+static uint64_t round_trip_us(const struct survey *survey, uint32_t node)
+{
+    const struct sim_network *network = survey->cluster->network;
+    uint64_t longest_us = 0;
+    for (uint32_t other = 1; other <= survey->cluster->n; other++) {
+        if (other != node && !is_absent(survey, other)) {
+            uint64_t us = sim_network_longest_us(network, node, other) +
+                          sim_network_longest_us(network, other, node);
+            longest_us = us > longest_us ? us : longest_us;
+        }
+    }
+    return longest_us;
+}
+
+/* Returns how long an answer of the node may take; ENDLESS_US or more if it may
+ * never come, or if the node has another fault than being slow. */
+static uint64_t answer_us(const struct survey *survey, uint32_t node)
+{
+    const struct sim_machine *machine = &survey->cluster->machines[node];
+    if (sim_set_has(&survey->clocks, node) || lacks_clients(machine)) {
+        return ENDLESS_US;
+    }
+    /* A write may have to wait for the one before it. */
+    return round_trip_us(survey, node) + 2 * sim_disk_longest_us(machine->disk);
+}
+
+/* Returns whether a call to the node may be given up before it answers. */
+static bool may_time_out(const struct survey *survey, uint32_t node)
+{
+    const struct sim_cluster *cluster = survey->cluster;
+    uint64_t trip_us = round_trip_us(survey, node);
+    return (cluster->traits.has_threads || cluster->traits.timeouts_us > 0) &&
+           (sim_set_has(&survey->disks, node) || trip_us >= ENDLESS_US ||
+            sim_faults_felt_us(cluster, trip_us) > SHORT_ROUND_TRIP_US);
+}
+
+/* Puts a node that is not in the core into the sets that it belongs to. Returns
+ * false if it may keep a correct Raft from working. */
+static bool place_node(struct sim_tolerance *tolerance,
+                       const struct survey *survey, uint32_t node)
+{
+    const struct sim_cluster *cluster = survey->cluster;
+    const struct sim_node_options *raft = &cluster->scenario->raft;
+    if (is_absent(survey, node)) {
+        return !leads(cluster, node) || has_check_quorum(cluster) ||
+               cluster->machines[node].requests_cut > 0;
+    }
+    uint64_t takes_us = answer_us(survey, node);
+    bool is_timely =
+        raft->heartbeat_interval_us + takes_us < raft->election_timeout_min_us;
+    bool answers = takes_us < ENDLESS_US && !may_time_out(survey, node);
+    if (answers) {
+        sim_set_add(&tolerance->following, node);
+    }
+    if (answers && is_timely) {
+        sim_set_add(&tolerance->serving, node);
+    } else if (leads(cluster, node) || !cluster->knows_leaders ||
+               (takes_us >= ENDLESS_US && sim_set_has(&survey->disks, node))) {
+        return false;
+    }
+    return (is_timely && !was_removed(cluster, node)) ||
+           (has_check_quorum(cluster) && has_pre_vote(cluster));
+}
+
+/* Returns whether those that serve are a quorum by the log of each of them. */
+static bool has_quorum(const struct sim_tolerance *tolerance)
+{
+    const struct sim_cluster *cluster = tolerance->cluster;
+    const struct sim_set *serving = &tolerance->serving;
+    SIM_SET_FOR_EACH (node, serving) {
+        const struct sim_configuration *own = &cluster->machines[node].members;
+        if (!sim_configuration_is_empty(own) &&
+            !sim_configuration_is_quorum(own, serving)) {
+            return false;
+        }
+    }
+    return sim_configuration_is_quorum(sim_cluster_members(cluster), serving);
+}
+
+bool sim_majority_tolerates_faults(struct sim_tolerance *tolerance)
+{
+    const struct sim_cluster *cluster = tolerance->cluster;
+    const struct sim_configuration *members = sim_cluster_members(cluster);
+    struct sim_set voters =
+        sim_set_union(&members->voters, &members->old_voters);
+    struct survey survey = survey_of(cluster, tolerance->injector, &voters);
+    bool works = sim_majority_is_timely(cluster) &&
+                 sim_set_is_empty(&cluster->witnesses) &&
+                 !sim_set_is_empty(&survey.core);
+    tolerance->serving = survey.core;
+    tolerance->following = survey.core;
+    for (uint32_t node = 1; works && node <= cluster->n; node++) {
+        works = sim_set_has(&survey.core, node) ||
+                place_node(tolerance, &survey, node);
+    }
+    tolerance->is_demanded = works && has_quorum(tolerance);
+    return tolerance->is_demanded;
+}
+
+/* Returns what is wrong with a node outside the core. */
+static const char *fault_of(const struct survey *survey, uint32_t node)
+{
+    if (!sim_cluster_runs(survey->cluster, node)) {
+        return sim_cluster_is_up(survey->cluster, node) ? "paused" : "down";
+    }
+    if (is_absent(survey, node)) {
+        return "cut off";
+    }
+    return answer_us(survey, node) < ENDLESS_US ? "slow" : "disturbed";
+}
+
+void sim_tolerance_add_faults(struct sim_text *text,
+                              const struct sim_tolerance *tolerance)
+{
+    const struct sim_cluster *cluster = tolerance->cluster;
+    struct survey survey =
+        survey_of(cluster, tolerance->injector, &tolerance->serving);
+    uint32_t count = 0;
+    for (uint32_t node = 1; tolerance->is_demanded && node <= cluster->n;
+         node++) {
+        if (!sim_set_has(&survey.core, node)) {
+            sim_text_add(text, "%snode %" PRIu32 " %s",
+                         count++ > 0 ? " and " : "", node,
+                         fault_of(&survey, node));
+        }
+    }
+    if (count == 0) {
+        sim_text_put(text, "nothing broken");
+    }
 }

@@ -1,47 +1,67 @@
-/* Whether a majority works, whatever is broken besides.
+/* When a correct Raft has to work although something is broken.
  *
- * It does if there are enough voters that run, with disks and clocks as the
- * scenario has them, whose links to each other are as usual, and to clients.
- * Nothing outside of it may keep a correct Raft from serving: a node that is
- * not one of them is down, paused or cut off from all of them in both
- * directions. One that still reaches some of them, or is reached by them, is no
- * excuse if all nodes have pre-vote, which keeps it from disturbing a leader,
- * and check quorum, which keeps it from leading in vain; but its disk has to
- * work, because a leader with a disk that hangs keeps its followers. Without
- * check quorum, even a leader that is cut off is an excuse: clients stay with
- * it as long as it tells them that it is busy.
+ * Both answers here start from the core: the most voters that run, with the
+ * scenario's disks and clocks, and with usual links to each other and to
+ * clients. Another node is absent if it is down, paused or cut off from the
+ * core in both directions. That is harmless, unless it still leads without
+ * check quorum: clients stay with it as long as it tells them that it is busy.
  *
- * Raft needs messages that are much faster than its election timeouts (paper,
- * 5.6). Where the scenario does not have them, nothing is said.
+ * They differ in what the other nodes may do, because one is asked while faults
+ * come and go, and the other about faults that stay. A diagnosis asks much
+ * less, only whether a majority is possible: see sim/stall/majority.c.
  */
 #ifndef SIM_MAJORITY_H
 #define SIM_MAJORITY_H
 
+#include "sim/base/text.h"
 #include "sim/faults/injector.h"
-#include "sim/world/cluster.h"
 
-/* Whether, by the scenario, no heartbeat is lost, or so late that a follower
- * campaigns. */
+/* Returns whether, by the scenario, no heartbeat is lost, or so late that a
+ * follower campaigns. Raft needs that (paper, 5.6), so nothing is demanded
+ * during faults without it. */
 bool sim_majority_is_timely(const struct sim_cluster *cluster);
 
-/* Returns the largest set of these nodes that run, and have their usual disks,
- * clocks, and links to each other and to clients. */
-struct sim_set sim_majority_core(const struct sim_cluster *cluster,
+/* Returns whether the core is a majority that no other node can disturb now.
+ * A node that is connected to a part of it cannot, if all nodes have pre-vote
+ * and check quorum; but its disk has to work, because a leader with a disk that
+ * hangs keeps its followers. With `leader_stays` the question is whether
+ * nothing makes correct nodes elect another leader once they have one. */
+bool sim_majority_is_undisturbed(const struct sim_cluster *cluster,
                                  const struct sim_injector *injector,
-                                 const struct sim_set *nodes);
+                                 bool leader_stays);
 
-/* Returns whether no message passes between the node and these. */
-bool sim_majority_is_away(const struct sim_cluster *cluster, uint32_t node,
-                          const struct sim_set *from);
+/* With "despite_faults", the faults that are active at the end of the duration
+ * stay, and the last wait for progress and the audit hold the serving nodes to
+ * what a whole cluster has to do. The faults heal as usual unless the scenario
+ * is timely, has no witnesses, and a quorum of every configuration in use
+ * serves. Besides absent nodes, there may then be:
+ *
+ *   - slow nodes, which serve like the core if a heartbeat and a round trip fit
+ *     into the shortest election timeout. A Raft with threads or timeouts of
+ *     its own may give up a call much sooner, so it serves only with its usual
+ *     disk and a short round trip;
+ *   - others, which must not lead. If they may miss heartbeats, or were
+ * removed, the nodes need pre-vote and check quorum (dissertation, 4.2.3
+ * and 9.6).
+ *
+ * A follower that is only slow has to catch up, however slow it is, unless the
+ * leader's calls to it may time out.
+ */
+struct sim_tolerance {
+    const struct sim_cluster *cluster;
+    const struct sim_injector *injector;
+    bool is_demanded;         /* the duration is over, and the faults stay */
+    struct sim_set serving;   /* the nodes that then have to serve */
+    struct sim_set following; /* those and all that have to apply entries */
+};
 
-/* Returns whether the node knows members, and is not one by the leader's log.
- * No leader tells it anything, so it may campaign for ever (dissertation,
- * 4.2.3). */
-bool sim_majority_was_removed(const struct sim_cluster *cluster, uint32_t node);
+/* Returns whether a majority has to work even if the current faults stay for
+ * ever, and sets the last three fields accordingly. */
+bool sim_majority_tolerates_faults(struct sim_tolerance *tolerance);
 
-/* Returns whether a majority works at this moment. `leader_stays`: and, once it
- * has a leader, nothing makes correct nodes elect another one. */
-bool sim_majority_works(const struct sim_cluster *cluster,
-                        const struct sim_injector *injector, bool leader_stays);
+/* Adds what is wrong with the other nodes: "node 2 down and node 3 slow". Adds
+ * "nothing broken" if no fault stays. */
+void sim_tolerance_add_faults(struct sim_text *text,
+                              const struct sim_tolerance *tolerance);
 
 #endif

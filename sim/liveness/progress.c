@@ -7,17 +7,6 @@
 /* The probe asks again at most this often because leaders changed. */
 #define MAX_REPEATS 10u
 
-struct sim_progress sim_progress_new(struct sim_cluster *cluster,
-                                     struct sim_clients *clients,
-                                     struct sim_faults *faults,
-                                     struct sim_tolerance *tolerance)
-{
-    return (struct sim_progress){.cluster = cluster,
-                                 .clients = clients,
-                                 .faults = faults,
-                                 .tolerance = tolerance};
-}
-
 static struct sim_trace_moment moment(const struct sim_progress *progress)
 {
     return (struct sim_trace_moment){progress->cluster->step,
@@ -175,7 +164,7 @@ static bool keep_faults(struct sim_progress *progress)
     progress->tolerance->is_demanded = false;
     bool stay = progress->cluster->scenario->expect.despite_faults &&
                 !sim_faults_is_calm(progress->faults) &&
-                sim_tolerance_review(progress->tolerance);
+                sim_majority_tolerates_faults(progress->tolerance);
     if (!stay) {
         sim_faults_heal(progress->faults);
     }

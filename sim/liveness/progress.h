@@ -27,11 +27,12 @@
 
 #include "sim/clients/clients.h"
 #include "sim/faults/faults.h"
-#include "sim/liveness/tolerance.h"
+#include "sim/liveness/majority.h"
 #include "sim/stall/stall.h"
 #include "sim/stall/turn.h"
 #include "sim/world/cluster.h"
 
+/* The owner sets the pointers; the other fields begin as zero. */
 struct sim_progress {
     struct sim_cluster *cluster;
     struct sim_clients *clients;
@@ -57,11 +58,6 @@ struct sim_progress {
     uint64_t backlog;        /* the uncommitted entries at the last of them */
     struct sim_question missed; /* why a wait was missed; all zero: none */
 };
-
-struct sim_progress sim_progress_new(struct sim_cluster *cluster,
-                                     struct sim_clients *clients,
-                                     struct sim_faults *faults,
-                                     struct sim_tolerance *tolerance);
 
 /* Heals the faults at the end of the scenario's duration, unless they have to
  * be tolerated. The next look begins the last wait, if none goes on. */

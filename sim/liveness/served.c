@@ -86,7 +86,7 @@ static void look_at_elections(struct sim_served *served)
     }
     uint64_t elections = cluster->elections - served->elections;
     if (elections > cluster->n &&
-        sim_majority_works(cluster, served->injector, true)) {
+        sim_majority_is_undisturbed(cluster, served->injector, true)) {
         snprintf(text, sizeof text,
                  "leaders do not stay: %" PRIu64
                  " were elected since %s, although a majority works and "
@@ -114,7 +114,7 @@ static void look_at_clients(struct sim_served *served)
     if (cluster->now_us - served->since_us >= served->within_us &&
         sim_clients_find_unserved(
             served->clients, cluster->now_us - served->within_us, &unserved) &&
-        sim_majority_works(cluster, served->injector, false)) {
+        sim_majority_is_undisturbed(cluster, served->injector, false)) {
         snprintf(text, sizeof text,
                  "client %" PRIu32
                  " has been waiting for a %s since %s, and no other client got "

@@ -119,7 +119,7 @@ static bool passes(const struct sim_network *network, uint32_t from,
 /* Returns whether the leader runs and exchanges messages with a majority,
  * whatever else is broken. Nodes that went on to a later term while it could
  * not do so do not count. */
-static bool works(const struct sim_sampler *sampler)
+static bool leader_reaches_majority(const struct sim_sampler *sampler)
 {
     const struct sim_cluster *cluster = sampler->cluster;
     const struct office *office = &sampler->office;
@@ -166,7 +166,7 @@ static void look_at_office(struct sim_sampler *sampler)
     struct office *office = &sampler->office;
     const struct sim_machine *machine = &cluster->machines[office->node];
     bool stays = term_of_leader(cluster) == office->term;
-    if (!works(sampler)) {
+    if (!leader_reaches_majority(sampler)) {
         if (office->struck_us == SIM_NEVER) {
             office->last_index = machine->view.last.index;
         }

@@ -65,8 +65,8 @@ struct sim_set stall__linked(const struct sim_epoch *epoch, uint32_t node,
                              const struct sim_set *among);
 
 /* Completes the epoch of this moment with its members and its majority. */
-void stall__note_majority(const struct sim_cluster *cluster,
-                          struct sim_epoch *epoch);
+void stall__note_possible_majority(const struct sim_cluster *cluster,
+                                   struct sim_epoch *epoch);
 
 /* Adds that no majority worked, if that lasted a third of the time or more. */
 bool stall__no_majority(struct stall *stall, struct sim_interval time);

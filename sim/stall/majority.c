@@ -70,8 +70,8 @@ static const struct sim_machine *find_newest(const struct sim_cluster *cluster,
     return newest;
 }
 
-void stall__note_majority(const struct sim_cluster *cluster,
-                          struct sim_epoch *epoch)
+void stall__note_possible_majority(const struct sim_cluster *cluster,
+                                   struct sim_epoch *epoch)
 {
     struct sim_set working = find_working(epoch);
     bool can_lead = false;

@@ -91,7 +91,7 @@ SIM_RARE static void note(struct sim_watch *watch)
     if (sim_injector_has_links(watch->injector)) {
         note_links(cluster, epoch);
     }
-    stall__note_majority(cluster, epoch);
+    stall__note_possible_majority(cluster, epoch);
     sim_timeline_commit(watch->timeline);
     sim_timeline_draft(&watch->led, cluster->now_us)->of[SIM_NONE].states =
         when(cluster->leader == SIM_NONE, SIM_STATE_LEADER);
