@@ -7,8 +7,8 @@
 static bool crash(struct sim_injector *injector,
                   const struct sim_action *action, uint32_t node)
 {
-    return sim_cluster_crash_and_lose(
-        injector->cluster, node, action->unfinished_writes, action->lost_us);
+    return sim_cluster_crash(injector->cluster, node, action->unfinished_writes,
+                             action->lost_us);
 }
 
 static void start_again(struct sim_injector *injector, uint32_t node)
@@ -136,11 +136,7 @@ static void mix_disk(struct sim_injector *injector, uint32_t node)
     sim_disk_set_latency(disk, write, fsync);
     sim_disk_set_errors(disk, error_ppm, full);
     sim_disk_set_hung(disk, hangs);
-    uint64_t completes_us;
-    if (sim_disk_start_over(disk, cluster->now_us, &completes_us)) {
-        sim_event_queue_push(cluster->queue, completes_us, SIM_QUEUE_DISK, node,
-                             sim_disk_generation(disk));
-    }
+    sim_cluster_restart_batch(cluster, node);
 }
 
 static bool disturb_disk(struct sim_injector *injector,

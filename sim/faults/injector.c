@@ -15,7 +15,13 @@ struct sim_injector *sim_injector_new(struct sim_cluster *cluster,
     injector->notes =
         sim_calloc((size_t)scenario->n_faults + scenario->n_nemeses,
                    sizeof *injector->notes);
+    sim_cluster_attach(cluster, &injector->context);
     return injector;
+}
+
+struct sim_fault_context *sim_injector_context(struct sim_injector *injector)
+{
+    return &injector->context;
 }
 
 void sim_injector_free(struct sim_injector *injector)
@@ -29,6 +35,7 @@ void sim_injector_free(struct sim_injector *injector)
     free(injector->reach.links);
     free(injector->items);
     free(injector->notes);
+    free(injector->context.happenings);
     free(injector);
 }
 
@@ -200,7 +207,7 @@ static bool take_effect(struct sim_injector *injector,
         const struct sim_node_options *other =
             sim_action_raft(fault->action, node);
         if (other != NULL) {
-            injector->cluster->machines[node].next_options = other;
+            sim_cluster_set_next_options(injector->cluster, node, other);
         }
         effect = handler->apply_at(injector, fault->action, node) || effect;
     }
@@ -210,11 +217,12 @@ static bool take_effect(struct sim_injector *injector,
 enum sim_fault_outcome sim_injector_apply(struct sim_injector *injector,
                                           const struct sim_action *action,
                                           struct sim_prng *prng,
+                                          uint32_t trigger_node,
                                           const uint64_t *duration_us)
 {
     struct sim_cluster *cluster = injector->cluster;
     struct sim_reach *reach = &injector->reach;
-    if (!sim_reach_find(reach, action, cluster, prng)) {
+    if (!sim_reach_find(reach, action, cluster, prng, trigger_node)) {
         return SIM_FAULT_NO_TARGET;
     }
     struct sim_world_event event = {
@@ -240,9 +248,9 @@ enum sim_fault_outcome sim_injector_apply(struct sim_injector *injector,
     if (reached > 0 && sim_action_lasts(action)) {
         remember(injector, &fault);
     }
-    cluster->origin = action;
+    injector->context.action = action;
     bool effect = take_effect(injector, &fault);
-    cluster->origin = NULL;
+    injector->context.action = NULL;
     if (!effect) {
         return prolongs(injector, &fault) ? SIM_FAULT_PROLONGED
                                           : SIM_FAULT_NO_EFFECT;
@@ -281,9 +289,9 @@ bool sim_injector_undo(struct sim_injector *injector, uint32_t slot,
     if (fault->action == NULL || fault->serial != serial) {
         return false;
     }
-    injector->cluster->origin = fault->action;
+    injector->context.action = fault->action;
     undo(injector, fault);
-    injector->cluster->origin = NULL;
+    injector->context.action = NULL;
     return true;
 }
 

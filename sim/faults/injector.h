@@ -20,6 +20,9 @@ struct sim_injector *sim_injector_new(struct sim_cluster *cluster,
                                       struct sim_clients *clients);
 void sim_injector_free(struct sim_injector *injector);
 
+/* Returns the state that it shares with the cluster. */
+struct sim_fault_context *sim_injector_context(struct sim_injector *injector);
+
 enum sim_fault_outcome {
     SIM_FAULT_NO_TARGET = 0, /* a target does not exist now: nothing was done */
     SIM_FAULT_NO_EFFECT,     /* all is as it was: a crash of what is down, a
@@ -36,6 +39,7 @@ enum sim_fault_outcome {
 enum sim_fault_outcome sim_injector_apply(struct sim_injector *injector,
                                           const struct sim_action *action,
                                           struct sim_prng *prng,
+                                          uint32_t trigger_node,
                                           const uint64_t *duration_us);
 
 /* Stops the nodes that have transferred their leadership in the last event. */

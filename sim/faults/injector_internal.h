@@ -37,6 +37,7 @@ struct active_fault {
 struct sim_injector {
     struct sim_cluster *cluster;
     struct sim_clients *clients;
+    struct sim_fault_context context;
     struct active_fault *items; /* the faults that last */
     size_t capacity;
     uint32_t n_items;

@@ -28,7 +28,7 @@ static void set_deadline(struct sim_audit *audit,
             audit->cluster->machines[node].options->election_timeout_max_us;
         within_us = needs_us > within_us ? needs_us : within_us;
     }
-    audit->seen = audit->cluster->elections;
+    audit->seen = audit->cluster->counts.elections;
     audit->turn = sim_turn_take(audit->cluster);
     audit->deadline_us = SIM_NEVER;
     if (check->state != NULL && !check->in_every_run) {
@@ -122,7 +122,7 @@ static void attempt(struct sim_audit *audit, const struct liveness_check *check)
     audit->is_open = true;
     audit->attempts++;
     audit->attempt_us = cluster->now_us;
-    audit->attempt_elections = cluster->elections;
+    audit->attempt_elections = cluster->counts.elections;
     audit->was_taken = false;
     if (audit->attempts == 1 && !check->in_every_run) {
         sim_cluster_report(cluster,
@@ -157,7 +157,7 @@ static void pass_deadline(struct sim_audit *audit,
                           const struct liveness_check *check)
 {
     const struct sim_cluster *cluster = audit->cluster;
-    if (cluster->elections != audit->seen ||
+    if (cluster->counts.elections != audit->seen ||
         sim_turn_is_awaited(&audit->turn, cluster) ||
         (check->max_attempts > 0 && audit->attempt_us > audit->began_us)) {
         audit->began_us = cluster->now_us;
@@ -178,7 +178,7 @@ static bool move(struct sim_audit *audit)
         go_on(audit);
     } else if (state == CHECK_AGAIN ||
                (audit->is_open && !check->outlasts_leader &&
-                cluster->elections != audit->attempt_elections)) {
+                cluster->counts.elections != audit->attempt_elections)) {
         close_attempt(audit, check);
     } else if (cluster->now_us >= audit->deadline_us) {
         pass_deadline(audit, check);
@@ -234,8 +234,7 @@ static void find_reliable(struct sim_audit *audit)
         audit->reliable = audit->tolerance->serving;
         return;
     }
-    bool is_quorum =
-        sim_configuration_is_quorum(sim_cluster_members(cluster), &quick);
+    bool is_quorum = sim_configuration_is_quorum(cluster->members, &quick);
     audit->reliable = is_quorum ? quick : all;
     audit->is_whole = sim_set_equal(&audit->reliable, &all);
 }
@@ -250,7 +249,7 @@ void sim_audit_look(struct sim_audit *audit)
             cluster->contract[0] == '\0' &&
             sim_checker_violation(cluster->checker) == NULL &&
             (audit__checks[audit->row].in_every_run ||
-             cluster->elections - audit->elections <= MAX_ELECTIONS);
+             cluster->counts.elections - audit->elections <= MAX_ELECTIONS);
     } while (audit->goes_on && move(audit));
 }
 
@@ -265,7 +264,7 @@ void sim_audit_begin(struct sim_audit *audit)
     find_reliable(audit);
     sim_cluster_report_node(cluster, SIM_WORLD_LAST_REQUESTS, SIM_NONE);
     sim_clients_fall_silent(audit->clients);
-    audit->elections = cluster->elections;
+    audit->elections = cluster->counts.elections;
     go_on(audit);
     sim_audit_look(audit);
 }

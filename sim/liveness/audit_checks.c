@@ -32,8 +32,7 @@ static const struct sim_node_options *options_of(const struct sim_audit *audit)
 
 static bool is_member(const struct sim_audit *audit, uint32_t node)
 {
-    struct sim_set members =
-        sim_configuration_members(sim_cluster_members(audit->cluster));
+    struct sim_set members = sim_configuration_members(audit->cluster->members);
     return sim_set_has(&members, node) && sim_set_has(&audit->reliable, node) &&
            sim_cluster_runs(audit->cluster, node);
 }
@@ -52,7 +51,7 @@ static uint32_t find_other_voter(const struct sim_audit *audit)
     for (uint32_t node = audit->node % cluster->n + 1; node != audit->node;
          node = node % cluster->n + 1) {
         if (has_state(audit, node) &&
-            sim_set_has(&sim_cluster_members(cluster)->voters, node)) {
+            sim_set_has(&cluster->members->voters, node)) {
             return node;
         }
     }
@@ -102,7 +101,7 @@ static void begin_last_requests(struct sim_audit *audit)
 static enum liveness_state last_requests_are_answered(struct sim_audit *audit)
 {
     sim_last_requests_look(&audit->last_requests);
-    audit->elections = audit->cluster->elections;
+    audit->elections = audit->cluster->counts.elections;
     return audit->last_requests.go_on ? CHECK_WAITS : CHECK_PASSED;
 }
 
@@ -134,8 +133,8 @@ static void read_once(struct sim_audit *audit)
 
 static uint64_t count_leased(const struct sim_cluster *cluster)
 {
-    return cluster->read_counts.by_way[SIM_WAY_LEASE] +
-           cluster->granted_at_once;
+    return cluster->counts.read_counts.by_way[SIM_WAY_LEASE] +
+           cluster->counts.granted_at_once;
 }
 
 static void read_by_lease(struct sim_audit *audit)
@@ -213,8 +212,7 @@ static bool serves_reads(const struct sim_audit *audit, uint32_t node)
 
 static bool is_outranked(const struct sim_audit *audit, uint32_t leader)
 {
-    const struct sim_configuration *members =
-        sim_cluster_members(audit->cluster);
+    const struct sim_configuration *members = audit->cluster->members;
     bool outranked = false;
     for (uint32_t node = 1; node <= audit->cluster->n; node++) {
         outranked =
@@ -296,7 +294,8 @@ static bool can_hold_lease(struct sim_audit *audit)
            options->lease_reads && options_of(audit)->lease_reads &&
            options->heartbeat_interval_us + quick_us(audit) <
                sim_settings_lease_us(options) &&
-           can_read_quickly(audit) && cluster->elections > audit->elections &&
+           can_read_quickly(audit) &&
+           cluster->counts.elections > audit->elections &&
            !is_outranked(audit, leader);
 }
 
@@ -349,7 +348,7 @@ static uint32_t find_spare_voter(const struct sim_audit *audit)
     const struct sim_cluster *cluster = audit->cluster;
     for (uint32_t node = audit->node % cluster->n + 1; node != audit->node;
          node = node % cluster->n + 1) {
-        struct sim_set voters = sim_cluster_members(cluster)->voters;
+        struct sim_set voters = cluster->members->voters;
         if (sim_set_has(&voters, node) &&
             !sim_set_has(&cluster->witnesses, node)) {
             sim_set_remove(&voters, node);
@@ -429,7 +428,7 @@ static enum liveness_state is_changed(struct sim_audit *audit)
         return CHECK_WAITS;
     }
     if (state != SIM_WISH_TRUE ||
-        audit->cluster->elections != audit->attempt_elections) {
+        audit->cluster->counts.elections != audit->attempt_elections) {
         return CHECK_AGAIN;
     }
     return is_settled(audit, false) ? CHECK_PASSED : CHECK_WAITS;
@@ -497,7 +496,8 @@ static void restart_all(struct sim_audit *audit)
     for (uint32_t node = 1; node <= cluster->n && audit->healed_us > 0;
          node++) {
         /* A stop that was called off may have left other settings. */
-        cluster->machines[node].next_options = cluster->machines[node].options;
+        sim_cluster_set_next_options(cluster, node,
+                                     cluster->machines[node].options);
         if (sim_cluster_stop(cluster, node)) {
             sim_cluster_start(cluster, node);
         }

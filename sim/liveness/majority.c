@@ -144,8 +144,7 @@ static bool leads(const struct sim_cluster *cluster, uint32_t node)
  * 4.2.3). */
 static bool was_removed(const struct sim_cluster *cluster, uint32_t node)
 {
-    struct sim_set members =
-        sim_configuration_members(sim_cluster_members(cluster));
+    struct sim_set members = sim_configuration_members(cluster->members);
     return !sim_set_has(&members, node) &&
            !sim_configuration_is_empty(&cluster->machines[node].members);
 }
@@ -189,7 +188,7 @@ bool sim_majority_is_undisturbed(const struct sim_cluster *cluster,
                                  const struct sim_injector *injector,
                                  bool leader_stays)
 {
-    const struct sim_configuration *members = sim_cluster_members(cluster);
+    const struct sim_configuration *members = cluster->members;
     struct survey survey = survey_of(cluster, injector, &members->voters);
     bool works = !sim_configuration_is_joint(members) &&
                  sim_set_is_empty(&members->witnesses) &&
@@ -280,13 +279,13 @@ static bool has_quorum(const struct sim_tolerance *tolerance)
             return false;
         }
     }
-    return sim_configuration_is_quorum(sim_cluster_members(cluster), serving);
+    return sim_configuration_is_quorum(cluster->members, serving);
 }
 
 bool sim_majority_tolerates_faults(struct sim_tolerance *tolerance)
 {
     const struct sim_cluster *cluster = tolerance->cluster;
-    const struct sim_configuration *members = sim_cluster_members(cluster);
+    const struct sim_configuration *members = cluster->members;
     struct sim_set voters =
         sim_set_union(&members->voters, &members->old_voters);
     struct survey survey = survey_of(cluster, tolerance->injector, &voters);

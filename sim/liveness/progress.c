@@ -38,8 +38,7 @@ static void begin(struct sim_progress *progress)
 static uint32_t find_straggler(const struct sim_progress *progress)
 {
     const struct sim_cluster *cluster = progress->cluster;
-    struct sim_set members =
-        sim_configuration_members(sim_cluster_members(cluster));
+    struct sim_set members = sim_configuration_members(cluster->members);
     const struct sim_tolerance *tolerance = progress->tolerance;
     for (uint32_t node = 1; node <= cluster->n; node++) {
         if (sim_set_has(&members, node) && !cluster->machines[node].refused &&
@@ -56,18 +55,17 @@ static uint32_t find_straggler(const struct sim_progress *progress)
  * its role is known by its messages, and alone it sends none. */
 static bool has_no_leader(const struct sim_cluster *cluster)
 {
-    bool may_be_mute =
-        (cluster->type->shows & SIM_SHOWS_ROLE) == 0 &&
-        sim_set_count(&sim_cluster_members(cluster)->voters) == 1;
+    bool may_be_mute = (cluster->type->shows & SIM_SHOWS_ROLE) == 0 &&
+                       sim_set_count(&cluster->members->voters) == 1;
     return cluster->leader == SIM_NONE && !may_be_mute &&
-           sim_cluster_knows_leaders(cluster);
+           cluster->knows_leaders;
 }
 
 /* Returns what a change of the members has left to do, or NULL. */
 static const char *unsettled(const struct sim_progress *progress)
 {
     const struct sim_cluster *cluster = progress->cluster;
-    const struct sim_configuration *members = sim_cluster_members(cluster);
+    const struct sim_configuration *members = cluster->members;
     if (sim_configuration_is_joint(members)) {
         return "its members are still joint";
     }
@@ -98,7 +96,7 @@ static void look_for_end(struct sim_progress *progress)
     if (!progress->committed && sim_clients_probe_done(progress->clients)) {
         progress->committed = true;
         progress->needs_index = index_to_reach(cluster);
-        progress->seen_elections = cluster->elections;
+        progress->seen_elections = cluster->counts.elections;
     }
     bool awaits_hosts =
         cluster->errors_ended && cluster->now_us < cluster->late_until_us;
@@ -184,9 +182,10 @@ void sim_progress_look(struct sim_progress *progress, bool undone)
         return;
     }
     uint64_t count = sim_faults_count(progress->faults);
-    bool changed = undone || count != progress->seen_faults ||
-                   progress->cluster->changes != progress->seen_changes ||
-                   progress->is_last_due;
+    bool changed =
+        undone || count != progress->seen_faults ||
+        progress->cluster->counts.changes != progress->seen_changes ||
+        progress->is_last_due;
     if (undone && progress->tolerance->is_demanded) {
         keep_faults(progress);
     }
@@ -200,7 +199,7 @@ void sim_progress_look(struct sim_progress *progress, bool undone)
                            progress->number);
     }
     progress->seen_faults = count;
-    progress->seen_changes = progress->cluster->changes;
+    progress->seen_changes = progress->cluster->counts.changes;
     progress->was_calm = calm;
     progress->is_last_due = false;
     if (progress->waits) {
@@ -215,7 +214,7 @@ void sim_progress_look(struct sim_progress *progress, bool undone)
 static bool has_to_ask_again(const struct sim_progress *progress)
 {
     return progress->committed && find_straggler(progress) != SIM_NONE &&
-           progress->cluster->elections > progress->seen_elections &&
+           progress->cluster->counts.elections > progress->seen_elections &&
            progress->repeats < MAX_REPEATS;
 }
 

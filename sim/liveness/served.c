@@ -46,10 +46,10 @@ static bool take_state(struct sim_served *served)
     struct sim_served_state old = served->state;
     struct sim_served_state now = {
         .faults = sim_faults_count(served->faults),
-        .starts = cluster->restarts,
-        .crashes = cluster->crashes,
-        .changes = cluster->changes,
-        .configurations = cluster->configurations,
+        .starts = cluster->counts.restarts,
+        .crashes = cluster->counts.crashes,
+        .changes = cluster->counts.changes,
+        .configurations = cluster->counts.configurations,
         .granted = sim_operator_count(served->op).came_true,
         .n_running = cluster->n_running,
     };
@@ -82,9 +82,9 @@ static void look_at_elections(struct sim_served *served)
     }
     if (!served->counts_elections) {
         served->counts_elections = true;
-        served->elections = cluster->elections;
+        served->elections = cluster->counts.elections;
     }
-    uint64_t elections = cluster->elections - served->elections;
+    uint64_t elections = cluster->counts.elections - served->elections;
     if (elections > cluster->n &&
         sim_majority_is_undisturbed(cluster, served->injector, true)) {
         snprintf(text, sizeof text,

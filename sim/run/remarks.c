@@ -54,7 +54,7 @@ static void remark_chances(const struct sim_simulation *simulation,
                         "no message arrived twice");
     }
     if (scenario->disk_fsync_error_ppm > 0 &&
-        simulation->cluster->write_errors == 0) {
+        simulation->cluster->counts.write_errors == 0) {
         sim_remarks_add(remarks, SIM_REMARK_NEVER_STRUCK, "/disk/fsync_errors",
                         "no write failed");
     }

@@ -143,7 +143,7 @@ static bool leader_reaches_majority(const struct sim_sampler *sampler)
             sim_set_add(&reached, node);
         }
     }
-    return sim_configuration_is_quorum(sim_cluster_members(cluster), &reached);
+    return sim_configuration_is_quorum(cluster->members, &reached);
 }
 
 static uint64_t term_of_leader(const struct sim_cluster *cluster)
@@ -236,7 +236,8 @@ SIM_RARE static void look_closely(struct sim_sampler *sampler)
 
 void sim_sampler_look(struct sim_sampler *sampler, bool undone)
 {
-    uint64_t changes = sampler->cluster->roles + sampler->cluster->views +
+    uint64_t changes = sampler->cluster->counts.roles +
+                       sampler->cluster->counts.views +
                        sim_faults_count(sampler->faults);
     if (undone || changes != sampler->seen_changes) {
         sampler->seen_changes = changes;
@@ -289,7 +290,7 @@ void sim_sampler_end(struct sim_sampler *sampler)
     struct sim_samples *samples = sampler->samples;
     struct sim_sample sample = {.is_censored = false};
     samples->commits = sampler->cluster->committed;
-    samples->shows_leaders = sim_cluster_knows_leaders(sampler->cluster);
+    samples->shows_leaders = sampler->cluster->knows_leaders;
     if (samples->shows_leaders) {
         end_office(sampler);
     }

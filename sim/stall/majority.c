@@ -98,8 +98,7 @@ void stall__note_possible_majority(const struct sim_cluster *cluster,
     const struct sim_configuration *newest =
         &find_newest(cluster, &working)->members;
     epoch->members =
-        *(sim_configuration_is_empty(newest) ? sim_cluster_members(cluster)
-                                             : newest);
+        *(sim_configuration_is_empty(newest) ? cluster->members : newest);
 }
 
 /* --- why there was none --------------------------------------------------- */

@@ -139,7 +139,7 @@ static struct part of_disks(const struct sim_cluster *cluster,
             sim_set_add(&down, node); /* the others have to do */
         }
     }
-    measure(&part, us, cluster->leader, &sim_cluster_members(cluster)->voters);
+    measure(&part, us, cluster->leader, &cluster->members->voters);
     part.nodes = sim_set_without(&part.nodes, &down);
     SIM_SET_FOR_EACH (node, &part.nodes) {
         uint64_t takes_us = length_of_write(cluster, node, true);
@@ -170,7 +170,7 @@ static struct part of_links(const struct sim_cluster *cluster,
             most_us[node] = back_us > most_us[node] ? back_us : most_us[node];
         }
     }
-    measure(&part, us, wait->node, &sim_cluster_members(cluster)->voters);
+    measure(&part, us, wait->node, &cluster->members->voters);
     part.us += us[wait->node]; /* a follower asks first */
     SIM_SET_FOR_EACH (node, &part.nodes) {
         part.takes_us =

@@ -73,7 +73,8 @@ static bool reads_were_logged(struct stall *stall,
 {
     uint64_t logged = sim_clients_count(stall->clients).reads_logged;
     if (question->topic != SIM_TOPIC_FEW_READS || question->count == 0 ||
-        logged == 0 || logged + stall->cluster->reads < question->count) {
+        logged == 0 ||
+        logged + stall->cluster->counts.reads < question->count) {
         return false;
     }
     STALL_ADD(stall, SIM_CAUSE_READS_THROUGH_LOG, .count = logged);

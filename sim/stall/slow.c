@@ -95,7 +95,7 @@ static bool leases_are_short(struct stall *stall, const struct pace *pace)
     uint64_t needs_us = 2 * sim_pace_usual_us(&stall->scenario->network.delay);
     return pace->options->lease_reads && needs_us >= lease_us &&
            stall->scenario->workload.weights[SIM_OPERATION_READ_LEASE] > 0 &&
-           stall->cluster->read_counts.by_way[SIM_WAY_LEASE] == 0 &&
+           stall->cluster->counts.read_counts.by_way[SIM_WAY_LEASE] == 0 &&
            STALL_ADD(stall, SIM_CAUSE_SHORT_LEASES, .ppm = drift_ppm,
                      .period_us = lease_us, .needs_us = needs_us);
 }

@@ -142,7 +142,7 @@ static void few_installs(struct stall *stall, struct sim_interval time)
     }
     STALL_ADD(stall, SIM_CAUSE_NO_SNAPSHOT_NEEDED, 0);
     if (stall->scenario->snapshots.every == 0 ||
-        stall->cluster->snapshots == 0) {
+        stall->cluster->counts.snapshots == 0) {
         few_snapshots(stall, (struct sim_interval){0, time.until_us});
     } else if (stall->scenario->snapshots.keep > 0) {
         STALL_ADD(stall, SIM_CAUSE_ENTRIES_KEPT,
@@ -266,15 +266,16 @@ void sim_stall_diagnose(const struct sim_watch *watch,
         break;
     case SIM_TOPIC_FEW_WRITE_ERRORS:
         STALL_ADD(&stall, SIM_CAUSE_FEW_WRITE_ERRORS,
-                  .count = cluster->write_errors);
+                  .count = cluster->counts.write_errors);
         break;
     case SIM_TOPIC_FEW_TORN_RECORDS:
-        STALL_ADD(&stall, SIM_CAUSE_FEW_TORN_RECORDS, .count = cluster->crashes,
-                  .restarts = cluster->restarts);
+        STALL_ADD(&stall, SIM_CAUSE_FEW_TORN_RECORDS,
+                  .count = cluster->counts.crashes,
+                  .restarts = cluster->counts.restarts);
         break;
     case SIM_TOPIC_FEW_REFUSED_STARTS:
         STALL_ADD(&stall, SIM_CAUSE_FEW_REFUSED_STARTS,
-                  .restarts = cluster->restarts + cluster->n_refused);
+                  .restarts = cluster->counts.restarts + cluster->n_refused);
         break;
     case SIM_TOPIC_NO_VIOLATION:
         no_violation(&stall);

@@ -85,8 +85,7 @@ static void take_other(const struct stall *stall, struct sim_interval time,
                        struct sim_wait *wait)
 {
     const struct sim_cluster *cluster = stall->cluster;
-    struct sim_set members =
-        sim_configuration_members(sim_cluster_members(cluster));
+    struct sim_set members = sim_configuration_members(cluster->members);
     struct sim_set faulty =
         sim_timeline_nodes(stall->timeline, time, SIM_STATE_DISK_FAULTY,
                            (sim_length_us(time) + 1) / 2);

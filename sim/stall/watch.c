@@ -75,7 +75,7 @@ static void note_links(const struct sim_cluster *cluster,
     struct sim_set leader = sim_epoch_nodes(epoch, SIM_STATE_LEADER);
     for (uint32_t node = 1; node <= epoch->n; node++) {
         epoch->of[node].states |=
-            state_of_links(epoch, node, &sim_cluster_members(cluster)->voters) |
+            state_of_links(epoch, node, &cluster->members->voters) |
             (epoch->leader == SIM_NONE ? 0
                                        : state_of_links(epoch, node, &leader));
     }
@@ -103,8 +103,8 @@ void sim_watch_look(struct sim_watch *watch, bool undone)
     if (watch->is_off) {
         return;
     }
-    uint64_t seen = sim_faults_count(watch->faults) + watch->cluster->roles +
-                    watch->cluster->views;
+    uint64_t seen = sim_faults_count(watch->faults) +
+                    watch->cluster->counts.roles + watch->cluster->counts.views;
     if (seen != watch->seen || undone) {
         watch->seen = seen;
         note(watch);

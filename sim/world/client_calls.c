@@ -13,15 +13,15 @@ static uint64_t client_delay_us(struct sim_cluster *cluster, uint32_t node)
 static struct sim_waking *waking_of(struct sim_cluster *cluster,
                                     uint32_t client)
 {
-    if (client >= cluster->n_wakings) {
-        cluster->wakings =
-            sim_grow(cluster->wakings, &cluster->wakings_capacity,
-                     (size_t)client + 1, sizeof *cluster->wakings);
+    struct world *world = world_of(cluster);
+    if (client >= world->n_wakings) {
+        world->wakings = sim_grow(world->wakings, &world->wakings_capacity,
+                                  (size_t)client + 1, sizeof *world->wakings);
     }
-    for (; cluster->n_wakings <= client; cluster->n_wakings++) {
-        cluster->wakings[cluster->n_wakings] = (struct sim_waking){0};
+    for (; world->n_wakings <= client; world->n_wakings++) {
+        world->wakings[world->n_wakings] = (struct sim_waking){0};
     }
-    return &cluster->wakings[client];
+    return &world->wakings[client];
 }
 
 /* Queues an event for the client's latest wake-up, unless one comes earlier. */

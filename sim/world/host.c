@@ -175,7 +175,7 @@ void host__work(struct sim_cluster *cluster, uint32_t node,
     cluster->busy_until_us = later(cluster->busy_until_us, end_us);
     if (end_us - from_us > machine->options->heartbeat_interval_us) {
         host->life.stalled_until_us = end_us;
-        cluster->roles++;
+        cluster->counts.roles++;
         plan(cluster, node, TASK_UNSTALL, end_us);
         sim_cluster_report(
             cluster,
@@ -273,7 +273,7 @@ void host__event(struct sim_cluster *cluster, const struct sim_event *event)
         serve_inbox(cluster, node);
         break;
     case TASK_UNSTALL:
-        cluster->roles++;
+        cluster->counts.roles++;
         break;
     case TASKS:
         break;

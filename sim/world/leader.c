@@ -18,7 +18,7 @@ void cluster__find_leader(struct sim_cluster *cluster)
 {
     uint64_t term = 0;
     uint32_t before = cluster->leader;
-    cluster->roles++;
+    cluster->counts.roles++;
     cluster->leader = SIM_NONE;
     for (uint32_t node = 1; node <= cluster->n; node++) {
         const struct sim_machine *machine = &cluster->machines[node];
@@ -29,7 +29,7 @@ void cluster__find_leader(struct sim_cluster *cluster)
         }
     }
     if (cluster->leader != before) {
-        cluster->views++;
+        cluster->counts.views++;
     }
     if (cluster->leader != SIM_NONE && cluster->leader != cluster->led[0]) {
         cluster->led[1] = cluster->led[0];
@@ -57,6 +57,6 @@ bool cluster__look_at_members(struct sim_cluster *cluster, uint32_t node)
     }
     machine->members = members;
     cluster->witnesses = sim_set_union(&cluster->witnesses, &members.witnesses);
-    cluster->views++;
+    cluster->counts.views++;
     return true;
 }

@@ -58,7 +58,7 @@ bool cluster__begin_program(struct sim_cluster *cluster, uint32_t node,
         .snapshot_keep = cluster->scenario->snapshots.keep,
         .image = image,
         .logs = {read_log, cluster, node},
-        .applies = &cluster->applies};
+        .applies = &cluster->counts.applies};
     struct sim_image found;
     if (machine->store != NULL) {
         start.data = sim_store_read(machine->store, &start.n_data);
@@ -111,8 +111,7 @@ void cluster__take_data(struct sim_cluster *cluster,
     }
     if (changes.sync > 0 && sim_disk_sync(machine->disk, cluster->now_us,
                                           changes.sync, &completes_us)) {
-        sim_event_queue_push(cluster->queue, completes_us, SIM_QUEUE_DISK, node,
-                             sim_disk_generation(machine->disk));
+        cluster__await_batch(cluster, node, completes_us);
     }
     if (sim_observation_has(seen, SIM_OUTPUT_WRITE)) {
         observers__disk(cluster, node);
@@ -127,7 +126,7 @@ void cluster__walk_syncs(struct sim_cluster *cluster, uint32_t node)
     struct sim_machine *machine = &cluster->machines[node];
     struct sim_disk_write write;
     while (sim_disk_next_durable(machine->disk, &write)) {
-        cluster->writes++;
+        cluster->counts.writes++;
         machine->durable_write_id = write.id;
         sim_store_sync(machine->store, write.id);
         note_stored(cluster, node);

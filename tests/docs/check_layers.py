@@ -92,6 +92,27 @@ def questions_for_programs(top: Path) -> list[str]:
     ]
 
 
+def writes_to_cluster(top: Path) -> list[str]:
+    """Code outside sim/world that changes a field of the cluster or its machines."""
+    field = r"\bcluster->(?:\w|\.|\[(?:[^][]|\[[^]]*\])*\])+"
+    write = re.compile(
+        rf"{field}\s*(?:(?:[-+*/%|&^]|<<|>>)?=(?!=)|\+\+|--)"
+        rf"|(?:\+\+|--|\bmem(?:cpy|move|set)\(&?|\bsim_set_(?:add|remove)\(&)[\w>-]*{field}"
+        # Through these, a write would not be seen.
+        rf"|(?<!const )\bstruct \w+ \*\w+ =\s*&[\w>-]*{field};"
+        r"|(?<!const )\bstruct sim_(?:machine \*|cluster \*(?!cluster\b))"
+    )
+    faults = []
+    for path in sorted((top / "sim").rglob("*.[ch]")):
+        text = "" if path.parent.name == "world" else path.read_text(encoding="utf-8")
+        faults += [
+            f"{path.relative_to(top)}:{text.count(chr(10), 0, match.start()) + 1}: only "
+            "sim/world may change the cluster; call a function of cluster.h, or add const"
+            for match in write.finditer(text)
+        ]
+    return faults
+
+
 def unlisted_tests(top: Path) -> list[str]:
     """Test files that the meson.build beside them forgets: they would never run."""
     faults = []
@@ -121,7 +142,7 @@ def main() -> int:
         if not (top / module / "README.md").is_file()
     ]
     faults += calls_of_observers(top) + unlisted_tests(top)
-    faults += questions_for_programs(top)
+    faults += questions_for_programs(top) + writes_to_cluster(top)
     for fault in faults:
         print(fault, file=sys.stderr)
     return 1 if faults else 0

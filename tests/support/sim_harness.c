@@ -281,7 +281,7 @@ bool rig_do(struct rig *rig, uint32_t place)
     if (sim_action_is_wish(&fault->action)) {
         struct sim_reach reach = {0};
         bool found =
-            sim_reach_find(&reach, &fault->action, rig->cluster, &rig->prng);
+            sim_reach_find(&reach, &fault->action, rig->cluster, &rig->prng, SIM_NONE);
         if (found) {
             rig->wish =
                 sim_operator_wish(rig->op, &fault->action, &reach, true);
@@ -289,7 +289,7 @@ bool rig_do(struct rig *rig, uint32_t place)
         free(reach.links);
         return found;
     }
-    return sim_injector_apply(rig->injector, &fault->action, &rig->prng,
+    return sim_injector_apply(rig->injector, &fault->action, &rig->prng, SIM_NONE,
                               fault->has_duration ? &fault->duration_us : NULL);
 }
 

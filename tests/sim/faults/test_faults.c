@@ -83,7 +83,7 @@ Test(faults, when_begins_to_wait_when_the_step_above_has_happened)
     uint64_t at_us = time_of_mark(rig, 2, 9 * S);
     cr_expect_gt(at_us, 4 * S);
     cr_expect_lt(at_us, 9 * S);
-    cr_expect_eq(rig->cluster->elections, 2);
+    cr_expect_eq(rig->cluster->counts.elections, 2);
     rig_free(rig);
 }
 
@@ -811,7 +811,7 @@ Test(faults, waits_for_a_state_that_is_taken_over)
                 " 2}, 'pause': 3}]}",
                 1, &ruler_node_type);
     struct sim_output restore = {.kind = SIM_OUTPUT_RESTORE};
-    sim_cluster_crash(rig->cluster, 2, SIM_UNFINISHED_LOST);
+    sim_cluster_crash(rig->cluster, 2, SIM_UNFINISHED_LOST, 0);
     sim_cluster_start(rig->cluster, 2);
     rig_ruler(rig, 1)->extra = &restore;
     rig_run_until(rig, 100000);
@@ -830,9 +830,9 @@ Test(faults, waits_for_a_restart)
                 " 'workload': {'clients': 0}, 'faults': [{'when': {'restarted':"
                 " 2}, 'pause': 3}]}",
                 1, &ruler_node_type);
-    sim_cluster_crash(rig->cluster, 1, SIM_UNFINISHED_LOST);
+    sim_cluster_crash(rig->cluster, 1, SIM_UNFINISHED_LOST, 0);
     sim_cluster_start(rig->cluster, 1);
-    sim_cluster_crash(rig->cluster, 2, SIM_UNFINISHED_LOST);
+    sim_cluster_crash(rig->cluster, 2, SIM_UNFINISHED_LOST, 0);
     rig_run_until(rig, 100000);
     cr_expect(!rig->cluster->machines[3].paused);
     sim_cluster_start(rig->cluster, 2);

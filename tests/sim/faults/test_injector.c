@@ -284,10 +284,10 @@ Test(injector, what_a_clog_lets_go_may_find_the_node_down)
     cr_assert(rig_do(rig, 0));
     rig_run_until(rig, 35 * MS);
     cr_assert(rig_do(rig, 1));
-    cr_expect_eq(rig->cluster->messages_lost_at_machines, 0);
+    cr_expect_eq(rig->cluster->counts.messages_lost_at_machines, 0);
     cr_assert(rig_do(rig, 2));
     rig_run_until(rig, 36 * MS);
-    cr_expect_eq(rig->cluster->messages_lost_at_machines, 3);
+    cr_expect_eq(rig->cluster->counts.messages_lost_at_machines, 3);
     rig_free(rig);
 }
 
@@ -345,7 +345,7 @@ Test(injector, a_crash_ends_a_pause_and_loses_what_piled_up)
     rig_run_until(rig, 35 * MS);
     cr_assert(rig_do(rig, 1));
     cr_expect_not(rig->cluster->machines[2].paused);
-    cr_expect_eq(rig->cluster->messages_lost_at_machines, 3);
+    cr_expect_eq(rig->cluster->counts.messages_lost_at_machines, 3);
     cr_assert(rig_do(rig, 2));
     rig_run_until(rig, 60 * MS);
     const struct echo_node *echo = rig_echo(rig, 2);
@@ -380,8 +380,8 @@ Test(injector, nothing_happens_to_those_it_does_not_apply_to)
     }
     cr_expect_eq(rig->cluster->machines[1].node, before);
     cr_expect_eq(rig_echo(rig, 1)->n_inputs, 1);
-    cr_expect_eq(rig->cluster->crashes, 1);
-    cr_expect_eq(rig->cluster->restarts, 0);
+    cr_expect_eq(rig->cluster->counts.crashes, 1);
+    cr_expect_eq(rig->cluster->counts.restarts, 0);
     cr_expect_not(rig->cluster->machines[2].paused);
     rig_free(rig);
 }
@@ -402,7 +402,7 @@ Test(injector, a_crash_for_a_time_restarts)
     cr_expect(sim_cluster_is_up(rig->cluster, 1));
     cr_expect(sim_cluster_is_up(rig->cluster, 2));
     cr_expect_not(sim_cluster_is_up(rig->cluster, 3));
-    cr_expect_eq(rig->cluster->restarts, 2);
+    cr_expect_eq(rig->cluster->counts.restarts, 2);
     rig_free(rig);
 }
 
@@ -489,13 +489,13 @@ Test(injector, machines_are_not_counted)
 /* How long a write of node 1 takes now. */
 static uint64_t write_us(struct rig *rig, uint32_t propose)
 {
-    uint64_t writes = rig->cluster->writes;
+    uint64_t writes = rig->cluster->counts.writes;
     cr_assert(rig_do(rig, propose));
     while (!sim_disk_has_unfinished(rig->cluster->machines[1].disk)) {
         rig_step(rig);
     }
     uint64_t from_us = rig->cluster->now_us;
-    while (rig->cluster->writes == writes) {
+    while (rig->cluster->counts.writes == writes) {
         rig_step(rig);
     }
     return rig->cluster->now_us - from_us;

@@ -81,7 +81,7 @@ Test(nemeses, act_on_each_event)
                 check_crashes(rig, cases[i].until_us, cases[i].after_us);
             cr_expect_gt(count.elections, 2, "case %zu", i);
             cr_expect_eq(count.crashes, count.elections, "case %zu", i);
-            cr_expect_eq(rig->cluster->crashes, count.crashes, "case %zu", i);
+            cr_expect_eq(rig->cluster->counts.crashes, count.crashes, "case %zu", i);
             rig_free(rig);
         }
     }
@@ -95,10 +95,10 @@ Test(nemeses, do_not_act_before_their_time)
              " 'faults': [{'at': '4s', 'crash': 'leader', 'for': '200ms'}]"),
         1, NULL);
     rig_run_until(rig, 3990 * MS);
-    cr_expect_gt(rig->cluster->elections, 0);
-    cr_expect_eq(rig->cluster->crashes, 0);
+    cr_expect_gt(rig->cluster->counts.elections, 0);
+    cr_expect_eq(rig->cluster->counts.crashes, 0);
     rig_run_until(rig, 6 * S - 1);
-    cr_expect_gt(rig->cluster->crashes, 1);
+    cr_expect_gt(rig->cluster->counts.crashes, 1);
     rig_free(rig);
 }
 
@@ -159,12 +159,12 @@ Test(nemeses, end_with_heal_all)
              " 'for': '100ms'}], 'faults': [{'at': '2s', 'heal': 'all'}]"),
         1, NULL);
     rig_run_until(rig, 2 * S);
-    uint64_t crashes = rig->cluster->crashes;
-    uint64_t elections = rig->cluster->elections;
+    uint64_t crashes = rig->cluster->counts.crashes;
+    uint64_t elections = rig->cluster->counts.elections;
     cr_expect_gt(crashes, 0);
     rig_run_until(rig, 6 * S - 1);
-    cr_expect_eq(rig->cluster->crashes, crashes);
-    cr_expect_gt(rig->cluster->elections, elections);
+    cr_expect_eq(rig->cluster->counts.crashes, crashes);
+    cr_expect_gt(rig->cluster->counts.elections, elections);
     rig_free(rig);
 }
 
@@ -231,7 +231,7 @@ Test(nemeses, draw_from_a_stream_of_their_own)
             seed, NULL);
         rig_run_until(a, 3 * S);
         rig_run_until(b, 3 * S);
-        cr_expect_gt(a->cluster->crashes, 2);
+        cr_expect_gt(a->cluster->counts.crashes, 2);
         cr_expect_str_eq(a->trace.text, b->trace.text);
         rig_free(a);
         rig_free(b);

@@ -335,9 +335,9 @@ Test(operator, adds_as_a_learner_first_and_tries_again_until_it_is_taken)
     cr_expect_eq(state_of(rig), SIM_WISH_TRUE);
     rig_run_until(rig, 20 * SIM_OPERATOR_PAUSE_US);
     cr_expect_eq(ruler->n_changes, 5, "no more then");
-    cr_expect_eq(rig->cluster->changes, 2);
-    cr_expect_eq(rig->cluster->configurations, 2);
-    cr_expect(sim_set_has(&sim_cluster_members(rig->cluster)->voters, 4));
+    cr_expect_eq(rig->cluster->counts.changes, 2);
+    cr_expect_eq(rig->cluster->counts.configurations, 2);
+    cr_expect(sim_set_has(&rig->cluster->members->voters, 4));
     rig_free(rig);
 }
 
@@ -349,18 +349,18 @@ Test(operator, waits_for_the_end_of_a_joint_configuration)
                       " 'members': [3, 4, 5]}]}",
                 1, &ruler_node_type);
     struct ruler_node *ruler = rig_ruler(rig, 1);
-    rig->cluster->watched = 1u << SIM_EVENT_CONFIGURED;
+    sim_injector_context(rig->injector)->awaited_kinds = 1u << SIM_EVENT_CONFIGURED;
     cr_assert(rig_do(rig, 0));
     cr_expect(ruler->joint);
     cr_expect(sim_configuration_is_joint(&ruler->members));
     cr_expect_eq(state_of(rig), SIM_WISH_UNDER_WAY);
-    cr_expect_eq(rig->cluster->n_happenings, 1);
-    cr_expect(rig->cluster->happenings[0].joint);
+    cr_expect_eq(sim_injector_context(rig->injector)->n_happenings, 1);
+    cr_expect(sim_injector_context(rig->injector)->happenings[0].joint);
     rig_run_until(rig, 1 * MS);
     cr_expect(!sim_configuration_is_joint(&ruler->members));
     cr_expect_eq(state_of(rig), SIM_WISH_TRUE, "seen when it happens");
-    cr_expect_eq(rig->cluster->changes, 1);
-    cr_expect_eq(rig->cluster->configurations, 2);
+    cr_expect_eq(rig->cluster->counts.changes, 1);
+    cr_expect_eq(rig->cluster->counts.configurations, 2);
     rig_free(rig);
 }
 
@@ -566,7 +566,7 @@ Test(operator, hands_over_to_whom_it_is_told)
         cr_expect_eq(ruler->n_transfers, 3);
         cr_expect_eq(ruler->transfer_to, cases[i].node);
         cr_expect_eq(state_of(rig), SIM_WISH_TRUE);
-        cr_expect_eq(rig->cluster->changes, 0);
+        cr_expect_eq(rig->cluster->counts.changes, 0);
         rig_free(rig);
     }
 }
@@ -603,7 +603,7 @@ Test(operator, says_why_a_transfer_is_refused)
             rig_ruler(rig, 1)->reason = SIM_NEVER_SO;
             struct sim_reach reach = {0};
             const struct sim_action *action = &rig->scenario->faults[0].action;
-            cr_assert(sim_reach_find(&reach, action, rig->cluster, &rig->prng));
+            cr_assert(sim_reach_find(&reach, action, rig->cluster, &rig->prng, SIM_NONE));
             rig->wish =
                 sim_operator_wish(rig->op, action, &reach, patient == 1);
             free(reach.links);
@@ -672,7 +672,7 @@ Test(operator, asks_whom_it_is_told_to_ask_while_that_one_runs)
     cr_expect_str_eq(sim_operator_reason(rig->op, rig->wish),
                      "the node to ask is down");
     cr_expect_eq(rig_ruler(rig, 1)->n_changes, 0);
-    sim_cluster_crash(rig->cluster, 1, SIM_UNFINISHED_LOST);
+    sim_cluster_crash(rig->cluster, 1, SIM_UNFINISHED_LOST, 0);
     cr_assert(rig_do(rig, 1));
     cr_expect_str_eq(sim_operator_reason(rig->op, rig->wish),
                      "there was no leader to ask");

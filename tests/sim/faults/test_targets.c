@@ -33,7 +33,8 @@ static bool resolve(struct rig *rig, enum sim_action_kind action,
 {
     struct sim_target target = {.kind = kind, .node = number};
     struct sim_targets targets = {.items = &target, .count = 1};
-    struct sim_naming naming = sim_naming_new(rig->cluster, &rig->prng, action);
+    struct sim_naming naming = {
+        .cluster = rig->cluster, .prng = &rig->prng, .action = action};
     return sim_naming_resolve(&naming, &targets, list);
 }
 
@@ -88,7 +89,7 @@ Test(targets, a_number_may_be_down)
 {
     struct rig *rig = cluster_of(3);
     struct sim_node_list list;
-    sim_cluster_crash(rig->cluster, 2, SIM_UNFINISHED_LOST);
+    sim_cluster_crash(rig->cluster, 2, SIM_UNFINISHED_LOST, 0);
     cr_expect(resolve(rig, SIM_ACTION_CRASH, SIM_TARGET_NODE, 2, &list));
     rig_free(rig);
 }
@@ -117,7 +118,7 @@ Test(targets, those_that_are_down_have_no_role)
     struct rig *rig = cluster_of(3);
     set_role(rig, 2, SIM_CANDIDATE);
     for (uint32_t node = 1; node <= 3; node++) {
-        sim_cluster_crash(rig->cluster, node, SIM_UNFINISHED_LOST);
+        sim_cluster_crash(rig->cluster, node, SIM_UNFINISHED_LOST, 0);
     }
     expect_none(rig, SIM_ACTION_CRASH, SIM_TARGET_LEADER);
     expect_none(rig, SIM_ACTION_CRASH, SIM_TARGET_FOLLOWER);
@@ -135,7 +136,7 @@ Test(targets, those_that_are_down_have_no_role)
 static struct rig *mixed_cluster(void)
 {
     struct rig *rig = cluster_of(5);
-    sim_cluster_crash(rig->cluster, 1, SIM_UNFINISHED_LOST);
+    sim_cluster_crash(rig->cluster, 1, SIM_UNFINISHED_LOST, 0);
     sim_cluster_pause(rig->cluster, 2);
     sim_cluster_pause(rig->cluster, 3);
     return rig;
@@ -255,8 +256,8 @@ Test(targets, sets_of_128)
                                  {.kind = SIM_TARGET_ALL},
                                  {.kind = SIM_TARGET_NODE, .node = 128}};
     struct sim_targets targets = {.items = items, .count = 4};
-    struct sim_naming naming =
-        sim_naming_new(rig->cluster, &rig->prng, SIM_ACTION_ISOLATE);
+    struct sim_naming naming = {
+        .cluster = rig->cluster, .prng = &rig->prng, .action = SIM_ACTION_ISOLATE};
     struct sim_node_list list;
     cr_assert(sim_naming_resolve(&naming, &targets, &list));
     cr_assert_eq(list.count, SIM_MAX_NODES);
@@ -278,8 +279,8 @@ Test(targets, random_choices_of_a_step_are_disjoint)
         struct sim_target items[] = {{.kind = SIM_TARGET_MINORITY},
                                      {.kind = SIM_TARGET_ANY},
                                      {.kind = SIM_TARGET_REST}};
-        struct sim_naming naming =
-            sim_naming_new(rig->cluster, &rig->prng, SIM_ACTION_PARTITION);
+        struct sim_naming naming = {
+        .cluster = rig->cluster, .prng = &rig->prng, .action = SIM_ACTION_PARTITION};
         uint64_t all = 0;
         for (uint32_t i = 0; i < 3; i++) {
             struct sim_targets targets = {.items = &items[i], .count = 1};
@@ -303,8 +304,8 @@ Test(targets, rest_leaves_out_what_was_named_by_any_word)
     struct sim_target first[] = {{.kind = SIM_TARGET_LEADER},
                                  {.kind = SIM_TARGET_NODE, .node = 1}};
     struct sim_target rest = {.kind = SIM_TARGET_REST};
-    struct sim_naming naming =
-        sim_naming_new(rig->cluster, &rig->prng, SIM_ACTION_PARTITION);
+    struct sim_naming naming = {
+        .cluster = rig->cluster, .prng = &rig->prng, .action = SIM_ACTION_PARTITION};
     struct sim_node_list list;
     cr_assert(sim_naming_resolve(
         &naming, &(struct sim_targets){.items = first, .count = 2}, &list));
@@ -330,8 +331,8 @@ Test(targets, a_node_named_twice_counts_once)
     struct sim_target items[] = {{.kind = SIM_TARGET_NODE, .node = 2},
                                  {.kind = SIM_TARGET_LEADER},
                                  {.kind = SIM_TARGET_NODE, .node = 2}};
-    struct sim_naming naming =
-        sim_naming_new(rig->cluster, &rig->prng, SIM_ACTION_CRASH);
+    struct sim_naming naming = {
+        .cluster = rig->cluster, .prng = &rig->prng, .action = SIM_ACTION_CRASH};
     struct sim_node_list list;
     cr_assert(sim_naming_resolve(
         &naming, &(struct sim_targets){.items = items, .count = 3}, &list));
@@ -351,8 +352,8 @@ static struct rig *members_of_seven(struct sim_configuration *members)
     sim_set_add(&members->old_voters, 4);
     sim_set_add(&members->learners, 5);
     sim_set_add(&members->learners, 6);
-    sim_cluster_crash(rig->cluster, 3, SIM_UNFINISHED_LOST);
-    sim_cluster_crash(rig->cluster, 6, SIM_UNFINISHED_LOST);
+    sim_cluster_crash(rig->cluster, 3, SIM_UNFINISHED_LOST, 0);
+    sim_cluster_crash(rig->cluster, 6, SIM_UNFINISHED_LOST, 0);
     rig->cluster->members = members;
     set_role(rig, 1, SIM_LEADER);
     return rig;

@@ -207,7 +207,7 @@ static void crash_and_look(struct rig *rig, enum sim_unfinished unfinished,
     size_t count = life->n_parts - first;
     uint64_t *parts = sim_calloc(count, sizeof *parts);
     memcpy(parts, life->parts + first, count * sizeof *parts);
-    sim_cluster_crash(rig->cluster, 1, unfinished);
+    sim_cluster_crash(rig->cluster, 1, unfinished, 0);
     sim_cluster_start(rig->cluster, 1);
     uint64_t image =
         ((struct scribbler *)rig->cluster->machines[1].node)->image;
@@ -262,7 +262,7 @@ Test(cluster, real_nodes_restart_from_their_disks)
             struct sim_machine *machine = &rig->cluster->machines[node];
             rig_run_until(rig, rig->cluster->now_us +
                                    sim_prng_below(&rig->prng, 300 * MS));
-            sim_cluster_crash(rig->cluster, node, SIM_UNFINISHED_RANDOM);
+            sim_cluster_crash(rig->cluster, node, SIM_UNFINISHED_RANDOM, 0);
             cr_assert_eq(rig->cluster->tips[node], SIM_NO_TIP);
             rig_run_until(rig, rig->cluster->now_us +
                                    sim_prng_below(&rig->prng, 100 * MS));
@@ -276,8 +276,8 @@ Test(cluster, real_nodes_restart_from_their_disks)
             cr_assert_eq(machine->view.hard_state.vote, hard.vote);
             cr_assert_eq(machine->view.commit_index, 0);
         }
-        cr_expect_eq(rig->cluster->crashes, 20);
-        cr_expect_eq(rig->cluster->restarts, 20);
+        cr_expect_eq(rig->cluster->counts.crashes, 20);
+        cr_expect_eq(rig->cluster->counts.restarts, 20);
         rig_free(rig);
     }
 }
@@ -402,7 +402,7 @@ Test(cluster, a_crash_between_a_write_and_its_message)
     struct rig *rig = rig_new(ECHO_PAIR, 1, &echo_node_type);
     cr_assert(rig_do(rig, 0));
     rig_run_until(rig, 3500 - 1);
-    sim_cluster_crash(rig->cluster, 1, SIM_UNFINISHED_KEPT);
+    sim_cluster_crash(rig->cluster, 1, SIM_UNFINISHED_KEPT, 0);
     sim_cluster_start(rig->cluster, 1);
     cr_expect_eq(rig_echo(rig, 1)->n_entries, 1);
     rig_run_until(rig, 9 * MS);
@@ -414,14 +414,14 @@ Test(cluster, a_crash_between_a_write_and_its_message)
 Test(cluster, a_message_to_a_node_that_is_down_is_lost_and_counted)
 {
     struct rig *rig = rig_new(ECHO_PAIR, 1, &echo_node_type);
-    sim_cluster_crash(rig->cluster, 2, SIM_UNFINISHED_LOST);
+    sim_cluster_crash(rig->cluster, 2, SIM_UNFINISHED_LOST, 0);
     rig_run_until(rig, 35 * MS);
-    cr_expect_eq(rig->cluster->messages_lost_at_machines, 3);
-    cr_expect_eq(rig->cluster->messages_delivered, 0);
+    cr_expect_eq(rig->cluster->counts.messages_lost_at_machines, 3);
+    cr_expect_eq(rig->cluster->counts.messages_delivered, 0);
     rig_run_until(rig, 40 * MS);
     sim_cluster_start(rig->cluster, 2); /* the fourth is on its way */
     rig_run_until(rig, 41 * MS);
-    cr_expect_eq(rig->cluster->messages_delivered, 1);
+    cr_expect_eq(rig->cluster->counts.messages_delivered, 1);
     rig_free(rig);
 }
 
@@ -444,10 +444,10 @@ Test(cluster, each_message_is_accounted_for)
         struct sim_network_counts sent =
             sim_network_counts(rig->cluster->network);
         const struct sim_cluster *cluster = rig->cluster;
-        uint64_t settled = cluster->messages_delivered + sent.dropped +
-                           cluster->messages_lost_at_machines;
+        uint64_t settled = cluster->counts.messages_delivered + sent.dropped +
+                           cluster->counts.messages_lost_at_machines;
         cr_expect_gt(sent.duplicated, 0);
-        cr_expect_gt(cluster->messages_lost_at_machines, 0);
+        cr_expect_gt(cluster->counts.messages_lost_at_machines, 0);
         cr_expect_eq(sent.sent + sent.duplicated,
                      settled + rig_drain_messages(rig), "seed %" PRIu64, seed);
         rig_free(rig);
@@ -473,7 +473,7 @@ Test(cluster, done_means_applied)
             rig_step(rig);
             if (rig->answers[SIM_ANSWER_DONE] > done) {
                 cr_assert_leq(rig->answers[SIM_ANSWER_DONE],
-                              rig->cluster->committed + rig->cluster->reads);
+                              rig->cluster->committed + rig->cluster->counts.reads);
             }
         }
         cr_expect_gt(rig->answers[SIM_ANSWER_DONE], 500);

@@ -51,12 +51,12 @@ Test(cluster_disks, a_failed_write_takes_the_machine_down)
         struct rig *rig = rig_new(text, 3, NULL);
         uint32_t leader = rig_find_leader(rig);
         uint64_t until_us = rig->cluster->now_us + 500 * MS;
-        uint64_t crashes = rig->cluster->crashes;
+        uint64_t crashes = rig->cluster->counts.crashes;
         cr_assert(rig_do(rig, 0));
         run_until_down(rig, leader);
         cr_assert(machine(rig, leader)->stopped);
-        cr_assert_eq(rig->cluster->write_errors, 1);
-        cr_assert_eq(rig->cluster->crashes, crashes);
+        cr_assert_eq(rig->cluster->counts.write_errors, 1);
+        cr_assert_eq(rig->cluster->counts.crashes, crashes);
         cr_assert_eq(machine(rig, leader)->sends_count, 0);
         cr_assert_not(sim_disk_has_unfinished(machine(rig, leader)->disk));
         cr_assert_not(sim_cluster_is_whole(rig->cluster));
@@ -67,7 +67,7 @@ Test(cluster_disks, a_failed_write_takes_the_machine_down)
         cr_assert(is_up(rig, leader), "with the end of the damage");
         cr_assert_not(machine(rig, leader)->stopped);
         rig_run_until(rig, until_us + 1000 * MS);
-        cr_assert_eq(rig->cluster->write_errors, 1);
+        cr_assert_eq(rig->cluster->counts.write_errors, 1);
         rig_free(rig);
     }
 }
@@ -82,14 +82,14 @@ Test(cluster_disks, who_starts_on_a_full_disk_fails_at_its_first_write)
     rig_find_leader(rig);
     cr_assert(rig_do(rig, 0));
     rig_run_until(rig, rig->cluster->now_us + 2000 * MS);
-    uint64_t errors = rig->cluster->write_errors;
+    uint64_t errors = rig->cluster->counts.write_errors;
     cr_assert_geq(errors, 2);
     cr_assert_eq(rig->cluster->leader, SIM_NONE);
     uint64_t committed = rig->cluster->committed;
     cr_assert(rig_do(rig, 1));
     cr_assert(sim_cluster_is_whole(rig->cluster));
     rig_run_until(rig, rig->cluster->now_us + 2000 * MS);
-    cr_assert_gt(rig->cluster->write_errors, errors);
+    cr_assert_gt(rig->cluster->counts.write_errors, errors);
     cr_assert_eq(rig->cluster->committed, committed);
     cr_assert(rig_do(rig, 2));
     cr_assert(sim_cluster_is_whole(rig->cluster), "heal starts them");
@@ -167,7 +167,7 @@ Test(cluster_disks, a_node_that_is_not_told_stops_too)
     const struct echo_node *echo = rig_echo(rig, 1);
     size_t n_inputs = echo->n_inputs;
     uint64_t steps = rig->cluster->step;
-    while (rig->cluster->write_errors == 0) {
+    while (rig->cluster->counts.write_errors == 0) {
         cr_assert_eq(rig_echo(rig, 1), echo);
         n_inputs = echo->n_inputs;
         steps = rig->cluster->step;
@@ -243,7 +243,7 @@ Test(cluster_disks, enough_sound_disks_are_left)
         for (uint32_t step = 0; step < rig->scenario->n_faults; step++) {
             const struct sim_fault *fault = &rig->scenario->faults[step];
             cr_expect_eq(sim_injector_apply(rig->injector, &fault->action,
-                                            &rig->prng, NULL),
+                                            &rig->prng, SIM_NONE, NULL),
                          list[i].happens[step] ? SIM_FAULT_DONE
                                                : SIM_FAULT_NO_EFFECT,
                          "case %zu, step %u", i, step);
@@ -268,7 +268,7 @@ Test(cluster_disks, disks_count_by_every_log)
     cr_assert(rig_do(rig, 1));
     rig_run_until(rig, rig->cluster->now_us + 50 * MS);
     cr_assert_eq(rig->cluster->leader, leader);
-    const struct sim_configuration *members = sim_cluster_members(rig->cluster);
+    const struct sim_configuration *members = rig->cluster->members;
     cr_assert_eq(sim_set_count(&members->voters), 1);
     cr_assert_eq(sim_set_count(&machine(rig, 3 - leader)->members.voters), 2);
     for (int i = 0; i < 20; i++) {

@@ -46,7 +46,7 @@ static void expect_read(struct rig *rig, uint32_t node, const char *key,
 
 static void restart(struct rig *rig, uint32_t node)
 {
-    cr_assert(sim_cluster_crash(rig->cluster, node, SIM_UNFINISHED_LOST));
+    cr_assert(sim_cluster_crash(rig->cluster, node, SIM_UNFINISHED_LOST, 0));
     cr_assert(sim_cluster_start(rig->cluster, node));
 }
 
@@ -65,13 +65,13 @@ Test(host, members_begin_with_a_snapshot_and_strangers_with_nothing)
     }
     cr_expect_eq(rig_ruler(rig, 4)->meta_size, 0);
     cr_expect(sim_configuration_is_empty(&rig_ruler(rig, 4)->members));
-    const struct sim_configuration *members = sim_cluster_members(rig->cluster);
+    const struct sim_configuration *members = rig->cluster->members;
     cr_expect(sim_set_has(&members->voters, 1));
     cr_expect(sim_set_has(&members->learners, 2));
     cr_expect(!sim_set_has(&members->voters, 2));
     cr_expect(sim_set_has(&members->voters, 3));
     cr_expect(sim_set_has(&members->witnesses, 3));
-    cr_expect_eq(rig->cluster->installs, 0);
+    cr_expect_eq(rig->cluster->counts.installs, 0);
     rig_free(rig);
 }
 
@@ -82,7 +82,7 @@ Test(host, nodes_that_know_no_members_begin_with_nothing)
         cr_expect_eq(sim_disk_snapshot(rig->cluster->machines[node].disk),
                      SIM_NO_SNAPSHOT);
         cr_expect(
-            sim_set_has(&sim_cluster_members(rig->cluster)->voters, node));
+            sim_set_has(&rig->cluster->members->voters, node));
     }
     rig_free(rig);
 }
@@ -97,7 +97,7 @@ Test(host, a_snapshot_is_made_when_so_many_entries_were_applied)
     cr_expect_eq(ruler->n_snapshots, 2);
     cr_expect_eq(ruler->snapshot.index, 8);
     cr_expect_eq(ruler->keep_from, 7);
-    cr_expect_eq(rig->cluster->snapshots, 2);
+    cr_expect_eq(rig->cluster->counts.snapshots, 2);
     cr_expect_eq(rig->cluster->machines[1].snapshot_index, 8);
     cr_expect_eq(rig->cluster->machines[1].first_index, 7);
     rig_free(rig);
@@ -123,7 +123,7 @@ Test(host, a_restart_finds_the_snapshot_and_what_was_kept)
         cr_expect_eq(ruler->image_entries, cases[i].entries);
         cr_expect_eq(rig->cluster->machines[1].last_applied, 7);
         cr_expect_eq(sim_kv_hash(rig->cluster->machines[1].kv), state);
-        cr_expect_eq(rig->cluster->installs, 0);
+        cr_expect_eq(rig->cluster->counts.installs, 0);
         expect_read(rig, 1, "k2", "v2");
         expect_read(rig, 1, "k7", "v7");
         expect_read(rig, 1, "k8", NULL);
@@ -147,9 +147,9 @@ Test(host, compaction_at_any_moment_but_only_of_something_new)
     sim_cluster_resume(rig->cluster, 1);
     cr_expect(sim_cluster_compact(rig->cluster, 1, 0));
     cr_expect_eq(rig_ruler(rig, 1)->keep_from, 5);
-    sim_cluster_crash(rig->cluster, 1, SIM_UNFINISHED_LOST);
+    sim_cluster_crash(rig->cluster, 1, SIM_UNFINISHED_LOST, 0);
     cr_expect(!sim_cluster_compact(rig->cluster, 1, 0), "down");
-    cr_expect_eq(rig->cluster->snapshots, 2);
+    cr_expect_eq(rig->cluster->counts.snapshots, 2);
     rig_free(rig);
 }
 
@@ -164,10 +164,10 @@ Test(host, a_paused_machine_makes_no_snapshot)
     }
     sim_cluster_pause(rig->cluster, 1);
     rig_run_until(rig, rig->cluster->now_us + 5 * MS);
-    cr_expect_eq(rig->cluster->snapshots, 0);
+    cr_expect_eq(rig->cluster->counts.snapshots, 0);
     sim_cluster_resume(rig->cluster, 1);
     rig_run_until(rig, rig->cluster->now_us);
-    cr_expect_eq(rig->cluster->snapshots, 1);
+    cr_expect_eq(rig->cluster->counts.snapshots, 1);
     rig_free(rig);
 }
 
@@ -186,7 +186,7 @@ Test(host, a_snapshot_that_was_due_is_due_again_after_a_crash)
     rig_run_until(rig, rig->cluster->now_us);
     restart(rig, 1);
     rig_run_until(rig, rig->cluster->now_us + 10 * MS);
-    cr_expect_eq(rig->cluster->snapshots, 1);
+    cr_expect_eq(rig->cluster->counts.snapshots, 1);
     cr_expect_eq(sim_archive_count(rig->cluster->archive), 1,
                  "nobody holds the first one any more");
     rig_free(rig);
@@ -213,12 +213,12 @@ Test(host, a_snapshot_of_another_node_is_taken_over)
     restore.restore.position = write.snapshot.position;
     restore.restore.image = leader->image;
     restore.restore.size = leader->image_size;
-    rig->cluster->watched = 1u << SIM_EVENT_RESTORED;
+    sim_injector_context(rig->injector)->awaited_kinds = 1u << SIM_EVENT_RESTORED;
     follower->forced = &write;
     follower->extra = &restore;
     rig_run_until(rig, rig->cluster->now_us + 20 * MS);
     const struct sim_machine *machine = &rig->cluster->machines[2];
-    cr_expect_eq(rig->cluster->installs, 1);
+    cr_expect_eq(rig->cluster->counts.installs, 1);
     cr_expect_eq(machine->tip, rig->cluster->machines[1].tip);
     cr_expect_eq(machine->first_index, 7);
     cr_expect_eq(machine->last_applied, 6);
@@ -228,7 +228,7 @@ Test(host, a_snapshot_of_another_node_is_taken_over)
     restart(rig, 2);
     cr_expect_eq(rig_ruler(rig, 2)->snapshot.index, 6);
     cr_expect_eq(rig_ruler(rig, 2)->image_entries, 0);
-    cr_expect_eq(rig->cluster->installs, 1, "no second one at the start");
+    cr_expect_eq(rig->cluster->counts.installs, 1, "no second one at the start");
     expect_read(rig, 2, "k5", "v5");
     rig_free(rig);
 }
@@ -320,7 +320,7 @@ Test(host, a_read_waits_until_the_node_is_ready)
     cr_expect_eq(rig->cluster->machines[1].reads_count, 2);
     rig_run_until(rig, rig->cluster->now_us + 20 * MS);
     cr_expect_eq(rig->answers[SIM_ANSWER_DONE], done + 2);
-    cr_expect_eq(rig->cluster->reads, 2);
+    cr_expect_eq(rig->cluster->counts.reads, 2);
     cr_expect_eq(rig->cluster->machines[1].reads_count, 0);
     cr_expect_eq(sim_mail_count(rig->cluster->mail), 0);
     rig_free(rig);
@@ -339,10 +339,10 @@ Test(host, a_read_may_be_lost_and_dies_with_its_machine)
     rig_ask(rig, 1, SIM_REQUEST_READ, "k1", NULL);
     rig_run_until(rig, rig->cluster->now_us + 1 * MS);
     cr_expect_eq(sim_mail_count(rig->cluster->mail), 1);
-    sim_cluster_crash(rig->cluster, 1, SIM_UNFINISHED_LOST);
+    sim_cluster_crash(rig->cluster, 1, SIM_UNFINISHED_LOST, 0);
     cr_expect_eq(sim_mail_count(rig->cluster->mail), 0);
     cr_expect_eq(rig->cluster->machines[1].reads_count, 0);
-    cr_expect_eq(rig->cluster->reads, 0);
+    cr_expect_eq(rig->cluster->counts.reads, 0);
     rig_free(rig);
 }
 
@@ -369,7 +369,7 @@ Test(host, nobody_waits_at_a_machine_after_a_crash)
     rig_ask(rig, 1, SIM_REQUEST_COMMAND, "k", "v");
     rig_run_until(rig, rig->cluster->now_us + 500);
     cr_assert_eq(rig->cluster->machines[1].commands_count, 1);
-    sim_cluster_crash(rig->cluster, 1, SIM_UNFINISHED_KEPT);
+    sim_cluster_crash(rig->cluster, 1, SIM_UNFINISHED_KEPT, 0);
     sim_cluster_start(rig->cluster, 1);
     rig_run_until(rig, rig->cluster->now_us + 20 * MS);
     cr_expect_eq(rig->cluster->machines[1].last_applied, 2);
@@ -565,7 +565,7 @@ Test(host, a_log_that_a_snapshot_made_void)
         while (!sim_disk_has_unfinished(machine->disk)) {
             rig_step(rig);
         }
-        sim_cluster_crash(rig->cluster, 2, SIM_UNFINISHED_RANDOM);
+        sim_cluster_crash(rig->cluster, 2, SIM_UNFINISHED_RANDOM, 0);
         sim_cluster_start(rig->cluster, 2);
         if (sim_disk_log(machine->disk) != sim_disk_tip(machine->disk)) {
             void_logs++;

@@ -27,7 +27,7 @@ Test(hosts, a_running_node_that_is_restarted_goes_down_and_comes_up)
                               1, &echo_node_type);
     rig_run_until(rig, 50 * MS);
     cr_assert(rig_do(rig, 0));
-    cr_expect_eq(rig->cluster->crashes, 1);
+    cr_expect_eq(rig->cluster->counts.crashes, 1);
     cr_expect_eq(rig->cluster->machines[1].lives, 2);
     cr_expect_eq(rig->cluster->machines[2].lives, 1);
     cr_assert(rig_do(rig, 1));
@@ -78,7 +78,7 @@ Test(hosts, a_leader_hands_over_before_it_stops)
         rig_run_until(rig, begun_us + 50 * MS);
         cr_expect_not(sim_cluster_is_up(rig->cluster, leader));
         cr_expect_neq(rig->cluster->leader, SIM_NONE);
-        cr_expect_eq(rig->cluster->elections, 2);
+        cr_expect_eq(rig->cluster->counts.elections, 2);
         rig_run_until(rig, begun_us + 2001 * MS);
         cr_expect(sim_cluster_is_up(rig->cluster, leader));
         cr_expect_eq(sim_injector_count(rig->injector), 0);

@@ -172,10 +172,10 @@ Test(late_host, a_node_hears_nothing_while_it_restores)
     cr_assert(rig_do(rig, 2));
     rig_run_until(rig, 6000 * MS);
     size_t waiting = machine->host->life.inbox_count;
-    uint64_t lost = rig->cluster->messages_lost_at_machines;
+    uint64_t lost = rig->cluster->counts.messages_lost_at_machines;
     cr_assert_gt(waiting, 10);
     cr_assert(rig_do(rig, 2));
-    cr_expect_eq(rig->cluster->messages_lost_at_machines - lost,
+    cr_expect_eq(rig->cluster->counts.messages_lost_at_machines - lost,
                  waiting - 1); /* one was its timer */
     rig_free(rig);
 }
