@@ -12,10 +12,10 @@
     "this is a non-breaking or other special space; write a normal one"
 #define UTF_16 "this is UTF-16; save the file as UTF-8"
 
-static const struct slip {
+static const struct mistake {
     const char *text;
-    const char *cure;
-} slips[] = {
+    const char *advice;
+} mistakes[] = {
     {"//", COMMENT},
     {"/*", COMMENT},
     {"#", COMMENT},
@@ -71,11 +71,11 @@ const char *json__slip(const struct sim_json *json, size_t *offset)
     if (find_comma(json, offset)) {
         return "remove this comma: nothing follows it";
     }
-    for (size_t i = 0; i < sizeof slips / sizeof *slips; i++) {
-        size_t size = strlen(slips[i].text);
+    for (size_t i = 0; i < sizeof mistakes / sizeof *mistakes; i++) {
+        size_t size = strlen(mistakes[i].text);
         if (size <= json->size - *offset &&
-            memcmp(json->text + *offset, slips[i].text, size) == 0) {
-            return slips[i].cure;
+            memcmp(json->text + *offset, mistakes[i].text, size) == 0) {
+            return mistakes[i].advice;
         }
     }
     return NULL;

@@ -15,8 +15,8 @@ struct sim_settings *sim_settings_new(struct sim_checker *checker,
     settings->nodes =
         sim_calloc((size_t)checker->n_nodes + 1, sizeof *settings->nodes);
     for (uint32_t id = 1; id <= checker->n_nodes; id++) {
-        settings->nodes[id].peers =
-            sim_calloc((size_t)checker->n_nodes + 1, sizeof(struct peer));
+        settings->nodes[id].peers = sim_calloc((size_t)checker->n_nodes + 1,
+                                               sizeof(struct settings_peer));
     }
     return settings;
 }
@@ -33,7 +33,8 @@ void sim_settings_free(struct sim_settings *settings)
     free(settings);
 }
 
-static void take_members(const struct sim_settings *settings, struct node *node,
+static void take_members(const struct sim_settings *settings,
+                         struct settings_node *node,
                          const struct sim_configuration *members)
 {
     node->members = *members;
@@ -49,9 +50,9 @@ void sim_settings_boot(struct sim_settings *settings, uint32_t node,
                        const struct sim_configuration *members)
 {
     settings->nodes[node] =
-        (struct node){.options = options,
-                      .campaign_term = view->hard_state.term,
-                      .peers = settings->nodes[node].peers};
+        (struct settings_node){.options = options,
+                               .campaign_term = view->hard_state.term,
+                               .peers = settings->nodes[node].peers};
     take_members(settings, &settings->nodes[node], members);
 }
 
@@ -81,7 +82,7 @@ static void hold_to_limit(struct sim_settings *settings, enum sim_check check,
 /* Returns the bytes of the commands from `first` to `last` in the node's
  * log. */
 static uint64_t payload_of(const struct sim_settings *settings,
-                           const struct node *node, uint64_t first,
+                           const struct settings_node *node, uint64_t first,
                            uint64_t last)
 {
     const struct sim_log_tree *tree = settings->checker->tree;
@@ -100,7 +101,7 @@ static uint64_t payload_of(const struct sim_settings *settings,
 static void check_command(struct sim_settings *settings,
                           const struct sim_observation *seen)
 {
-    const struct node *node = &settings->nodes[seen->node];
+    const struct settings_node *node = &settings->nodes[seen->node];
     uint32_t size = seen->input->proposal.size;
     uint64_t limit = node->options->max_uncommitted_bytes;
     uint64_t first = seen->before->commit_index + 1;
@@ -122,14 +123,14 @@ static void check_command(struct sim_settings *settings,
 static void check_new_voters(struct sim_settings *settings,
                              const struct sim_observation *seen)
 {
-    const struct node *node = &settings->nodes[seen->node];
+    const struct settings_node *node = &settings->nodes[seen->node];
     const struct sim_configuration *next = seen->input->change.members;
     struct sim_set added =
         sim_set_without(&next->voters, &node->members.voters);
     added = sim_set_without(&added, &next->witnesses);
     for (uint32_t id = sim_set_next(&added, SIM_NONE); id != SIM_NONE;
          id = sim_set_next(&added, id)) {
-        const struct peer *peer = &node->peers[id];
+        const struct settings_peer *peer = &node->peers[id];
         bool is_near = peer->match_index >= peer->joined_index &&
                        node->now_us - peer->answered_us <=
                            2 * node->options->election_timeout_max_us;
@@ -159,12 +160,12 @@ static void take_accepted(struct sim_settings *settings,
                           const struct sim_observation *seen,
                           struct sim_position position)
 {
-    struct node *node = &settings->nodes[seen->node];
+    struct settings_node *node = &settings->nodes[seen->node];
     const struct sim_log_tree *tree = settings->checker->tree;
     enum sim_input_kind input = seen->input->kind;
     if (input == SIM_INPUT_TRANSFER &&
         !settings->checker->traits.batches_events) {
-        node->heir = seen->input->transfer.to;
+        node->transfer_to = seen->input->transfer.to;
     } else if (input == SIM_INPUT_PROPOSAL &&
                promises(settings, SIM_PROMISES_UNCOMMITTED_LIMIT)) {
         check_command(settings, seen);
@@ -204,7 +205,7 @@ static void count_sessions(struct sim_settings *settings, uint32_t id,
  * later than the messages that a majority has answered were sent. */
 static void check_lease(struct sim_settings *settings, uint32_t id)
 {
-    const struct node *node = &settings->nodes[id];
+    const struct settings_node *node = &settings->nodes[id];
     uint64_t lease_us = sim_settings_lease_us(node->options);
     struct sim_set bound = {{0}};
     for (uint32_t other = 1; other <= settings->checker->n_nodes; other++) {
@@ -229,7 +230,7 @@ static void check_lease(struct sim_settings *settings, uint32_t id)
 static void take_outputs(struct sim_settings *settings,
                          const struct sim_observation *seen)
 {
-    struct node *node = &settings->nodes[seen->node];
+    struct settings_node *node = &settings->nodes[seen->node];
     bool is_read = seen->input->kind == SIM_INPUT_READ;
     bool is_at_once = false;
     uint64_t asked = 0;
@@ -269,11 +270,12 @@ static void take_outputs(struct sim_settings *settings,
 
 /* --- a step --------------------------------------------------------------- */
 
-static void take_message(struct node *node, const struct sim_observation *seen)
+static void take_message(struct settings_node *node,
+                         const struct sim_observation *seen)
 {
     const struct sim_message *message = seen->message;
     uint32_t from = seen->input->message.from;
-    struct peer *peer = &node->peers[from];
+    struct settings_peer *peer = &node->peers[from];
     sim_set_add(&node->heard, from);
     peer->messages = 0;
     peer->asked_us = peer->sent_us;
@@ -310,15 +312,16 @@ static void take_message(struct node *node, const struct sim_observation *seen)
 }
 
 /* Resets what a leader knows of these nodes. */
-static void begin_with(const struct sim_settings *settings, struct node *node,
-                       const struct sim_set *nodes,
+static void begin_with(const struct sim_settings *settings,
+                       struct settings_node *node, const struct sim_set *nodes,
                        const struct sim_view *before)
 {
     for (uint32_t id = 1; id <= settings->checker->n_nodes; id++) {
         if (sim_set_has(nodes, id)) {
-            node->peers[id] = (struct peer){.sent_us = node->now_us,
-                                            .asked_us = node->now_us,
-                                            .joined_index = before->last.index};
+            node->peers[id] =
+                (struct settings_peer){.sent_us = node->now_us,
+                                       .asked_us = node->now_us,
+                                       .joined_index = before->last.index};
         }
     }
     node->unheard_us = 0;
@@ -327,10 +330,10 @@ static void begin_with(const struct sim_settings *settings, struct node *node,
 void sim_settings_step(struct sim_settings *settings,
                        const struct sim_observation *seen)
 {
-    struct node *node = &settings->nodes[seen->node];
+    struct settings_node *node = &settings->nodes[seen->node];
     node->now_us = seen->input->now_us;
     node->tip = seen->tip_after;
-    node->heir = SIM_NONE;
+    node->transfer_to = SIM_NONE;
     node->leader = seen->after->leader;
     if (seen->message != NULL) {
         take_message(node, seen);
@@ -368,7 +371,7 @@ void sim_settings_step(struct sim_settings *settings,
 static void check_campaign(struct sim_settings *settings, uint32_t id,
                            uint64_t term)
 {
-    struct node *node = &settings->nodes[id];
+    struct settings_node *node = &settings->nodes[id];
     sim_set_add(&node->pre_votes, id);
     bool may = node->may_campaign || !node->options->pre_vote ||
                sim_configuration_is_quorum(&node->members, &node->pre_votes);
@@ -390,7 +393,7 @@ static void check_campaign(struct sim_settings *settings, uint32_t id,
 static void check_pre_vote(struct sim_settings *settings, uint32_t id,
                            uint32_t to)
 {
-    const struct node *node = &settings->nodes[id];
+    const struct settings_node *node = &settings->nodes[id];
     uint64_t since_us = node->now_us - node->heard_leader_us;
     if (fails(settings,
               node->leader != SIM_NONE && node->leader != id &&
@@ -411,25 +414,27 @@ static void check_pre_vote(struct sim_settings *settings, uint32_t id,
     }
 }
 
-static void check_heir(struct sim_settings *settings, uint32_t id, uint32_t to)
+static void check_transfer(struct sim_settings *settings, uint32_t id,
+                           uint32_t to)
 {
-    uint32_t heir = settings->nodes[id].heir;
-    if (heir != SIM_NONE && fails(settings, to != heir)) {
-        sim_show_node(&settings->checker->evidence, "asked for", heir);
+    uint32_t transfer_to = settings->nodes[id].transfer_to;
+    if (transfer_to != SIM_NONE && fails(settings, to != transfer_to)) {
+        sim_show_node(&settings->checker->evidence, "asked for", transfer_to);
         sim_show_node(&settings->checker->evidence, "told to campaign", to);
         checker__violate(
             settings->checker, SIM_CHECK_TRANSFER_TO_ANOTHER, id, to,
             "leader %" PRIu32 " accepts a transfer to node %" PRIu32
             ", but tells node %" PRIu32 " to campaign.",
-            id, heir, to);
+            id, transfer_to, to);
     }
 }
 
 /* Checks limits. A single entry or message may exceed any number of bytes. */
 static void check_append(struct sim_settings *settings, uint32_t id,
-                         struct peer *peer, const struct sim_message *message)
+                         struct settings_peer *peer,
+                         const struct sim_message *message)
 {
-    const struct node *node = &settings->nodes[id];
+    const struct settings_node *node = &settings->nodes[id];
     const struct sim_node_options *options = node->options;
     uint64_t first = message->place.index + 1;
     uint64_t bytes =
@@ -462,14 +467,14 @@ static void check_append(struct sim_settings *settings, uint32_t id,
 void sim_settings_send(struct sim_settings *settings, uint32_t from,
                        uint32_t to, const struct sim_message *message)
 {
-    struct node *node = &settings->nodes[from];
+    struct settings_node *node = &settings->nodes[from];
     node->peers[to].sent_us = node->now_us;
     if (message->kind == SIM_MESSAGE_VOTE_REQUEST &&
         message->term > node->campaign_term &&
         has(settings, SIM_FEATURE_PRE_VOTE)) {
         check_campaign(settings, from, message->term);
     } else if (message->kind == SIM_MESSAGE_TIMEOUT_NOW) {
-        check_heir(settings, from, to);
+        check_transfer(settings, from, to);
     } else if (message->kind == SIM_MESSAGE_PRE_VOTE_RESPONSE &&
                message->granted && promises(settings, SIM_PROMISES_TIMEOUTS)) {
         check_pre_vote(settings, from, to);

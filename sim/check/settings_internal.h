@@ -6,7 +6,7 @@
 #include "sim/check/settings.h"
 
 /* What a leader has exchanged with another node in its term. */
-struct peer {
+struct settings_peer {
     uint64_t sent_us;  /* the last message, or else when it became a member */
     uint64_t heard_us; /* its last answer of any kind; 0: none */
     uint64_t asked_us; /* the latest request that it may have answered */
@@ -19,7 +19,7 @@ struct peer {
     uint64_t messages, bytes, next_index;
 };
 
-struct node {
+struct settings_node {
     const struct sim_node_options *options;
     struct sim_configuration members;
     bool saw_priorities; /* in this life */
@@ -41,17 +41,18 @@ struct node {
     uint64_t beat_us;     /* and the last at which it sent something */
     struct sim_set heard; /* since it last heard from a majority, */
     uint64_t unheard_us;  /* and for how long its timers have run since */
-    uint32_t heir; /* of the transfer that it accepted in this step; SIM_NONE */
-    struct peer *peers; /* by node */
+    uint32_t transfer_to; /* of the transfer that it accepted in this step;
+                             SIM_NONE */
+    struct settings_peer *peers; /* by node */
 };
 
 struct sim_settings {
     struct sim_checker *checker;
     const struct sim_node_type *type;
-    uint32_t largest_command; /* in bytes, so far */
-    uint64_t open_sessions;   /* once this entry, */
-    uint64_t last_session;    /* which opens one, is applied */
-    struct node *nodes;       /* by node */
+    uint32_t largest_command;    /* in bytes, so far */
+    uint64_t open_sessions;      /* once this entry, */
+    uint64_t last_session;       /* which opens one, is applied */
+    struct settings_node *nodes; /* by node */
 };
 
 static inline bool promises(const struct sim_settings *settings, uint32_t what)

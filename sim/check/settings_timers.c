@@ -9,7 +9,7 @@ void settings__check_deadline(struct sim_settings *settings,
                               const struct sim_observation *seen,
                               uint64_t deadline_us)
 {
-    const struct node *node = &settings->nodes[seen->node];
+    const struct settings_node *node = &settings->nodes[seen->node];
     const struct sim_node_options *options = node->options;
     bool leads = seen->after->role == SIM_LEADER;
     uint64_t most_us = leads ? options->heartbeat_interval_us
@@ -36,10 +36,10 @@ void settings__check_deadline(struct sim_settings *settings,
     }
 }
 
-static void check_patience(struct sim_settings *settings,
-                           const struct sim_observation *seen)
+static void check_min_timeout(struct sim_settings *settings,
+                              const struct sim_observation *seen)
 {
-    const struct node *node = &settings->nodes[seen->node];
+    const struct settings_node *node = &settings->nodes[seen->node];
     uint64_t waited_us = node->now_us - node->heard_leader_us;
     if (seen->before->leader != SIM_NONE && seen->after->role != SIM_FOLLOWER &&
         fails(settings, waited_us < node->options->election_timeout_min_us)) {
@@ -62,7 +62,7 @@ static void check_patience(struct sim_settings *settings,
  * within the interval. A leader that lacks memory may drop messages. */
 static void check_heartbeats(struct sim_settings *settings, uint32_t id)
 {
-    const struct node *node = &settings->nodes[id];
+    const struct settings_node *node = &settings->nodes[id];
     struct sim_set members = sim_configuration_members(&node->members);
     uint64_t interval_us = node->options->heartbeat_interval_us;
     for (uint32_t to = sim_set_next(&members, SIM_NONE);
@@ -92,7 +92,7 @@ static void check_heartbeats(struct sim_settings *settings, uint32_t id)
  * look once per election timeout, and just miss the last answers. */
 static void check_quorum(struct sim_settings *settings, uint32_t id)
 {
-    struct node *node = &settings->nodes[id];
+    struct settings_node *node = &settings->nodes[id];
     const struct sim_node_options *options = node->options;
     uint64_t passed_us = node->now_us - node->beat_us;
     node->beat_us = node->now_us;
@@ -122,17 +122,17 @@ static void check_quorum(struct sim_settings *settings, uint32_t id)
 }
 
 /* In longest election timeouts; see SIM_PROMISES_STEPPING_DOWN. */
-#define DISK_PATIENCE 3u
+#define DISK_TIMEOUTS 3u
 
 static void check_stepping_down(struct sim_settings *settings,
                                 const struct sim_observation *seen)
 {
     uint32_t id = seen->node;
-    const struct node *node = &settings->nodes[id];
+    const struct settings_node *node = &settings->nodes[id];
     uint64_t waited_us =
         node->write_id > node->written_id ? node->now_us - node->disk_us : 0;
     bool hangs =
-        waited_us >= DISK_PATIENCE * node->options->election_timeout_max_us;
+        waited_us >= DISK_TIMEOUTS * node->options->election_timeout_max_us;
     struct sim_set others =
         sim_set_without(&node->members.voters, &node->members.witnesses);
     struct sim_set answer = {{0}};
@@ -176,14 +176,14 @@ static void check_stepping_down(struct sim_settings *settings,
 void settings__take_timer(struct sim_settings *settings,
                           const struct sim_observation *seen)
 {
-    struct node *node = &settings->nodes[seen->node];
+    struct settings_node *node = &settings->nodes[seen->node];
     bool leads_on =
         seen->before->role == SIM_LEADER && seen->after->role == SIM_LEADER;
     if (promises(settings, SIM_PROMISES_TIMEOUTS)) {
         if (leads_on) {
             check_heartbeats(settings, seen->node);
         } else if (seen->before->role == SIM_FOLLOWER) {
-            check_patience(settings, seen);
+            check_min_timeout(settings, seen);
         }
     }
     if (leads_on && has(settings, SIM_FEATURE_CHECK_QUORUM) &&

@@ -19,7 +19,7 @@ struct span {
 };
 
 /* A time in which clients wait for answers of one kind, and none gets one. */
-struct drought {
+struct outage {
     uint32_t waiting; /* clients */
     uint64_t since_us;
     uint64_t ended_us; /* when the last one gave up */
@@ -29,7 +29,7 @@ struct drought {
 struct client_waits {
     struct sim_wait_judge *judge; /* NULL: none */
     struct sim_histogram by_kind[SIM_WAITS_FOR_COUNT];
-    struct drought droughts[SIM_WAITS_FOR_COUNT];
+    struct outage outages[SIM_WAITS_FOR_COUNT];
     struct sim_histogram *by_node; /* [1] to [n_nodes] */
     uint64_t *silent;              /* the same */
     uint32_t n_nodes;
@@ -216,7 +216,7 @@ void clients__wait_begins(struct sim_clients *clients, struct client *client,
                           uint64_t now_us)
 {
     struct client_wait *own = &client->wait;
-    struct drought *drought = &clients->waits->droughts[kind_of(client)];
+    struct outage *outage = &clients->waits->outages[kind_of(client)];
     if (client->sort == CLIENT_PROBE || clients->waits->are_ignored) {
         return;
     }
@@ -224,10 +224,10 @@ void clients__wait_begins(struct sim_clients *clients, struct client *client,
         *own = (struct client_wait){.since_us = now_us};
     }
     own->waits = true;
-    if (drought->waiting == 0 && drought->ended_us != now_us) {
-        drought->since_us = now_us;
+    if (outage->waiting == 0 && outage->ended_us != now_us) {
+        outage->since_us = now_us;
     }
-    drought->waiting++;
+    outage->waiting++;
 }
 
 void clients__server_done(struct sim_clients *clients, struct client *client,
@@ -248,17 +248,17 @@ void clients__server_done(struct sim_clients *clients, struct client *client,
     }
 }
 
-static void end_drought(struct drought *drought, uint64_t now_us, bool answered)
+static void end_outage(struct outage *outage, uint64_t now_us, bool answered)
 {
-    uint64_t took_us = now_us - drought->since_us;
-    if (took_us > drought->longest_us) {
-        drought->longest_us = took_us;
+    uint64_t took_us = now_us - outage->since_us;
+    if (took_us > outage->longest_us) {
+        outage->longest_us = took_us;
     }
-    drought->waiting--;
+    outage->waiting--;
     if (answered) {
-        drought->since_us = now_us;
+        outage->since_us = now_us;
     } else {
-        drought->ended_us = now_us;
+        outage->ended_us = now_us;
     }
 }
 
@@ -282,7 +282,7 @@ void clients__wait_ends(struct sim_clients *clients, struct client *client,
         now_us - own->since_us > waits->spans->longest.waited_us) {
         compare_all(clients, client, now_us, ends[end]);
     }
-    end_drought(&waits->droughts[kind], now_us, end == CLIENT_SERVED);
+    end_outage(&waits->outages[kind], now_us, end == CLIENT_SERVED);
     if (end == CLIENT_SERVED) {
         sim_histogram_add(&waits->by_kind[kind], now_us - client->since_us);
     }
@@ -377,11 +377,10 @@ struct sim_latency sim_clients_latency(const struct sim_clients *clients,
 uint64_t sim_clients_longest_without(const struct sim_clients *clients,
                                      uint32_t kind, uint64_t now_us)
 {
-    const struct drought *drought = &clients->waits->droughts[kind];
-    return drought->waiting > 0 &&
-                   now_us - drought->since_us > drought->longest_us
-               ? now_us - drought->since_us
-               : drought->longest_us;
+    const struct outage *outage = &clients->waits->outages[kind];
+    return outage->waiting > 0 && now_us - outage->since_us > outage->longest_us
+               ? now_us - outage->since_us
+               : outage->longest_us;
 }
 
 struct sim_latency

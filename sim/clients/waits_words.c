@@ -44,7 +44,7 @@ const char *sim_wait_reason_name(enum sim_wait_reason reason)
 
 /* --- what a client waited for, and why ------------------------------------ */
 
-static void add_wish(struct sim_text *story, const struct sim_wait *wait)
+static void add_request(struct sim_text *out, const struct sim_wait *wait)
 {
     static const char *const words[] = {
         [SIM_OPERATION_SET] = "to set",
@@ -55,157 +55,155 @@ static void add_wish(struct sim_text *story, const struct sim_wait *wait)
         [SIM_WAITS_FOR_SESSION] = "for a session",
     };
     assert(wait->asks_for < SIM_WAITS_FOR_COUNT);
-    sim_text_add(story, " %s%s%s", words[wait->asks_for],
+    sim_text_add(out, " %s%s%s", words[wait->asks_for],
                  wait->key[0] != '\0' ? " " : "", wait->key);
 }
 
 /* Adds "the disk of node 1" or "the disks of nodes 1, 2". */
-static void add_disks(struct sim_text *story, const struct sim_set *nodes)
+static void add_disks(struct sim_text *out, const struct sim_set *nodes)
 {
     char words[SIM_CONFIGURATION_TEXT_SIZE];
     bool one = sim_set_count(nodes) == 1;
     sim_set_describe(nodes, words);
-    sim_text_add(story, "the disk%s of node%s %s", one ? "" : "s",
-                 one ? "" : "s", words);
+    sim_text_add(out, "the disk%s of node%s %s", one ? "" : "s", one ? "" : "s",
+                 words);
 }
 
 /* Adds how slow disks or links are by the scenario's settings, without a
  * fault. */
-static void add_pace(struct sim_text *story, const struct sim_wait *wait)
+static void add_pace(struct sim_text *out, const struct sim_wait *wait)
 {
     char words[SIM_CONFIGURATION_TEXT_SIZE];
-    sim_text_add(story, "a %s can take %s",
+    sim_text_add(out, "a %s can take %s",
                  wait->reason == SIM_WAIT_DISK ? "write" : "message",
                  sim_seconds(wait->takes_us).text);
     if (wait->reason == SIM_WAIT_DISK) {
-        sim_text_add(story, " on ");
-        add_disks(story, &wait->nodes);
+        sim_text_add(out, " on ");
+        add_disks(out, &wait->nodes);
     } else if (sim_set_is_empty(&wait->nodes)) {
-        sim_text_add(story, " between a client and a server");
+        sim_text_add(out, " between a client and a server");
     } else {
         sim_set_describe(&wait->nodes, words);
-        sim_text_add(story, " between nodes %s", words);
+        sim_text_add(out, " between nodes %s", words);
     }
 }
 
-static void add_no_majority(struct sim_text *story, const struct sim_wait *wait)
+static void add_no_majority(struct sim_text *out, const struct sim_wait *wait)
 {
     char words[SIM_CONFIGURATION_TEXT_SIZE];
     bool one = sim_set_count(&wait->nodes) == 1;
-    sim_text_add(story, "no majority of the voters was working and connected");
+    sim_text_add(out, "no majority of the voters was working and connected");
     if (sim_set_is_empty(&wait->nodes)) {
         return;
     }
     sim_set_describe(&wait->nodes, words);
-    sim_text_add(story, ": node%s %s ", one ? "" : "s", words);
+    sim_text_add(out, ": node%s %s ", one ? "" : "s", words);
     if (wait->down || wait->paused || !wait->hung) {
-        sim_text_add(story, "%s %s%s", one ? "was" : "were",
+        sim_text_add(out, "%s %s%s", one ? "was" : "were",
                      !wait->paused ? "down"
                      : wait->down  ? "down or paused"
                                    : "paused",
                      wait->hung ? ", or " : "");
     }
     if (wait->hung) {
-        sim_text_add(story, "had %s that hung", one ? "a disk" : "disks");
+        sim_text_add(out, "had %s that hung", one ? "a disk" : "disks");
     }
-    sim_text_add(story, "%s", wait->split ? ", and others were cut off" : "");
+    sim_text_add(out, "%s", wait->split ? ", and others were cut off" : "");
 }
 
 /* Adds the bandwidth and the losses that the scenario sets. */
-static void add_network(struct sim_text *story, const struct sim_wait *wait)
+static void add_network(struct sim_text *out, const struct sim_wait *wait)
 {
     if (wait->bandwidth > 0) {
-        sim_text_add(story,
-                     ", over links that carry %" PRIu64 " bytes a second",
+        sim_text_add(out, ", over links that carry %" PRIu64 " bytes a second",
                      wait->bandwidth);
     }
-    sim_text_put(story,
-                 wait->lossy ? ", in a network that loses messages" : "");
+    sim_text_put(out, wait->lossy ? ", in a network that loses messages" : "");
 }
 
-static void add_reason(struct sim_text *story, const struct sim_wait *wait)
+static void add_reason(struct sim_text *out, const struct sim_wait *wait)
 {
     uint32_t node = wait->node;
     if (wait->takes_us > 0) {
-        add_pace(story, wait);
+        add_pace(out, wait);
         return;
     }
     switch (wait->reason) {
     case SIM_WAIT_NO_ANSWER:
         if ((wait->left_us - wait->asked_us) * 4 < wait->waited_us &&
             wait->timeout_us > 0) {
-            sim_text_add(story, "no server answered in time");
+            sim_text_add(out, "no server answered in time");
         } else if ((wait->left_us - wait->asked_us) * 4 < wait->waited_us) {
-            sim_text_add(story, "the servers refused it again and again");
+            sim_text_add(out, "the servers refused it again and again");
             if (wait->max_reads > 0) {
-                sim_text_add(story, " (\"max_pending_reads\" is %" PRIu32 ")",
+                sim_text_add(out, " (\"max_pending_reads\" is %" PRIu32 ")",
                              wait->max_reads);
             }
         } else {
-            sim_text_add(story, "node %" PRIu32 " did not answer for %s", node,
+            sim_text_add(out, "node %" PRIu32 " did not answer for %s", node,
                          sim_seconds(wait->left_us - wait->asked_us).text);
         }
-        add_network(story, wait);
+        add_network(out, wait);
         break;
     case SIM_WAIT_NO_LEADER:
-        sim_text_add(story, "there was no leader for %s",
+        sim_text_add(out, "there was no leader for %s",
                      sim_seconds(wait->leaderless_us).text);
         return;
     case SIM_WAIT_DOWN:
-        sim_text_add(story, "node %" PRIu32 " was down", node);
+        sim_text_add(out, "node %" PRIu32 " was down", node);
         break;
     case SIM_WAIT_PAUSED:
-        sim_text_add(story, "node %" PRIu32 " was paused", node);
+        sim_text_add(out, "node %" PRIu32 " was paused", node);
         break;
     case SIM_WAIT_CLIENTS_CUT:
-        sim_text_add(story, "node %" PRIu32 " was cut off from clients", node);
+        sim_text_add(out, "node %" PRIu32 " was cut off from clients", node);
         break;
     case SIM_WAIT_LEADER_CUT_OFF:
         sim_text_add(
-            story, "node %" PRIu32 " was cut off from a majority while it led",
+            out, "node %" PRIu32 " was cut off from a majority while it led",
             node);
         if (wait->led_until_us < wait->until_us) {
-            sim_text_add(story, ", until %s",
+            sim_text_add(out, ", until %s",
                          sim_seconds(wait->led_until_us).text);
         }
         break;
     case SIM_WAIT_CUT_OFF:
-        sim_text_add(story,
+        sim_text_add(out,
                      "node %" PRIu32
                      " got no answer from the leader: it was cut off",
                      node);
         break;
     case SIM_WAIT_DISK:
-        sim_text_add(story, "a fault made ");
-        add_disks(story, &wait->nodes);
-        sim_text_add(story, " slow or unusable");
+        sim_text_add(out, "a fault made ");
+        add_disks(out, &wait->nodes);
+        sim_text_add(out, " slow or unusable");
         break;
     case SIM_WAIT_LINKS:
-        sim_text_add(story,
+        sim_text_add(out,
                      "a fault made the links of node %" PRIu32 " slow or lossy",
                      node);
         break;
     case SIM_WAIT_BACKLOG:
-        sim_text_add(story,
+        sim_text_add(out,
                      "%" PRIu64
                      " entries were still waiting to be committed when it "
                      "ended",
                      wait->entries_before);
-        add_network(story, wait);
+        add_network(out, wait);
         break;
     case SIM_WAIT_NOT_MEMBER:
-        sim_text_add(story, "node %" PRIu32 " was not a member of the cluster",
+        sim_text_add(out, "node %" PRIu32 " was not a member of the cluster",
                      node);
         break;
     case SIM_WAIT_NO_MAJORITY:
-        add_no_majority(story, wait);
+        add_no_majority(out, wait);
         return;
     case SIM_WAIT_OUT_OF_REACH:
         sim_text_add(
-            story, "clients reached no node that was connected to a majority");
+            out, "clients reached no node that was connected to a majority");
         return;
     case SIM_WAIT_SESSION_CLOSED:
-        sim_text_add(story,
+        sim_text_add(out,
                      "its session had been closed (\"max_sessions\" is %" PRIu32
                      ")",
                      wait->max_sessions);
@@ -214,10 +212,10 @@ static void add_reason(struct sim_text *story, const struct sim_wait *wait)
         break;
     }
     if (wait->leaderless_us > 0) {
-        sim_text_add(story, "; there was no leader for %s",
+        sim_text_add(out, "; there was no leader for %s",
                      sim_seconds(wait->leaderless_us).text);
     } else if (wait->timeout_us > 0 && wait->reason != SIM_WAIT_BACKLOG) {
-        sim_text_add(story,
+        sim_text_add(out,
                      "; clients turn to another one after %s (\"timeout\")",
                      sim_seconds(wait->timeout_us).text);
     }
@@ -226,27 +224,27 @@ static void add_reason(struct sim_text *story, const struct sim_wait *wait)
 const char *sim_wait_describe(const struct sim_wait *wait,
                               char text[SIM_WAIT_TEXT_SIZE])
 {
-    struct sim_text story = sim_text_in(text, SIM_WAIT_TEXT_SIZE);
+    struct sim_text out = sim_text_in(text, SIM_WAIT_TEXT_SIZE);
     if (wait->end == SIM_WAIT_FORGOTTEN) {
-        sim_text_add(&story, "client %" PRIu32 " asked", wait->client);
-        add_wish(&story, wait);
-        sim_text_add(&story, " at %s, and was never answered: ",
+        sim_text_add(&out, "client %" PRIu32 " asked", wait->client);
+        add_request(&out, wait);
+        sim_text_add(&out, " at %s, and was never answered: ",
                      sim_seconds(wait->from_us).text);
-        add_reason(&story, wait);
+        add_reason(&out, wait);
         return text;
     }
-    sim_text_add(&story, "client %" PRIu32 " waited %s", wait->client,
+    sim_text_add(&out, "client %" PRIu32 " waited %s", wait->client,
                  sim_seconds(wait->until_us - wait->from_us).text);
-    add_wish(&story, wait);
-    sim_text_add(&story, ", from %s to %s%s", sim_seconds(wait->from_us).text,
+    add_request(&out, wait);
+    sim_text_add(&out, ", from %s to %s%s", sim_seconds(wait->from_us).text,
                  sim_seconds(wait->until_us).text,
                  wait->end == SIM_WAIT_GOES_ON ? " and longer" : "");
     if (wait->given_up > 0) {
-        sim_text_add(&story, ", and gave up %s",
+        sim_text_add(&out, ", and gave up %s",
                      sim_count(wait->given_up, "operation").text);
     }
-    sim_text_add(&story, ": ");
-    add_reason(&story, wait);
+    sim_text_add(&out, ": ");
+    add_reason(&out, wait);
     return text;
 }
 
@@ -269,7 +267,7 @@ const char *sim_wait_describe_late(const struct sim_wait_counts *counts,
         [SIM_WAIT_OUT_OF_REACH] = "clients reached no majority",
         [SIM_WAIT_SESSION_CLOSED] = "sessions had been closed",
     };
-    struct sim_text story = sim_text_in(text, SIM_WAIT_TEXT_SIZE);
+    struct sim_text out = sim_text_in(text, SIM_WAIT_TEXT_SIZE);
     bool told[SIM_WAIT_REASON_COUNT] = {false};
     for (int round = 0; round < SIM_WAIT_REASON_COUNT; round++) {
         int most = SIM_WAIT_REASON_COUNT;
@@ -283,7 +281,7 @@ const char *sim_wait_describe_late(const struct sim_wait_counts *counts,
         if (most == SIM_WAIT_REASON_COUNT) {
             break;
         }
-        sim_text_add(&story, "%s%" PRIu64 " because %s", round > 0 ? ", " : "",
+        sim_text_add(&out, "%s%" PRIu64 " because %s", round > 0 ? ", " : "",
                      counts->late_by[most], words[most]);
         told[most] = true;
     }

@@ -183,18 +183,17 @@ static void add_step_down(struct why_account *account, uint32_t record)
 {
     const struct sim_recorder *rec = account->rec;
     const struct rec_record *r = sim_rec_get(rec, record);
-    const struct rec_message *letter = sim_rec_input(rec, record);
+    const struct rec_message *sent = sim_rec_input(rec, record);
     uint32_t successor = find_successor(rec, record);
     struct sim_text text =
         text_of(why__add_line(account, record, WHY_ESSENTIAL));
     sim_text_add(&text, "steps down as leader of term %" PRIu64,
                  sim_rec_view_before(rec, record).hard_state.term);
-    if (letter != NULL &&
-        letter->message.term >
-            sim_rec_view_before(rec, record).hard_state.term) {
-        sim_text_add(&text, ": %" PRIu32 " is in term %" PRIu64, letter->from,
-                     letter->message.term);
-        if (has_told(rec, record, letter->from)) {
+    if (sent != NULL &&
+        sent->message.term > sim_rec_view_before(rec, record).hard_state.term) {
+        sim_text_add(&text, ": %" PRIu32 " is in term %" PRIu64, sent->from,
+                     sent->message.term);
+        if (has_told(rec, record, sent->from)) {
             sim_text_add(&text, "; it had told that one to campaign");
         }
     } else if (is_removed(rec, record)) {

@@ -66,7 +66,7 @@ static void put_names(struct sim_json_writer *json)
 struct part {
     const struct sim_recorder *rec;
     uint32_t first, end;
-    uint32_t first_letter, end_letter; /* that these made */
+    uint32_t first_message, end_message; /* that these made */
     uint32_t held[2 * SIM_MAX_NODES];
     size_t n_held;
 };
@@ -91,8 +91,8 @@ static struct part part_of(const struct sim_recorder *rec, uint64_t from_us,
            rec->records[part.end].time_us <= to_us) {
         part.end++;
     }
-    part.first_letter = sim_rec_sent_from(rec, part.first);
-    part.end_letter = sim_rec_sent_from(rec, part.end);
+    part.first_message = sim_rec_sent_from(rec, part.first);
+    part.end_message = sim_rec_sent_from(rec, part.end);
     for (uint32_t node = 1; node <= rec->n && part.first > 0; node++) {
         uint32_t memory = sim_rec_at(rec, node, part.first - 1);
         hold(&part, memory);
@@ -193,26 +193,25 @@ static void put_messages(const struct part *part, struct sim_json_writer *json)
         "fate",   "kind",       "term",        "granted", "match",   "entries",
         "commit", "place_term", "place_index", NULL};
     struct sim_columns columns = {.names = names};
-    for (uint32_t i = part->first_letter; i < part->end_letter; i++) {
-        const struct rec_message *letter = &rec->messages[i];
-        const struct sim_message *message = &letter->message;
-        const struct rec_record *made = sim_rec_get(rec, letter->made);
+    for (uint32_t i = part->first_message; i < part->end_message; i++) {
+        const struct rec_message *sent = &rec->messages[i];
+        const struct sim_message *message = &sent->message;
+        const struct rec_record *made = sim_rec_get(rec, sent->made);
         const struct rec_record *arrived =
-            letter->arrived != REC_NONE ? sim_rec_get(rec, letter->arrived)
-                                        : NULL;
+            sent->arrived != REC_NONE ? sim_rec_get(rec, sent->arrived) : NULL;
         uint64_t left_us =
-            letter->left_us != SIM_NEVER ? letter->left_us : made->time_us;
-        uint64_t end_us = arrived != NULL                ? arrived->time_us
-                          : letter->lost_us != SIM_NEVER ? letter->lost_us
-                                                         : 0;
+            sent->left_us != SIM_NEVER ? sent->left_us : made->time_us;
+        uint64_t end_us = arrived != NULL              ? arrived->time_us
+                          : sent->lost_us != SIM_NEVER ? sent->lost_us
+                                                       : 0;
         const int64_t row[] = {
-            letter->from,
-            letter->to,
+            sent->from,
+            sent->to,
             (int64_t)made->step,
             (int64_t)left_us,
             arrived != NULL ? (int64_t)arrived->step : 0,
             (int64_t)end_us,
-            (int64_t)letter->fate,
+            (int64_t)sent->fate,
             (int64_t)message->kind,
             (int64_t)message->term,
             message->granted,
@@ -234,10 +233,10 @@ static void put_repeats(const struct part *part, struct sim_json_writer *json)
     struct sim_columns columns = {.names = names};
     for (uint32_t i = part->first; i < part->end; i++) {
         const struct rec_record *r = &rec->records[i];
-        if (r->received != REC_NONE && r->received >= part->first_letter &&
+        if (r->received != REC_NONE && r->received >= part->first_message &&
             rec->messages[r->received].arrived != i) {
             const int64_t row[] = {(int64_t)r->step,
-                                   r->received - part->first_letter};
+                                   r->received - part->first_message};
             sim_columns_add(&columns, row);
         }
     }

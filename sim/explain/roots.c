@@ -28,8 +28,8 @@ static uint32_t step_of(const struct sim_recorder *rec,
 
 /* --- elections and votes -------------------------------------------------- */
 
-static void of_election_safety(struct why_walk *walk, uint32_t record,
-                               uint32_t first, uint32_t second)
+static void explain_election_safety(struct why_walk *walk, uint32_t record,
+                                    uint32_t first, uint32_t second)
 {
     const struct sim_recorder *rec = walk->rec;
     uint64_t term = sim_rec_get(rec, record)->view.hard_state.term;
@@ -62,8 +62,8 @@ static uint32_t message_of(const struct sim_recorder *rec,
     return found != REC_NONE ? found : last;
 }
 
-static void of_promise(struct why_walk *walk, uint32_t record,
-                       const struct sim_violation *violation)
+static void explain_promise(struct why_walk *walk, uint32_t record,
+                            const struct sim_violation *violation)
 {
     const struct sim_recorder *rec = walk->rec;
     uint32_t sent = message_of(rec, violation);
@@ -78,8 +78,8 @@ static void of_promise(struct why_walk *walk, uint32_t record,
 
 /* Adds the node's latest known vote, in memory or in a message, and the earlier
  * ones in that term. */
-static void of_one_vote(struct why_walk *walk, uint32_t record,
-                        const struct sim_violation *violation)
+static void explain_one_vote(struct why_walk *walk, uint32_t record,
+                             const struct sim_violation *violation)
 {
     const struct sim_recorder *rec = walk->rec;
     uint32_t node = sim_rec_get(rec, record)->node;
@@ -115,7 +115,7 @@ static void of_one_vote(struct why_walk *walk, uint32_t record,
 
 /* Adds the restart of a program with less than it promised. If a vote is
  * missing, it may have dropped that long before the crash. */
-static void of_restart(struct why_walk *walk, uint32_t start)
+static void explain_restart(struct why_walk *walk, uint32_t start)
 {
     const struct sim_recorder *rec = walk->rec;
     const struct rec_record *r = sim_rec_get(rec, start);
@@ -158,8 +158,8 @@ static uint32_t commit_without(const struct sim_recorder *rec, uint32_t node,
     return found;
 }
 
-static void of_completeness(struct why_walk *walk, uint32_t record,
-                            uint32_t other)
+static void explain_completeness(struct why_walk *walk, uint32_t record,
+                                 uint32_t other)
 {
     const struct sim_recorder *rec = walk->rec;
     const struct rec_record *r = sim_rec_get(rec, record);
@@ -197,7 +197,7 @@ static uint32_t own_commit(const struct sim_recorder *rec, uint32_t record,
 }
 
 /* Adds the first commit of any node that conflicts with this node's log. */
-static void of_state_machines(struct why_walk *walk, uint32_t record)
+static void explain_state_machines(struct why_walk *walk, uint32_t record)
 {
     const struct sim_recorder *rec = walk->rec;
     const struct rec_record *r = sim_rec_get(rec, record);
@@ -222,7 +222,7 @@ static void of_state_machines(struct why_walk *walk, uint32_t record)
     }
 }
 
-static void of_log_matching(struct why_walk *walk, uint32_t record)
+static void explain_log_matching(struct why_walk *walk, uint32_t record)
 {
     const struct sim_recorder *rec = walk->rec;
     const struct rec_record *r = sim_rec_get(rec, record);
@@ -245,7 +245,7 @@ static void of_log_matching(struct why_walk *walk, uint32_t record)
 
 /* Adds the step that dropped the entry, or the commit that too few disks
  * hold. */
-static void of_quorum(struct why_walk *walk, uint32_t record)
+static void explain_quorum(struct why_walk *walk, uint32_t record)
 {
     const struct sim_recorder *rec = walk->rec;
     const struct rec_record *r = sim_rec_get(rec, record);
@@ -279,7 +279,7 @@ static void of_quorum(struct why_walk *walk, uint32_t record)
     }
 }
 
-static void of_members(struct why_walk *walk, uint32_t record)
+static void explain_members(struct why_walk *walk, uint32_t record)
 {
     const struct sim_recorder *rec = walk->rec;
     const struct rec_record *r = sim_rec_get(rec, record);
@@ -301,7 +301,7 @@ static void of_members(struct why_walk *walk, uint32_t record)
 }
 
 /* Adds where a term or a commit index was higher before. */
-static void of_lower(struct why_walk *walk, uint32_t record)
+static void explain_lower(struct why_walk *walk, uint32_t record)
 {
     const struct sim_recorder *rec = walk->rec;
     const struct rec_record *r = sim_rec_get(rec, record);
@@ -337,35 +337,35 @@ void why__find_roots(struct why_walk *walk,
     }
     switch (violation->property) {
     case SIM_ELECTION_SAFETY:
-        of_election_safety(walk, step_of(rec, violation, b), a, b);
+        explain_election_safety(walk, step_of(rec, violation, b), a, b);
         break;
     case SIM_ONE_VOTE_PER_TERM:
-        of_one_vote(walk, record, violation);
+        explain_one_vote(walk, record, violation);
         break;
     case SIM_DURABLE_BEFORE_ACKNOWLEDGED:
         if (sim_rec_get(rec, record)->kind == REC_START &&
             message_of(rec, violation) == REC_NONE) {
-            of_restart(walk, record);
+            explain_restart(walk, record);
         } else {
-            of_promise(walk, record, violation);
+            explain_promise(walk, record, violation);
         }
         break;
     case SIM_LEADER_COMPLETENESS:
-        of_completeness(walk, record, b);
+        explain_completeness(walk, record, b);
         break;
     case SIM_STATE_MACHINE_SAFETY:
-        of_state_machines(walk, record);
+        explain_state_machines(walk, record);
         break;
     case SIM_LOG_MATCHING:
-        of_log_matching(walk, record);
+        explain_log_matching(walk, record);
         break;
     case SIM_COMMITTED_ON_QUORUM:
-        of_quorum(walk, record);
+        explain_quorum(walk, record);
         break;
     case SIM_LEADER_APPEND_ONLY:
     case SIM_ONE_CHANGE_AT_A_TIME:
     case SIM_CONFIGURATION_MATCHES_LOG:
-        of_members(walk, record);
+        explain_members(walk, record);
         break;
     case SIM_SNAPSHOT_OF_COMMITTED:
     case SIM_SNAPSHOT_EQUALS_REPLAY:
@@ -374,7 +374,7 @@ void why__find_roots(struct why_walk *walk,
         break;
     case SIM_MONOTONIC_TERM:
     case SIM_MONOTONIC_COMMIT:
-        of_lower(walk, record);
+        explain_lower(walk, record);
         break;
     case SIM_LINEARIZABILITY:
     case SIM_PROGRESS:

@@ -15,7 +15,7 @@ static enum sim_remark_kind kind_of(const struct sim_fault *fault)
         return SIM_REMARK_OPTIONAL;
     }
     return fault->action.kind == SIM_ACTION_HEAL ||
-                   sim_action_is_wish(&fault->action)
+                   sim_action_is_request(&fault->action)
                ? SIM_REMARK_NOT_NEEDED
                : SIM_REMARK_NO_EFFECT;
 }

@@ -28,8 +28,8 @@ struct text {
 struct builder {
     struct linear_appends *appends;
     const struct sim_history_contents *contents;
-    struct sim_table things; /* from an appended string to its number */
-    uint32_t *sizes;         /* of these, rising, each once */
+    struct sim_table strings; /* from an appended string to its number */
+    uint32_t *sizes;          /* of these, rising, each once */
     uint32_t n_sizes;
     uint32_t *at;   /* by offset in the text: the value up to there, or 0 */
     uint32_t *open; /* offsets from which to go on */
@@ -102,7 +102,7 @@ static void collect(struct linear_appends *appends,
     uint64_t *known =
         sim_calloc((size_t)n + n_asked + 2, sizeof(*appends->known));
     uint32_t n_known = 0;
-    appends->things = sim_calloc(n, sizeof(*appends->things));
+    appends->strings = sim_calloc(n, sizeof(*appends->strings));
     known[n_known++] = 0;
     known[n_known++] = first;
     for (uint32_t i = 0; i < n_asked; i++) {
@@ -114,25 +114,25 @@ static void collect(struct linear_appends *appends,
         if (!request->appends) {
             known[n_known++] = request->value;
         } else if (request->value != 0) {
-            appends->things[appends->n_appended++] = request->value;
+            appends->strings[appends->n_appended++] = request->value;
         }
     }
     appends->known = known;
     appends->n_known = sort_values(known, n_known);
-    appends->n_appended = sort_values(appends->things, appends->n_appended);
+    appends->n_appended = sort_values(appends->strings, appends->n_appended);
 }
 
-static void index_things(struct builder *builder)
+static void index_strings(struct builder *builder)
 {
     const struct linear_appends *appends = builder->appends;
     uint32_t n = appends->n_appended;
     builder->sizes = sim_calloc(n, sizeof(*builder->sizes));
     for (uint32_t i = 0; i < n; i++) {
-        struct text thing = text_of(builder->contents, appends->things[i]);
+        struct text string = text_of(builder->contents, appends->strings[i]);
         uint32_t number = i + 1;
-        sim_table_put(&builder->things, thing.bytes, thing.size,
+        sim_table_put(&builder->strings, string.bytes, string.size,
                       (const uint8_t *)&number, sizeof(number));
-        builder->sizes[i] = thing.size;
+        builder->sizes[i] = string.size;
     }
     qsort(builder->sizes, n, sizeof(*builder->sizes), by_size);
     for (uint32_t i = 0; i < n; i++) {
@@ -181,7 +181,7 @@ static void go_back(struct builder *builder, const struct text *text)
             uint32_t from = place - size;
             const uint8_t *number;
             uint32_t number_size;
-            if (sim_table_get(&builder->things, text->bytes + from, size,
+            if (sim_table_get(&builder->strings, text->bytes + from, size,
                               &number, &number_size)) {
                 uint32_t appended;
                 memcpy(&appended, number, sizeof(appended));
@@ -271,10 +271,10 @@ linear__appends_new(const struct history_operation *const *operations,
     struct builder builder = {.appends = appends, .contents = contents};
     appends->n_values = LINEAR_FIRST_VALUE;
     collect(appends, operations, n, asked, n_asked, first);
-    index_things(&builder);
+    index_strings(&builder);
     number_values(&builder, asked, n_asked);
     index_steps(appends);
-    sim_table_clear(&builder.things);
+    sim_table_clear(&builder.strings);
     free(builder.sizes);
     free(builder.at);
     free(builder.open);
@@ -290,7 +290,7 @@ void linear__appends_free(struct linear_appends *appends)
     free(appends->first_step);
     free(appends->known);
     free(appends->numbers);
-    free(appends->things);
+    free(appends->strings);
     free(appends);
 }
 
@@ -307,8 +307,8 @@ uint32_t linear__number(const struct linear_appends *appends, uint64_t value)
 uint32_t linear__appended(const struct linear_appends *appends, uint64_t value)
 {
     const uint64_t *found = bsearch(
-        &value, appends->things, appends->n_appended, sizeof(value), by_value);
-    return found != NULL ? (uint32_t)(found - appends->things) + 1 : 0;
+        &value, appends->strings, appends->n_appended, sizeof(value), by_value);
+    return found != NULL ? (uint32_t)(found - appends->strings) + 1 : 0;
 }
 
 uint32_t linear__append(const struct linear_appends *appends, uint32_t value,
@@ -333,7 +333,7 @@ uint32_t linear__append(const struct linear_appends *appends, uint32_t value,
 /* --- which value an operation met ----------------------------------------- */
 
 /* The operations that can write a value. */
-struct givers {
+struct writers {
     uint32_t n;
     uint32_t step; /* the last that leads there, plus one; 0: none */
 };
@@ -344,23 +344,23 @@ struct appenders {
     uint32_t last;
 };
 
-static void count_givers(const struct linear_appends *appends,
-                         const struct linear_op *ops, uint32_t n,
-                         struct appenders *appenders, struct givers *givers)
+static void count_writers(const struct linear_appends *appends,
+                          const struct linear_op *ops, uint32_t n,
+                          struct appenders *appenders, struct writers *writers)
 {
     for (uint32_t i = 0; i < n; i++) {
         if (ops[i].appended != 0) {
             appenders[ops[i].appended].n++;
             appenders[ops[i].appended].last = i;
         } else if (ops[i].changes) {
-            givers[ops[i].given].n++;
+            writers[ops[i].given].n++;
         }
     }
     for (uint32_t i = 0; i < appends->n_steps; i++) {
         const struct linear_step *step = &appends->steps[i];
         if (appenders[step->appended].n > 0) {
-            givers[step->to].n += appenders[step->appended].n;
-            givers[step->to].step = i + 1;
+            writers[step->to].n += appenders[step->appended].n;
+            writers[step->to].step = i + 1;
         }
     }
 }
@@ -370,25 +370,25 @@ bool linear__place_appends(const struct linear_appends *appends,
 {
     struct appenders *appenders =
         sim_calloc((size_t)appends->n_appended + 1, sizeof(*appenders));
-    struct givers *givers = sim_calloc(appends->n_values, sizeof(*givers));
-    count_givers(appends, ops, n, appenders, givers);
+    struct writers *writers = sim_calloc(appends->n_values, sizeof(*writers));
+    count_writers(appends, ops, n, appenders, writers);
     for (uint32_t i = 0; i < n; i++) {
         const struct linear_op *op = &ops[i];
         bool needs = op->certain && op->need == LINEAR_NEED_EQUAL;
         uint32_t value = op->needed;
         /* The writer of that value needed another one, and so on. */
         while (first != LINEAR_NONE && needs && value != first &&
-               givers[value].n == 1 && givers[value].step != 0) {
+               writers[value].n == 1 && writers[value].step != 0) {
             const struct linear_step *step =
-                &appends->steps[givers[value].step - 1];
-            struct linear_op *giver = &ops[appenders[step->appended].last];
-            if (giver->appended == 0) {
+                &appends->steps[writers[value].step - 1];
+            struct linear_op *writer = &ops[appenders[step->appended].last];
+            if (writer->appended == 0) {
                 break;
             }
-            giver->appended = 0;
-            giver->need = LINEAR_NEED_EQUAL;
-            giver->needed = step->from;
-            giver->given = step->to;
+            writer->appended = 0;
+            writer->need = LINEAR_NEED_EQUAL;
+            writer->needed = step->from;
+            writer->given = step->to;
             value = step->from;
         }
     }
@@ -402,6 +402,6 @@ bool linear__place_appends(const struct linear_appends *appends,
         left = left || ops[i].appended != 0;
     }
     free(appenders);
-    free(givers);
+    free(writers);
     return left;
 }

@@ -12,23 +12,23 @@
 #include "sim/history/internal.h"
 
 /* The writers of a value. Lists are chains of numbers plus one, ended by 0. */
-struct givers {
-    uint32_t first;   /* operation; the others follow by `next_writer` */
-    bool is_named;    /* they are in the proof */
-    bool gives_there; /* if so: one can take effect in the window */
+struct writers {
+    uint32_t first;    /* operation; the others follow by `next_writer` */
+    bool is_named;     /* they are in the proof */
+    bool is_in_window; /* if so: one can take effect in the window */
 };
 
 struct wanted {
     uint32_t value;
-    uint32_t needer; /* LINEAR_NONE: something is appended to it */
+    uint32_t reader; /* LINEAR_NONE: something is appended to it */
 };
 
 struct finder {
     struct linear_window window;
-    struct givers *putters;   /* by value */
-    struct givers *appenders; /* by what is appended */
-    uint32_t *next_giver;     /* by operation */
-    uint32_t *first_step;     /* by value: the steps that lead to it */
+    struct writers *setters;   /* by value */
+    struct writers *appenders; /* by what is appended */
+    uint32_t *next_writer;     /* by operation */
+    uint32_t *first_step;      /* by value: the steps that lead to it */
     uint32_t *next_step;
     bool *is_named; /* by operation */
     struct wanted *queue;
@@ -37,17 +37,17 @@ struct finder {
     bool *was_grown;  /* by value: because something is appended to it */
 };
 
-static void index_givers(struct finder *finder)
+static void index_writers(struct finder *finder)
 {
     const struct linear_key *key = finder->window.key;
     for (uint32_t i = 0; i < key->n_ops; i++) {
         const struct linear_op *op = &key->ops[i];
         if (op->changes && op->invoked < finder->window.end) {
-            struct givers *givers = op->appended != 0
-                                        ? &finder->appenders[op->appended]
-                                        : &finder->putters[op->given];
-            finder->next_giver[i] = givers->first;
-            givers->first = i + 1;
+            struct writers *writers = op->appended != 0
+                                          ? &finder->appenders[op->appended]
+                                          : &finder->setters[op->given];
+            finder->next_writer[i] = writers->first;
+            writers->first = i + 1;
         }
     }
     for (uint32_t i = 0; key->appends != NULL && i < key->appends->n_steps;
@@ -58,12 +58,12 @@ static void index_givers(struct finder *finder)
     }
 }
 
-static void want(struct finder *finder, uint32_t value, uint32_t needer)
+static void want(struct finder *finder, uint32_t value, uint32_t reader)
 {
-    bool *was = needer != LINEAR_NONE ? finder->was_queued : finder->was_grown;
+    bool *was = reader != LINEAR_NONE ? finder->was_queued : finder->was_grown;
     if (value >= LINEAR_FIRST_VALUE && !was[value]) {
         was[value] = true;
-        finder->queue[finder->n_queued++] = (struct wanted){value, needer};
+        finder->queue[finder->n_queued++] = (struct wanted){value, reader};
     }
 }
 
@@ -77,19 +77,19 @@ static void name_within(struct finder *finder, uint32_t i)
     }
 }
 
-static void name_givers(struct finder *finder, struct givers *givers)
+static void name_writers(struct finder *finder, struct writers *writers)
 {
     const struct linear_op *ops = finder->window.key->ops;
     uint32_t last = LINEAR_NONE;
-    if (givers->is_named) {
+    if (writers->is_named) {
         return;
     }
-    for (uint32_t at = givers->first; at != 0;
-         at = finder->next_giver[at - 1]) {
+    for (uint32_t at = writers->first; at != 0;
+         at = finder->next_writer[at - 1]) {
         uint32_t i = at - 1;
         if (ops[i].returned > finder->window.start) {
             name_within(finder, i);
-            givers->gives_there = true;
+            writers->is_in_window = true;
         } else if (last == LINEAR_NONE ||
                    ops[last].returned < ops[i].returned) {
             last = i;
@@ -98,22 +98,22 @@ static void name_givers(struct finder *finder, struct givers *givers)
     if (last != LINEAR_NONE) {
         finder->is_named[last] = true;
     }
-    givers->is_named = true;
+    writers->is_named = true;
 }
 
 /* Names the sources of a value, and returns whether it has any. */
 static bool name_sources(struct finder *finder, uint32_t value)
 {
-    name_givers(finder, &finder->putters[value]);
-    bool has_source = finder->putters[value].first != 0;
+    name_writers(finder, &finder->setters[value]);
+    bool has_source = finder->setters[value].first != 0;
     for (uint32_t at = finder->first_step[value]; at != 0;
          at = finder->next_step[at - 1]) {
         const struct linear_step *step =
             &finder->window.key->appends->steps[at - 1];
-        struct givers *givers = &finder->appenders[step->appended];
-        name_givers(finder, givers);
-        has_source = has_source || givers->first != 0;
-        if (givers->gives_there) {
+        struct writers *writers = &finder->appenders[step->appended];
+        name_writers(finder, writers);
+        has_source = has_source || writers->first != 0;
+        if (writers->is_in_window) {
             want(finder, step->from, LINEAR_NONE);
         }
     }
@@ -124,12 +124,12 @@ static bool name_sources(struct finder *finder, uint32_t value)
  * always available from now on. */
 static bool matters(struct linear_window *window, struct wanted wanted)
 {
-    if (wanted.needer == LINEAR_NONE) {
+    if (wanted.reader == LINEAR_NONE) {
         return true;
     }
-    window->is_at_hand[wanted.value] = true;
-    window->is_at_hand[wanted.value] = linear__window_fails(window);
-    return !window->is_at_hand[wanted.value];
+    window->is_available[wanted.value] = true;
+    window->is_available[wanted.value] = linear__window_fails(window);
+    return !window->is_available[wanted.value];
 }
 
 /* Returns the value of the history that an operation needs. */
@@ -148,10 +148,10 @@ static struct finder finder_new(struct linear_window window)
         key->appends != NULL ? key->appends : &none;
     struct finder finder = {
         .window = window,
-        .putters = sim_calloc(key->n_values, sizeof(struct givers)),
+        .setters = sim_calloc(key->n_values, sizeof(struct writers)),
         .appenders =
-            sim_calloc((size_t)appends->n_appended + 1, sizeof(struct givers)),
-        .next_giver = sim_calloc(key->n_ops, sizeof(uint32_t)),
+            sim_calloc((size_t)appends->n_appended + 1, sizeof(struct writers)),
+        .next_writer = sim_calloc(key->n_ops, sizeof(uint32_t)),
         .first_step = sim_calloc(key->n_values, sizeof(uint32_t)),
         .next_step = sim_calloc(appends->n_steps, sizeof(uint32_t)),
         .is_named = sim_calloc(key->n_ops, sizeof(bool)),
@@ -159,18 +159,18 @@ static struct finder finder_new(struct linear_window window)
         .was_queued = sim_calloc(key->n_values, sizeof(bool)),
         .was_grown = sim_calloc(key->n_values, sizeof(bool)),
     };
-    finder.window.is_at_hand = sim_calloc(key->n_values, sizeof(bool));
-    index_givers(&finder);
+    finder.window.is_available = sim_calloc(key->n_values, sizeof(bool));
+    index_writers(&finder);
     return finder;
 }
 
 static void finder_free(struct finder *finder)
 {
-    free(finder->window.is_at_hand);
+    free(finder->window.is_available);
     linear__window_free(&finder->window);
-    free(finder->putters);
+    free(finder->setters);
     free(finder->appenders);
-    free(finder->next_giver);
+    free(finder->next_writer);
     free(finder->first_step);
     free(finder->next_step);
     free(finder->is_named);
@@ -202,8 +202,8 @@ sim_linearizability_prove(const struct sim_history *history,
         struct wanted wanted = finder.queue[i];
         if (matters(&finder.window, wanted) &&
             !name_sources(&finder, wanted.value) &&
-            wanted.needer != LINEAR_NONE && proof.unwritten == 0) {
-            proof.unwritten = needed_by(history, key->ops[wanted.needer].id);
+            wanted.reader != LINEAR_NONE && proof.unwritten == 0) {
+            proof.unwritten = needed_by(history, key->ops[wanted.reader].id);
         }
     }
     for (uint32_t i = 0; i < key->n_ops; i++) {

@@ -104,14 +104,14 @@ static const struct sim_rule *check_topic(const struct sim_rule_topic *topic,
 static inline struct rule_step step_of(const struct sim_recorder *rec,
                                        uint32_t record, struct sim_text *how)
 {
-    static const struct sim_view unborn;
+    static const struct sim_view empty;
     const struct rec_record *r = sim_rec_get(rec, record);
     struct rule_step s = {
         .rec = rec,
         .record = record,
         .r = r,
-        .before = r->before == REC_NONE ? &unborn
-                                        : &sim_rec_get(rec, r->before)->view,
+        .before =
+            r->before == REC_NONE ? &empty : &sim_rec_get(rec, r->before)->view,
         .after = &r->view,
         .tip_before = sim_rec_tip_before(rec, record),
         .input = sim_rec_input(rec, record),
@@ -277,13 +277,13 @@ const struct sim_rule *sim_rules_show(const struct sim_recorder *rec,
 /* The rules about safety, which nearly all steps and messages pass quickly.
  * Only one that does not is held against all rules, in their order. Lists end
  * with NULL. */
-struct sieve {
+struct safety_filter {
     const struct sim_rule *of_steps[TOPIC_COUNT][MAX_RULES_OF_TOPIC + 1];
     const struct sim_rule *of_messages[MAX_RULES_OF_TOPIC + 1];
     struct sim_text how; /* is never read */
 };
 
-static void fill_sieve(struct sieve *sieve)
+static void fill_filter(struct safety_filter *filter)
 {
     size_t n_messages = 0;
     for (size_t t = 0; t < TOPIC_COUNT; t++) {
@@ -294,26 +294,26 @@ static void fill_sieve(struct sieve *sieve)
                    n_messages < MAX_RULES_OF_TOPIC);
             if (rule->kind == SIM_SAFETY &&
                 (rule->step != NULL || rule->read != NULL)) {
-                sieve->of_steps[t][n_steps++] = rule;
+                filter->of_steps[t][n_steps++] = rule;
             }
             if (rule->kind == SIM_SAFETY && rule->message != NULL) {
-                sieve->of_messages[n_messages++] = rule;
+                filter->of_messages[n_messages++] = rule;
             }
         }
     }
 }
 
 static bool record_passes(const struct sim_recorder *rec, uint32_t record,
-                          struct sieve *sieve)
+                          struct safety_filter *filter)
 {
     enum rec_kind kind = sim_rec_get(rec, record)->kind;
     if (kind != REC_STEP || record == rec->failed) {
         return kind != REC_STEP && kind != REC_START;
     }
-    struct rule_step s = step_of(rec, record, &sieve->how);
+    struct rule_step s = step_of(rec, record, &filter->how);
 #pragma GCC unroll 16
     for (size_t t = 0; t < TOPIC_COUNT; t++) {
-        const struct sim_rule *const *rule = sieve->of_steps[t];
+        const struct sim_rule *const *rule = filter->of_steps[t];
         if (*rule == NULL ||
             (topics[t]->is_at_stake != NULL && !topics[t]->is_at_stake(&s))) {
             continue;
@@ -329,7 +329,7 @@ static bool record_passes(const struct sim_recorder *rec, uint32_t record,
 }
 
 static bool message_passes(const struct sim_recorder *rec, uint32_t number,
-                           struct sieve *sieve)
+                           struct safety_filter *filter)
 {
     const struct rec_message *sent = &rec->messages[number];
     if (sent->left_us == SIM_NEVER) {
@@ -339,9 +339,9 @@ static bool message_passes(const struct sim_recorder *rec, uint32_t number,
                              sent,
                              sim_rec_get(rec, sent->made),
                              sim_rec_disk(rec, sent->from, sent->left),
-                             &sieve->how,
+                             &filter->how,
                              NULL};
-    for (const struct sim_rule *const *rule = sieve->of_messages;
+    for (const struct sim_rule *const *rule = filter->of_messages;
          *rule != NULL && m.disk != NULL; rule++) {
         if ((*rule)->message(&m)) {
             return false;
@@ -372,12 +372,12 @@ size_t sim_rules_find_breaches(const struct sim_recorder *rec, bool safety_only,
                                struct sim_breach *breaches, size_t room)
 {
     char buffer[HOW_SIZE];
-    struct sieve sieve = {.how = sim_text_in(buffer, sizeof buffer)};
+    struct safety_filter filter = {.how = sim_text_in(buffer, sizeof buffer)};
     size_t count = 0;
-    fill_sieve(&sieve);
+    fill_filter(&filter);
     for (uint32_t at = 0; at < rec->n_records && count < room; at++) {
         const struct sim_rule *rule =
-            safety_only && record_passes(rec, at, &sieve)
+            safety_only && record_passes(rec, at, &filter)
                 ? NULL
                 : sim_rules_check_record(rec, at, NULL);
         if (counts(rule, safety_only)) {
@@ -387,7 +387,7 @@ size_t sim_rules_find_breaches(const struct sim_recorder *rec, bool safety_only,
     }
     for (uint32_t i = 0; i < rec->n_messages && count < room; i++) {
         const struct sim_rule *rule =
-            safety_only && message_passes(rec, i, &sieve)
+            safety_only && message_passes(rec, i, &filter)
                 ? NULL
                 : sim_rules_check_message(rec, i, NULL);
         if (counts(rule, safety_only)) {

@@ -309,7 +309,7 @@ static bool miscounts_votes(const struct rule_step *s)
     return true;
 }
 
-static bool leads_as_stranger(const struct rule_step *s)
+static bool leads_as_non_voter(const struct rule_step *s)
 {
     if (s->after->role != SIM_LEADER || s->before->role == SIM_LEADER) {
         return false;
@@ -405,7 +405,7 @@ static const struct sim_rule rules[] = {
     {"voters_lead", SIM_AVAILABILITY, REC_OF_ROLE,
      "A server that is not a voter campaigns only as long as it does not know "
      "that the change which says so is committed (dissertation, 4.2.2).",
-     .fault = "leads although it is not a voter", .step = leads_as_stranger,
+     .fault = "leads although it is not a voter", .step = leads_as_non_voter,
      .off_with = SIM_OFF_LATE_MESSAGES},
     {"pre_votes_suffice", SIM_AVAILABILITY, REC_OF_BREACH,
      "A server that has the pre-votes of a majority of the voters campaigns "

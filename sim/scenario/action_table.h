@@ -96,7 +96,7 @@ static inline uint32_t sim_action_needs(const struct sim_action *action)
 }
 
 /* Returns whether the operator carries it out (sim/faults/operator.h). */
-static inline bool sim_action_is_wish(const struct sim_action *action)
+static inline bool sim_action_is_request(const struct sim_action *action)
 {
     enum sim_effect effect = sim_action_effect(action);
     return effect == SIM_EFFECT_MEMBERS || effect == SIM_EFFECT_LEADER;

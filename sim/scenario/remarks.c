@@ -98,7 +98,7 @@ static bool has_no_turn(const struct sim_scenario *scenario,
 }
 
 /* Returns whether "to" draws a node outside "from", which names all nodes. */
-static bool has_nobody_to_draw(const struct sim_action *action)
+static bool has_no_node_to_draw(const struct sim_action *action)
 {
     return sim_action_type(action)->operands == SIM_OPERANDS_ENDS &&
            action->from.count == 1 &&
@@ -119,7 +119,7 @@ static void remark_nemesis(const struct sim_scenario *scenario, uint32_t i,
     char pointer[POINTER_SIZE];
     if (has_no_turn(scenario, nemesis)) {
         why = "its first turn comes after its end; shorten \"every\"";
-    } else if (has_nobody_to_draw(&nemesis->action)) {
+    } else if (has_no_node_to_draw(&nemesis->action)) {
         why = "\"to\" draws a node that \"from\" does not name, but that names "
               "all; write \"from\": \"rest\"";
     } else if (nemesis->has_trigger && !snapshots &&

@@ -116,10 +116,10 @@ uint64_t sim_pace_round_us(const struct sim_cluster *cluster)
            disk_us + 1;
 }
 
-static struct part of_disks(const struct sim_cluster *cluster,
-                            const struct sim_set *faulty,
-                            const struct sim_set *absent,
-                            const struct sim_wait *wait, bool at_most)
+static struct part part_of_disks(const struct sim_cluster *cluster,
+                                 const struct sim_set *faulty,
+                                 const struct sim_set *absent,
+                                 const struct sim_wait *wait, bool at_most)
 {
     struct part part = {.reason = SIM_WAIT_DISK};
     struct sim_set down = {{0}};
@@ -151,8 +151,8 @@ static struct part of_disks(const struct sim_cluster *cluster,
     return part;
 }
 
-static struct part of_links(const struct sim_cluster *cluster,
-                            const struct sim_wait *wait, bool at_most)
+static struct part part_of_links(const struct sim_cluster *cluster,
+                                 const struct sim_wait *wait, bool at_most)
 {
     struct part part = {.reason = SIM_WAIT_LINKS};
     uint64_t us[SIM_MAX_NODES + 1] = {0};
@@ -180,7 +180,8 @@ static struct part of_links(const struct sim_cluster *cluster,
     return part;
 }
 
-static struct part of_clients(const struct sim_cluster *cluster, bool at_most)
+static struct part part_of_clients(const struct sim_cluster *cluster,
+                                   bool at_most)
 {
     const struct sim_distribution *delay = &cluster->scenario->workload.delay;
     return (struct part){.reason = SIM_WAIT_LINKS,
@@ -195,9 +196,9 @@ static bool explains(const struct sim_cluster *cluster,
                      struct sim_wait *wait, bool at_most)
 {
     const struct part parts[] = {
-        of_disks(cluster, faulty, absent, wait, at_most),
-        of_links(cluster, wait, at_most),
-        of_clients(cluster, at_most),
+        part_of_disks(cluster, faulty, absent, wait, at_most),
+        part_of_links(cluster, wait, at_most),
+        part_of_clients(cluster, at_most),
     };
     const struct part *slowest = &parts[0];
     for (size_t i = 1; i < sizeof parts / sizeof *parts; i++) {

@@ -67,7 +67,7 @@ static void find_end(const struct sim_recorder *rec, struct sim_round *round)
 
 /* --- the votes ------------------------------------------------------------ */
 
-static enum sim_ballot of_loss(const struct rec_message *sent)
+static enum sim_ballot ballot_of_loss(const struct rec_message *sent)
 {
     switch (sent->fate) {
     case REC_LOST_BY_CUT:
@@ -100,9 +100,9 @@ static bool asks_again(const struct sim_recorder *rec,
 
 /* Returns why a message came too late: it waited longer for a disk than on its
  * way, the network was slow, or the run ended too soon. */
-static enum sim_ballot of_delay(const struct sim_recorder *rec,
-                                const struct sim_round *round,
-                                const struct rec_message *sent)
+static enum sim_ballot ballot_of_delay(const struct sim_recorder *rec,
+                                       const struct sim_round *round,
+                                       const struct rec_message *sent)
 {
     uint64_t made_us = sim_rec_get(rec, sent->made)->time_us;
     if (sent->left_us == SIM_NEVER) {
@@ -119,9 +119,9 @@ static enum sim_ballot of_delay(const struct sim_recorder *rec,
                : SIM_BALLOT_LATE;
 }
 
-static enum sim_ballot of_refusal(const struct sim_recorder *rec,
-                                  const struct sim_round *round,
-                                  const struct rec_message *request)
+static enum sim_ballot ballot_of_refusal(const struct sim_recorder *rec,
+                                         const struct sim_round *round,
+                                         const struct rec_message *request)
 {
     struct sim_view before = sim_rec_view_before(rec, request->arrived);
     struct sim_hard_state after =
@@ -164,7 +164,7 @@ static const struct rec_message *answer_to(const struct sim_recorder *rec,
 }
 
 /* Returns why an answer never came. */
-static enum sim_ballot of_lost_answer(const struct rec_message *answer)
+static enum sim_ballot ballot_of_lost_answer(const struct rec_message *answer)
 {
     switch (answer->fate) {
     case REC_LOST_BY_CUT:
@@ -203,14 +203,15 @@ static enum sim_ballot ballot_of(const struct sim_recorder *rec,
                                  const struct rec_message *request)
 {
     if (request->arrived == REC_NONE) {
-        return request->fate == REC_UNDER_WAY ? of_delay(rec, round, request)
-                                              : of_loss(request);
+        return request->fate == REC_UNDER_WAY
+                   ? ballot_of_delay(rec, round, request)
+                   : ballot_of_loss(request);
     }
     if (request->arrived > round->end && is_paused(rec, round, request->to)) {
         return SIM_BALLOT_PAUSED;
     }
     if (request->arrived > round->end && !is_ended_by_message(rec, round)) {
-        return of_delay(rec, round, request);
+        return ballot_of_delay(rec, round, request);
     }
     const struct rec_message *answer = answer_to(rec, round, request);
     if (answer == NULL) {
@@ -219,15 +220,16 @@ static enum sim_ballot ballot_of(const struct sim_recorder *rec,
                    : SIM_BALLOT_SILENT;
     }
     if (!answer->message.granted) {
-        return of_refusal(rec, round, request);
+        return ballot_of_refusal(rec, round, request);
     }
     if (answer->arrived != REC_NONE) {
-        return answer->arrived <= round->end     ? SIM_BALLOT_GIVEN
-               : is_ended_by_message(rec, round) ? SIM_BALLOT_OVER
-                                                 : of_delay(rec, round, answer);
+        return answer->arrived <= round->end ? SIM_BALLOT_GIVEN
+               : is_ended_by_message(rec, round)
+                   ? SIM_BALLOT_OVER
+                   : ballot_of_delay(rec, round, answer);
     }
-    return answer->fate == REC_UNDER_WAY ? of_delay(rec, round, answer)
-                                         : of_lost_answer(answer);
+    return answer->fate == REC_UNDER_WAY ? ballot_of_delay(rec, round, answer)
+                                         : ballot_of_lost_answer(answer);
 }
 
 static void count_votes(const struct sim_recorder *rec, struct sim_round *round)

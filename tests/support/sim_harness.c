@@ -278,7 +278,7 @@ uint32_t rig_find_leader(struct rig *rig)
 bool rig_do(struct rig *rig, uint32_t place)
 {
     const struct sim_fault *fault = &rig->scenario->faults[place];
-    if (sim_action_is_wish(&fault->action)) {
+    if (sim_action_is_request(&fault->action)) {
         struct sim_reach reach = {0};
         bool found =
             sim_reach_find(&reach, &fault->action, rig->cluster, &rig->prng, SIM_NONE);

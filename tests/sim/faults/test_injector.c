@@ -671,7 +671,7 @@ Test(injector, each_action_has_its_words_and_a_handler)
         cr_expect_not_null(type->idle, "%d", kind);
         cr_expect_not_null(type->phrase.before, "%d", kind);
         cr_expect_not_null(type->phrase.after, "%d", kind);
-        if (sim_action_is_wish(&action)) {
+        if (sim_action_is_request(&action)) {
             continue;
         }
         const struct fault_handler *handler = injector__handler(&action);

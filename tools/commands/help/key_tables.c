@@ -230,7 +230,7 @@ static enum key_listing listing_of(size_t kind)
     if (sim_action_is_on_links(&action) || effect == SIM_EFFECT_HEAL) {
         return KEYS_NETWORK_ACTIONS;
     }
-    if (sim_action_is_wish(&action)) {
+    if (sim_action_is_request(&action)) {
         return KEYS_MEMBER_ACTIONS;
     }
     return effect == SIM_EFFECT_CLIENT ? KEYS_CLIENT_ACTIONS

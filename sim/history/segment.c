@@ -12,22 +12,22 @@
  * at its start if those are more. */
 #define LEAST_OPERATIONS 256u
 
-struct stretch {
+struct segment {
     const struct history_operation **operations; /* by invocation */
     uint32_t n_operations;
     uint64_t start, end; /* as of a window */
 };
 
 static bool fails(const struct sim_history *history,
-                  const struct linear_key *key, const struct stretch *stretch,
+                  const struct linear_key *key, const struct segment *segment,
                   uint64_t *work_left)
 {
     struct linear_key *part = linear__key_new(
-        stretch->operations, stretch->n_operations, key->starts.states,
+        segment->operations, segment->n_operations, key->starts.states,
         (struct linear_cut){.at = LINEAR_NEVER}, history->contents);
     struct linear_window window = linear__window_new(part, *work_left);
-    window.start = stretch->start;
-    window.end = stretch->end;
+    window.start = segment->start;
+    window.end = segment->end;
     bool result = linear__all_within_fail(&window);
     *work_left = window.work_left;
     linear__window_free(&window);
@@ -37,25 +37,25 @@ static bool fails(const struct sim_history *history,
 
 /* Moves the segment to `start`, and keeps those of its first `n` operations
  * that are open then. */
-static void move_on(struct stretch *stretch, uint32_t n, uint64_t start)
+static void move_on(struct segment *segment, uint32_t n, uint64_t start)
 {
-    stretch->start = start;
-    stretch->n_operations = 0;
+    segment->start = start;
+    segment->n_operations = 0;
     for (uint32_t i = 0; i < n; i++) {
-        const struct history_operation *each = stretch->operations[i];
+        const struct history_operation *each = segment->operations[i];
         if (each->told.outcome != SIM_HISTORY_RETURNED ||
             each->told.returned > start) {
-            stretch->operations[stretch->n_operations++] = each;
+            segment->operations[segment->n_operations++] = each;
         }
     }
 }
 
-bool linear__find_stretch(const struct sim_history *history,
+bool linear__find_segment(const struct sim_history *history,
                           struct linear_window *window, uint64_t max_work,
                           uint64_t *work)
 {
     const struct linear_key *key = window->key;
-    struct stretch stretch = {
+    struct segment segment = {
         .operations =
             sim_calloc(key->n_ops, sizeof(struct history_operation *)),
     };
@@ -63,28 +63,28 @@ bool linear__find_stretch(const struct sim_history *history,
     uint64_t work_left = all_work;
     bool found = false;
     for (uint32_t first = 0; work_left > 0;) {
-        uint32_t n_open = stretch.n_operations;
+        uint32_t n_open = segment.n_operations;
         uint32_t half =
             n_open > LEAST_OPERATIONS / 2 ? n_open : LEAST_OPERATIONS / 2;
         bool is_last = (key->n_ops - first) / 2 <= half;
         uint32_t behind = is_last ? key->n_ops : first + 2 * half;
         for (uint32_t i = first; i < behind; i++) {
-            stretch.operations[stretch.n_operations++] =
+            segment.operations[segment.n_operations++] =
                 history__get(history, key->ops[i].id);
         }
-        stretch.end = is_last ? window->end : key->ops[behind].invoked;
-        found = fails(history, key, &stretch, &work_left);
+        segment.end = is_last ? window->end : key->ops[behind].invoked;
+        found = fails(history, key, &segment, &work_left);
         if (found || is_last) {
             break;
         }
         first += half;
-        move_on(&stretch, n_open + half, key->ops[first].invoked);
+        move_on(&segment, n_open + half, key->ops[first].invoked);
     }
     if (found) {
-        window->start = stretch.start;
-        window->end = stretch.end;
+        window->start = segment.start;
+        window->end = segment.end;
     }
     *work += all_work - work_left;
-    free(stretch.operations);
+    free(segment.operations);
     return found;
 }
