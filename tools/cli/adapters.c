@@ -13,7 +13,7 @@
 #include "tools/cli/folder.h"
 #include "tools/cli/self.h"
 
-/* Where adapters are looked for, in that order; to be freed. */
+/* Returns the folders of adapters in the order of the search, to be freed. */
 static struct arguments list_folders(void)
 {
     struct arguments folders = {0};
@@ -39,7 +39,7 @@ static void add_names(struct arguments *all, const char *folder,
     struct arguments names;
     folder_stems(folder, suffix, &names);
     for (size_t i = 0; i < names.count; i++) {
-        if (strcmp(names.argv[i], "go") != 0) { /* it builds folders */
+        if (strcmp(names.argv[i], "go") != 0) { /* that kit builds folders */
             arguments_add(all, "%s", names.argv[i]);
         }
     }

@@ -5,7 +5,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-/* All zero: none yet. It owns the words; NULL follows the last one. */
+/* All zero is an empty list. It owns the words, and NULL follows the last. */
 struct arguments {
     const char **argv;
     size_t count, capacity;

@@ -24,7 +24,7 @@ static const struct form {
                      "{\"record\":\"run\",*",
                      "{\"level\":\"debug\",*\"tag\":\"trace\",*",
                      "{\"tag\":\"trace\",*",
-                     /* of a replay */
+                     /* a replay's trace */
                      "[[] *.[0-9][0-9][0-9][0-9][0-9][0-9]] *"}},
     [FILE_SHRUNK] = {"a scenario that was shrunk",
                      "; use 'raftsim run'",
@@ -63,7 +63,7 @@ static const struct form {
                             {"<!doctype html>\n<!-- raftsim measure*"}},
 };
 
-/* As many lines of the head as the pattern has. */
+/* Matches the pattern against as many lines of the head as it has. */
 static bool begins_with(const char *head, const char *pattern)
 {
     char lines[FILE_KIND_BYTES + 1];

@@ -10,7 +10,7 @@ static int compare_names(const void *a, const void *b)
     return strcmp(*(char *const *)a, *(char *const *)b);
 }
 
-/* Each name loses its last `cut` bytes. */
+/* Removes the last `cut` bytes from each name. */
 static bool list(const char *folder, const char *suffix, size_t cut,
                  struct arguments *names)
 {

@@ -6,12 +6,12 @@
 
 #include "tools/cli/arguments.h"
 
-/* Those that are longer than `suffix` and end with it, in order. False, with
- * none and errno, if the folder cannot be read. */
+/* Lists, in order, the names that are longer than `suffix` and end with it.
+ * Returns false and sets errno if the folder cannot be read. */
 bool folder_list(const char *folder, const char *suffix,
                  struct arguments *names);
 
-/* The same, each without the suffix. */
+/* Does the same, and removes the suffix from each name. */
 bool folder_stems(const char *folder, const char *suffix,
                   struct arguments *names);
 

@@ -17,8 +17,8 @@ const char *github_summary_path(void)
     return path != NULL && path[0] != '\0' ? path : NULL;
 }
 
-/* Escaped as the runner reads it back: in the properties of an annotation, ":"
- * and "," as well. */
+/* Prints the text with the runner's escapes. In the properties of an
+ * annotation, ":" and "," need them too. */
 static void print_escaped(FILE *out, const char *text, bool property)
 {
     for (; *text != '\0'; text++) {
@@ -28,8 +28,8 @@ static void print_escaped(FILE *out, const char *text, bool property)
     }
 }
 
-/* The runner takes a path for one from the top of the repository, unless it is
- * absolute: then it removes what is before that. */
+/* Prints the absolute path, because the runner takes any other as relative to
+ * the top of the repository. */
 static void print_path(FILE *out, const char *path)
 {
     char *absolute = realpath(path, NULL);

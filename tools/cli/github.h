@@ -6,17 +6,17 @@
 #include <stdbool.h>
 #include <stdio.h>
 
-/* The runner shows no more of one step. */
+/* The runner shows no more than this for one step. */
 #define GITHUB_MAX_ANNOTATIONS 10u
 
-/* Whether GITHUB_ACTIONS says that it is the runner who reads. */
+/* Returns whether GITHUB_ACTIONS says that the runner reads the output. */
 bool github_is_reading(void);
 
-/* The file to which the runner wants a summary added; NULL: none. */
+/* Returns the file to which the runner wants a summary added, or NULL. */
 const char *github_summary_path(void);
 
-/* An error: in the scenario `path`, or NULL; its title, what went wrong, and
- * the command that shows it again. */
+/* Prints an error annotation for the scenario `path`, which may be NULL.
+ * `command` reproduces the problem. */
 void github_annotate(const char *path, const char *title, const char *problem,
                      const char *command, FILE *out);
 

@@ -12,7 +12,7 @@
 struct completion {
     FILE *out;
     const struct help_topic *const *topics;
-    const char *begins; /* with which a word has to begin */
+    const char *begins; /* what each offered word has to begin with */
     /* What a shell takes for a part of the word: "--trace-format=". */
     char before[HELP_TERM_SIZE];
 };
@@ -25,7 +25,7 @@ static void offer(const struct completion *at, const char *word,
     }
 }
 
-/* Takes over the names. */
+/* Offers the names, and frees them. */
 static void offer_all(const struct completion *at, struct arguments names,
                       const char *meaning)
 {
@@ -35,7 +35,7 @@ static void offer_all(const struct completion *at, struct arguments names,
     arguments_free(&names);
 }
 
-/* The keys of a scenario, one level at a time: "raft.", "raft.pre_vote=". */
+/* Offers scenario keys, one level at a time: "raft.", "raft.pre_vote=". */
 static void offer_keys(const struct completion *at)
 {
     const char *dot = strrchr(at->begins, '.');
@@ -100,8 +100,8 @@ static void offer_topics(const struct completion *at, bool commands_only)
     }
 }
 
-/* The option that `word` names, "-s" or "--seed", if it takes an argument;
- * `size` bytes of it count. */
+/* Returns the option that `word` names, "-s" or "--seed", if it takes an
+ * argument; `size` bytes of it count. */
 static const struct option_row *find_option(const struct option_table *table,
                                             const char *word, size_t size)
 {
@@ -143,7 +143,8 @@ static void offer_operand(struct completion *at, enum help_operands operands)
     }
 }
 
-/* `before` is the word before the last; bash has '=' as a word of its own. */
+/* Offers what may follow `before`, the word before the last. For bash, '=' is a
+ * word of its own. */
 static void offer_next(struct completion *at, const struct help_topic *command,
                        const char *before)
 {

@@ -8,13 +8,14 @@
 #include <string.h>
 #include <time.h>
 
-/* Steps by which terms that belong to others are indented. */
+/* The indentation of a term that belongs to another. */
 #define STEP 4u
 
 /* Lines of the source are broken before a word that would end beyond this. */
 #define WIDTH 68u
 
-/* As roff reads it: no character steers it, and dashes can be copied. */
+/* Prints a character so that roff takes it literally and dashes can be copied.
+ * Returns its width in the source. */
 static unsigned print_letter(char letter, FILE *out)
 {
     switch (letter) {
@@ -34,7 +35,7 @@ static unsigned print_letter(char letter, FILE *out)
     }
 }
 
-/* A line as it is; each blank as `blank`. */
+/* Prints a line as it is, with `blank` for each space. */
 static void print_line(const char *text, const char *blank, FILE *out)
 {
     fputs(text[0] == '.' ? "\\&" : "", out);
@@ -47,7 +48,7 @@ static void print_line(const char *text, const char *blank, FILE *out)
     }
 }
 
-/* A paragraph; each sentence begins a line. */
+/* Prints a paragraph, with each sentence on a new line. */
 static void print_text(const char *text, FILE *out)
 {
     unsigned column = 0;
@@ -63,8 +64,8 @@ static void print_text(const char *text, FILE *out)
     fputc('\n', out);
 }
 
-/* "2026-12-23": of the sources, where a build that can be repeated says it
- * (SOURCE_DATE_EPOCH), or of today. */
+/* Prints the date of SOURCE_DATE_EPOCH, which reproducible builds set, or else
+ * of today: "2026-12-23". */
 static void print_date(FILE *out)
 {
     const char *epoch = getenv("SOURCE_DATE_EPOCH");

@@ -13,7 +13,7 @@ struct entry {
     struct sim_text commands;
 };
 
-/* By name; those of one name in the order of their first commands. */
+/* Sorted by name, and then in the order of their first commands. */
 struct entries {
     struct entry *items;
     size_t count, capacity;
@@ -41,7 +41,7 @@ static struct entry *entry_of(struct entries *entries,
     return &entries->items[at];
 }
 
-/* The meaning is the first sentence of the help. */
+/* Adds a row. The meaning is the first sentence of the help. */
 static void add_entry(struct grid *grid, const struct entry *entry)
 {
     struct sim_text meaning = {0};

@@ -43,7 +43,7 @@ static bool is_item(const struct help_line *line)
     return line->term != NULL && line->text != NULL;
 }
 
-/* Where the texts of the terms from `line` on begin. */
+/* Returns the column in which the texts of the terms from `line` on begin. */
 static unsigned text_column(const struct help_line *line)
 {
     unsigned widest = 0;
@@ -69,8 +69,8 @@ static void print_item(const struct help_line *line, unsigned column, FILE *out)
     }
 }
 
-/* An empty line comes before whatever is not like the line above, unless a
- * paragraph has announced code with a colon. */
+/* Returns whether an empty line has to come first: the line is of another kind
+ * than the one above, and is not code that a colon has announced. */
 static bool needs_gap(const struct help_line *above,
                       const struct help_line *line)
 {

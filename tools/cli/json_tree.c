@@ -50,8 +50,8 @@ bool json_hash(const cJSON *item, uint64_t *hash)
            options_number(sim_words("0x%s", text).text, hash);
 }
 
-/* Without an exponent up to 2^53, and with no more digits than it takes to read
- * the same number again. */
+/* Returns the fewest digits that read back as the same number, without an
+ * exponent up to 2^53. */
 static char *digits_of(double number)
 {
     char digits[40];

@@ -7,16 +7,17 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-/* NULL if there is no such member, or no object. */
+/* Returns the member, or NULL if it or the object is missing. */
 const cJSON *json_member(const cJSON *object, const char *name);
 
-/* NULL if that is not a string. */
+/* Returns the member's text, or NULL if it is not a string. */
 const char *json_text(const cJSON *object, const char *name);
 
-/* The same, with "" in place of NULL. */
+/* Does the same, but returns "" in place of NULL. */
 const char *json_text_or_empty(const cJSON *object, const char *name);
 
-/* False unless it is a number from 0 to 2^53, above which digits are lost. */
+/* Reads a number from 0 to 2^53, above which digits are lost. Returns false for
+ * anything else. */
 bool json_number(const cJSON *item, uint64_t *number);
 
 /* Read what sim_json_put_seed() and sim_json_put_hash() write, and return false
@@ -24,8 +25,8 @@ bool json_number(const cJSON *item, uint64_t *number);
 bool json_seed(const cJSON *item, uint64_t *seed);
 bool json_hash(const cJSON *item, uint64_t *hash);
 
-/* Without spaces; to be freed. Each number keeps its value: cJSON's own printer
- * rounds whole numbers of 16 digits. */
+/* Returns the text without spaces, to be freed. Each number keeps its value,
+ * whereas cJSON's own printer rounds whole numbers of 16 digits. */
 char *json_print(const cJSON *tree);
 
 struct sim_json_writer;

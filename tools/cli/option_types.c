@@ -10,7 +10,7 @@
 /* A hundred years. */
 #define MAX_DURATION_US (UINT64_C(3155760000) * 1000000u)
 
-/* No process and no page fits into less than the first. */
+/* No process and no page fits into less than MIN_BYTES. */
 #define MIN_BYTES (UINT64_C(1) << 20)
 #define MAX_BYTES (UINT64_C(1) << 60)
 
@@ -179,7 +179,8 @@ static bool read_duration(const struct option_row *row, const char *text,
                           "above 0");
 }
 
-/* A worker of an older release takes neither decimals nor microseconds. */
+/* Writes whole milliseconds if it can, because a worker of an older release
+ * takes neither decimals nor microseconds. */
 static void write_duration(const void *field, struct arguments *values)
 {
     uint64_t us = *(const uint64_t *)field;

@@ -47,7 +47,7 @@ extern const struct option_type option_seeds;
  * above 0; bytes, 1 MiB at least; parts per million, up to 100%. */
 extern const struct option_type option_duration, option_size, option_share;
 
-/* The parts of option_text, for types that differ from it in the other. */
+/* These are the parts of option_text, for types that share one of them. */
 bool option_read_text(const struct option_row *row, const char *text,
                       void *field);
 void option_write_text(const void *field, struct arguments *values);

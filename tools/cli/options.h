@@ -23,8 +23,8 @@ struct option_row;
 
 /* How a field is read and written. The usual ones are in option_types.h. */
 struct option_type {
-    /* False after options_refuse(). `text` is NULL for a flag, and outlives
-     * the field. */
+    /* Returns false after options_refuse(). `text` is NULL for a flag, and
+     * outlives the field. */
     bool (*read)(const struct option_row *row, const char *text, void *field);
     /* Adds the text of each value that the field holds: none if it is all zero.
      * May be NULL if no such option leaves this process. */
@@ -43,22 +43,23 @@ enum option_hint { HINT_NONE, HINT_FILE, HINT_DIRECTORY, HINT_NODE, HINT_KEY };
 /* Which command lines an option is passed on to. Each includes those before. */
 enum option_reach {
     REACH_PROCESS, /* none */
-    REACH_WORKERS, /* those of workers */
-    REACH_REPEATS, /* those that reproduce a run, whose end it can change */
+    REACH_WORKERS, /* the command lines of workers */
+    REACH_REPEATS, /* those that reproduce a run, because it can change the
+                      result */
 };
 
 /* An option, or a group of them. A row that is all zero ends a list of rows. */
 struct option_row {
-    const char *name; /* "seed" */
-    char letter;      /* 's'; 0: none */
+    const char *name;
+    char letter; /* 's'; 0: none */
     /* Abbreviations that a release took, and that a later option would make
      * ambiguous. */
     const char *abbreviations[OPTIONS_MAX_ABBREVIATIONS];
     const char *value; /* "N"; NULL: it is a flag */
     const struct option_type *type;
-    size_t offset;      /* of the field, in the struct that the rows describe */
+    size_t offset;      /* the field's, in the struct that the rows describe */
     const char *preset; /* the default, as typed; NULL: the field is zero */
-    uint64_t max;       /* of a number; 0: the largest of 64 bits */
+    uint64_t max;       /* the largest number; 0: UINT64_MAX */
     const char *const *choices; /* words to offer; NULL ends them */
     enum option_hint hint;
     enum option_reach reach;
@@ -83,18 +84,18 @@ void options_list(struct option_table *table, const struct option_row *rows,
 enum options_result {
     OPTIONS_GOOD,
     OPTIONS_HELP,  /* --help was given; what follows it is not read */
-    OPTIONS_WRONG, /* which was said on stderr */
+    OPTIONS_WRONG, /* the reason is on stderr */
 };
 
 /* Sets the fields of `values`, which are zero, from the presets and then from
- * argv. Moves the operands to the end of argv, from `*first_operand` on. To be
- * released in any case. */
+ * argv. Moves the operands to the end of argv, from `*first_operand` on. Call
+ * options_release() whatever it returns. */
 enum options_result options_parse(const struct option_table *table, int argc,
                                   char **argv, void *values,
                                   int *first_operand);
 
-/* The reverse: adds the options of at least this reach whose fields are neither
- * zero nor preset, in the order of the rows. */
+/* Does the reverse: adds the options of at least this reach whose fields are
+ * neither zero nor preset, in the order of the rows. */
 void options_write(const struct option_table *table, const void *values,
                    enum option_reach reach, struct arguments *arguments);
 
@@ -106,13 +107,13 @@ void options_release(const struct option_table *table, void *values);
  * else: no sign, no space, no overflow. */
 bool options_number(const char *text, uint64_t *value);
 
-/* Says on stderr "raftsim: --NAME 'TEXT': " and then what to write instead.
+/* Prints "raftsim: --NAME 'TEXT': " and then what to write instead to stderr.
  * Returns false. */
 bool options_refuse(const char *name, const char *text, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 
-/* Says on stderr that `given` is no `what` ("command"), with the nearest of the
- * `count` words in `known` if one is near. */
+/* Prints to stderr that `given` is an unknown `what` ("command"), and suggests
+ * the nearest of the `count` words in `known` if one is near. */
 void options_unknown(const char *what, const char *given,
                      const char *const *known, size_t count);
 
@@ -120,7 +121,7 @@ void options_unknown(const char *what, const char *given,
  * overview. */
 void options_hint(const char *page);
 
-/* Says a usage error of `command` on stderr, with that hint. Returns false. */
+/* Prints a usage error of `command` with that hint. Returns false. */
 bool options_complain(const char *command, const char *problem);
 
 #endif

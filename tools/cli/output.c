@@ -9,8 +9,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-/* The number of the open file that the path stands for; -1 if it is another
- * path. */
+/* Returns the descriptor that the path stands for, or -1 if there is none. */
 static int descriptor_of(const char *path)
 {
     static const char *const folders[] = {"/dev/fd/", "/proc/self/fd/"};
@@ -32,7 +31,7 @@ static int descriptor_of(const char *path)
     return -1;
 }
 
-/* False if it cannot be read, or is of another kind. */
+/* Returns false if it cannot be read, or is of another kind. */
 static bool is_of(const char *path, enum file_kind kind)
 {
     char head[FILE_KIND_BYTES];
@@ -45,7 +44,7 @@ static bool is_of(const char *path, enum file_kind kind)
     return file_kind_of(head, size) == kind;
 }
 
-/* A handler, because programs that are started would inherit SIG_IGN. */
+/* Ignores the signal. Programs that are started would inherit SIG_IGN. */
 static void go_on(int number)
 {
     (void)number;

@@ -8,7 +8,7 @@ static const char plain[] = "abcdefghijklmnopqrstuvwxyz"
                             "ABCDEFGHIJKLMNOPQRSTUVWXYZ"
                             "0123456789_-./:,+@%=";
 
-/* A word as a shell reads it back: in single quotes where it needs them. */
+/* Appends a word for a shell, in single quotes if it needs them. */
 static void add_quoted(struct sim_text *text, const char *word)
 {
     if (word[0] != '\0' && word[strspn(word, plain)] == '\0') {

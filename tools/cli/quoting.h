@@ -4,19 +4,19 @@
 
 #include "sim/base/text.h"
 
-/* "raftsim replay f/swarm-7.json", to be freed. `path` may be NULL. */
+/* Returns "raftsim replay f/swarm-7.json", to be freed. `path` may be NULL. */
 char *quoting_command(const char *program, const char *command,
                       const char *path);
 
-/* The same with --node, unless `node` is NULL. */
+/* Does the same with --node, unless `node` is NULL. */
 char *quoting_with_node(const char *program, const char *command,
                         const char *path, const char *node);
 
 /* Appends a space and the word, in single quotes if it needs them. */
 void quoting_add(struct sim_text *line, const char *word);
 
-/* Whether a command from a file has the form of those that repeat a run: one
- * 'run' or 'replay', with nothing in it that a shell would act on. */
+/* Returns whether a command from a file has the form of those that repeat a
+ * run: one 'run' or 'replay', with nothing in it that a shell would act on. */
 bool quoting_is_repeat(const char *command);
 
 #endif

@@ -10,13 +10,13 @@
 
 #include "tools/cli/arguments.h"
 
-/* Adds the files of each operand. False, after saying so on stderr, if a folder
- * cannot be read or has none; the other operands are added all the same. To be
- * freed in both cases. */
+/* Adds the files of each operand. Returns false, after printing why, if a
+ * folder cannot be read or has none; the other operands are added all the same.
+ * The caller frees the list in both cases. */
 bool scenario_files_add(struct arguments *files, char **operands, int count);
 
-/* Whether the path is that of a stream, such as standard input, which gives its
- * bytes once. */
+/* Returns whether the path is that of a stream, such as standard input, which
+ * gives its bytes once. */
 bool scenario_files_is_stream(const char *path);
 
 #endif

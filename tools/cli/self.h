@@ -1,5 +1,4 @@
-/* Where this program's own file is, to start it again, and what was installed
- * with it. */
+/* Finds this program's own file, and the files that were installed with it. */
 #ifndef TOOLS_SELF_H
 #define TOOLS_SELF_H
 
@@ -7,15 +6,16 @@
  * the file that PATH leads to, or else the name itself. The caller frees it. */
 char *self_path(const char *program);
 
-/* The path of `name` in the folder of this program, to be freed. A build folder
- * has there what an installation has elsewhere. It need not exist. */
+/* Returns the path of `name` in the folder of this program, to be freed. A
+ * build folder has there what an installation has elsewhere. It need not
+ * exist. */
 char *self_beside(const char *name);
 
-/* Where `path` is now, to be freed. It is one that was installed with this
- * program, as configured: "/usr/local/share/raftsim". If the installation was
- * moved to another prefix, the result begins with that prefix. It need not
- * exist: nothing is installed with a program that was only built, and a copy of
- * the program alone uses what is at `path`. */
+/* Returns the present location of an installed path such as
+ * "/usr/local/share/raftsim", to be freed. If the installation was moved to
+ * another prefix, the result begins with that prefix. It need not exist:
+ * nothing is installed with a program that was only built, and a copy of the
+ * program alone uses what is at `path`. */
 char *self_installed(const char *path);
 
 #endif

@@ -18,7 +18,7 @@
 static const char folder_name[] = "scenarios";
 static const char ending[] = ".json";
 
-/* A link that leads nowhere is the user's as well. */
+/* Returns true for a dangling link too, because that is the user's as well. */
 static bool exists(const char *path)
 {
     struct stat file;
@@ -33,7 +33,7 @@ char *shipped_folder(void)
     return sources != NULL ? sources : self_installed(RAFTSIM_SCENARIOS);
 }
 
-/* Takes over the path; NULL if there is no such file. */
+/* Returns the path, or frees it and returns NULL if there is no such file. */
 static char *existing(char *path)
 {
     if (exists(path)) {
@@ -78,7 +78,7 @@ char *shipped_find(const char *operand)
     return path != NULL ? path : sim_strdup(operand);
 }
 
-/* The size of a file's name without ".json"; all of it if it ends otherwise. */
+/* Returns the length of a file's name without the ending ".json". */
 static size_t stem_size(const char *name)
 {
     size_t size = strlen(name);

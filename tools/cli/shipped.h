@@ -5,12 +5,12 @@
 
 #include "tools/cli/arguments.h"
 
-/* The folder that has them, to be freed: that of the sources for a program in a
+/* Returns their folder, to be freed: that of the sources for a program in a
  * build folder, or else the installed one. It need not exist. */
 char *shipped_folder(void);
 
-/* The path that an operand stands for, to be freed. It is the first of these
- * that exists, or else the operand itself:
+/* Returns the path that an operand stands for, to be freed. It is the first of
+ * these that exists, or else the operand itself:
  *
  *   1. the operand, and for a name, NAME.json: the user's files win;
  *   2. for a name, the shipped NAME.json;
@@ -21,14 +21,14 @@ char *shipped_folder(void);
  * is missing is an error, and is not replaced by a shipped one. */
 char *shipped_find(const char *operand);
 
-/* The names at the top of their folder, in order; to be freed. */
+/* Returns the names at the top of their folder, in order, to be freed. */
 struct arguments shipped_names(void);
 
-/* Those of them that are swarms. */
+/* Returns those of the names that are swarms. */
 struct arguments shipped_swarms(void);
 
-/* For a path that does not exist: if a shipped scenario has nearly its name,
- * says so on stderr. */
+/* Suggests on stderr a shipped scenario with nearly the name of a missing
+ * file. */
 void shipped_suggest(const char *path);
 
 #endif

@@ -76,13 +76,13 @@ void alike_clear(struct alike *alike)
     *alike = (struct alike){0};
 }
 
-/* --- of which there are enough -------------------------------------------- */
+/* --- kinds of which there are enough -------------------------------------- */
 
 /* Lines, each between two newlines. */
 #define ENOUGH "RAFTSIM_ENOUGH_ALIKE"
 
-/* Linux starts no process with a longer one. What is not in it only takes time.
- */
+/* Linux starts no process with a longer variable. A kind that does not fit only
+ * costs time. */
 #define ENOUGH_SIZE 65536u
 
 static char *enough_line(const char *path, const struct failure *failure)

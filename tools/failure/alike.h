@@ -13,42 +13,41 @@
 #include "tools/failure/failure.h"
 
 struct alike_kind {
-    const char *path; /* of the scenario */
+    const char *path; /* the scenario's */
     struct failure failure;
     uint64_t count;
     uint64_t first; /* the seed of the first that was added */
 };
 
-/* All zero: none. */
+/* All zero is an empty list. */
 struct alike {
     struct alike_kind *kinds;
     size_t count, capacity;
 };
 
-/* Adds a failure; how many of its kind there are now. `path` must outlive it.
- */
+/* Adds a failure, and returns the count of its kind. `path` must outlive it. */
 uint64_t alike_add(struct alike *alike, const char *path,
                    const struct failure *failure, uint64_t seed);
 
-/* A line for each kind of which there were more than `most`; `none`: what the
- * others are not, such as "listed". */
+/* Prints a line for each kind with more than `most` failures. `none` says what
+ * was not done with the others, such as "listed". */
 void alike_print_rest(const struct alike *alike, uint64_t most,
                       const char *none, FILE *out);
 
-/* If all of the scenario's runs, several, missed the same expectation: that it
- * may be a mistake. Reports of revision 7f2cc16 do not say which one it was. */
+/* Prints that an expectation may be a mistake, if all of several runs of the
+ * scenario missed it. Reports of the first release do not name it. */
 void alike_print_hint(const struct alike *alike, const char *path,
                       uint64_t runs, FILE *out);
 
 void alike_clear(struct alike *alike);
 
-/* A sweep tells the workers that it starts from now on of which kinds it has
- * enough: each would save the first of its own seeds, which takes longer than
- * the runs, and the sweep would remove the files again. An environment variable
- * says so, which a worker of another version does not mind. */
+/* Tells the workers that start from now on that a sweep has enough failures of
+ * this kind. Each would save the first of its own seeds, which takes longer
+ * than the runs, and the sweep would remove the files again. It uses an
+ * environment variable, which a worker of another version ignores. */
 void alike_tell_enough(const char *path, const struct failure *failure);
 
-/* Whether this process, or the one that started it, said so. */
+/* Returns whether this process, or the one that started it, said so. */
 bool alike_is_enough(const char *path, const struct failure *failure);
 
 #endif

@@ -6,27 +6,26 @@
 #include "sim/base/text.h"
 #include "tools/failure/failure.h"
 
-/* At first so many moments, evenly over the run; the others go where the rate
- * changes most. */
+/* The first moments are spread evenly over the run. The others go where the
+ * rate changes most. */
 #define EVEN_MOMENTS 30u
 
 /* Fewer tries say nothing, more say little more. */
 #define LEAST_TRIES 4u
 #define MOST_TRIES 40u
 
-/* A run that goes on for longer does not fail in the same way. */
+/* A run that takes this many times as long does not fail in the same way. */
 #define LONGER 3u
 
 struct search {
     const struct sim_scenario *scenario;
-    struct sim_options options; /* of each run, but for its seed */
+    struct sim_options options; /* for each run, except for the seed */
     uint64_t seed;
     char what[FAILURE_WHAT_SIZE];
     struct decided *decided;
 };
 
-/* Of a scenario that expects its violation, that is no failure, but what is
- * asked for here. */
+/* Names what went wrong. A violation counts here even if it was expected. */
 static void name_what(const struct sim_result *result, struct failure *failure)
 {
     failure_of(failure, result, false);
@@ -36,14 +35,14 @@ static void name_what(const struct sim_result *result, struct failure *failure)
     }
 }
 
-/* The same up to a moment, then by another seed. */
+/* Returns whether the run fails if it switches to another seed at that time. */
 static bool fails(struct search *search, uint64_t time_us, uint32_t number)
 {
     struct failure failure;
     struct sim_options options = search->options;
     options.seed = search->seed + 1 + number;
     sim_recording_follow(options.recording);
-    if (time_us == 0) { /* nodes are given their numbers when it is made */
+    if (time_us == 0) { /* nodes get their random numbers when it is made */
         sim_recording_free_chance(options.recording);
     }
     struct sim_simulation *simulation =
@@ -62,7 +61,7 @@ static bool fails(struct search *search, uint64_t time_us, uint32_t number)
     return strcmp(failure.what, search->what) == 0;
 }
 
-/* Adds a moment at its place. False if that was interrupted. */
+/* Tries a moment, and inserts it in order. Returns false at an interrupt. */
 static bool look(struct search *search, uint64_t time_us)
 {
     struct decided *decided = search->decided;
@@ -84,7 +83,7 @@ static bool look(struct search *search, uint64_t time_us)
     return true;
 }
 
-/* The first moment from which on all runs fail. */
+/* Returns the first moment from which on all runs fail. */
 static uint32_t find_return(const struct decided *decided)
 {
     uint32_t place = decided->count - 1;
@@ -94,8 +93,8 @@ static uint32_t find_return(const struct decided *decided)
     return place;
 }
 
-/* The moment after the greatest rise, if that is more than luck; otherwise the
- * one from which on there is no return. */
+/* Returns the moment after the greatest rise, if that is more than chance;
+ * otherwise the first from which on all runs fail. */
 static uint32_t find_change(const struct decided *decided)
 {
     uint32_t best = 0;
@@ -182,7 +181,7 @@ void decided_find(const struct sim_scenario *scenario,
     sim_recording_free(own);
 }
 
-/* --- telling -------------------------------------------------------------- */
+/* --- printing ------------------------------------------------------------- */
 
 /* Rows that say the same as the one before are left out. */
 #define BAR_WIDTH 40u

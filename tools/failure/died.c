@@ -14,7 +14,7 @@
 #include "tools/process/pool.h"
 #include "tools/run/death.h"
 
-/* A number that Linux tells of this process; 0 if it does not. */
+/* Returns a number from /proc/self/status, or 0 if it is not there. */
 static long status_of(const char *key)
 {
     char line[256];
@@ -46,7 +46,7 @@ bool died_is_possible(const struct runner_options *options)
 struct apart {
     struct child_work base;
     struct died_work *work;
-    struct sim_whereabouts *place; /* shared */
+    struct sim_whereabouts *place; /* in shared memory */
 };
 
 static int work_apart(struct child_work *self)
@@ -61,7 +61,7 @@ static int work_apart(struct child_work *self)
     return (int)code;
 }
 
-/* A signal may have come to this process alone. */
+/* Waits for the child, and passes on a signal that only this process got. */
 static void wait_for(struct child *child)
 {
     bool passed_on = false;
@@ -73,7 +73,7 @@ static void wait_for(struct child *child)
     child_finish(child, CHILD_STOPPED);
 }
 
-/* These signals are not the node's doing: this process ends by them as well. */
+/* Ends this process too if the child died of a signal from outside. */
 static void share_fate(const struct child_end *end)
 {
     int number = end->kind == CHILD_KILLED ? end->code : 0;
@@ -94,7 +94,7 @@ bool died_run(struct died_work *work, enum exit_code *code, struct death *death)
     death->at = *apart.place;
     child_unshare(apart.place, sizeof death->at);
     if (child.end.kind == CHILD_NOT_STARTED) {
-        *code = work->go(work); /* better without a process than not at all */
+        *code = work->go(work); /* running here is better than not at all */
         return true;
     }
     *code = child.end.kind == CHILD_EXITED ? (enum exit_code)child.end.code
@@ -106,7 +106,7 @@ bool died_run(struct died_work *work, enum exit_code *code, struct death *death)
     return child.end.returned;
 }
 
-/* --- what is told --------------------------------------------------------- */
+/* --- printing ------------------------------------------------------------- */
 
 const char *died_words(const struct death *death, char words[DIED_WORDS_SIZE])
 {

@@ -23,13 +23,13 @@ struct failed_run {
     uint64_t seed, steps;
     char hash[RUN_HASH_SIZE]; /* over all steps; empty after a death */
     char draws[DRAWS_SIZE];   /* as in struct run_request */
-    int exit_code;            /* of the worker, with DEATH_EXIT */
+    int exit_code;            /* the worker's, with DEATH_EXIT */
     struct run_breach breaches[SIM_MAX_BREACHES]; /* see struct sim_result */
     uint32_t n_breaches;
     char *problem;    /* one line: "... was violated in step 8" */
-    char *headline;   /* of a violation */
+    char *headline;   /* a violation's short line */
     char *detail;     /* the checker's paragraph, or how two runs differ */
-    char *unmet;      /* the last unmet expectation, which a broken rule is */
+    char *unmet;      /* the last unmet expectation; a broken rule comes last */
     char *last_steps; /* lines of the trace before a death */
     char *repeat;     /* the command that reproduces the run */
     char *saved;      /* the path of its file, or NULL */

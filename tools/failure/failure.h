@@ -1,8 +1,8 @@
 /* What went wrong in a run, so that two failures can be told apart or be found
- * to be the same: not where and when it happened, and to whom, but what.
+ * to be the same: not where, when and on which node it happened.
  *
  *   what                       kind
- *   a property's name          the check that failed, as revision 7f2cc16
+ *   a property's name          the check that failed, as the first release
  *                              called it (sim_check_kind())
  *   "contract"                 the rule that was broken, in the same way
  *   "expectation"              the places in the scenario that were not met
@@ -12,9 +12,9 @@
  *   "died"                     how the process ended: "killed by SIGSEGV"
  *
  * The first two have the identifier of the check as well, and are compared by
- * it. A failure that 7f2cc16 saved does not have one: it is compared by its
- * kind, which is why new failures still come with that. No kind depends on the
- * words of a message.
+ * it. A failure which that release saved does not have one: it is compared by
+ * its kind, which is why new failures still come with that. No kind depends on
+ * the words of a message.
  *
  * The check of a program that crashed is "contract.program_crashed: " and what
  * tells that crash from others. Earlier revisions saved it as
@@ -48,7 +48,7 @@ enum failure_type {
     FAILURE_TIME_LIMIT,
     FAILURE_NOT_REPEATABLE,
     FAILURE_DIED,
-    FAILURE_VIOLATION, /* of a property */
+    FAILURE_VIOLATION, /* a property was violated */
 };
 
 /* How the process of a run ended before its report. */
@@ -90,51 +90,51 @@ struct failure {
                                        there is none, or it is not known */
     char kind[FAILURE_KIND_SIZE];
     char rule[FAILURE_WHAT_SIZE]; /* "one_vote"; empty as `check` is */
-    bool is_crash;                /* of a program */
+    bool is_crash;                /* the node is a program, and crashed */
     bool may_be_any_crash; /* a program ended the run, for no known error */
     struct failure_expectation unmet[SIM_MAX_UNMET];
-    uint32_t n_unmet; /* 0: it is no FAILURE_EXPECTATION, or they are unknown */
+    uint32_t n_unmet; /* 0: another type of failure, or they are unknown */
 };
 
-/* Of a run that ended, or was interrupted, which is no failure. */
+/* Describes a run that has ended. An interrupted run is not a failure. */
 void failure_of(struct failure *failure, const struct sim_result *result,
                 bool differs);
 
-/* Of a process that died. NULL: it was ended, because it printed something that
- * is not the report of a run. */
+/* Describes a process that died. `end` is NULL if it was killed for printing
+ * something that is not the report of a run. */
 void failure_of_death(struct failure *failure, const struct child_end *end);
 
-/* Whether the process did not end by itself, but was ended for its time. */
+/* Returns whether the process did not end by itself, but was ended for its
+ * time. */
 bool failure_is_hang(const struct failure *failure);
 
-/* Whether a node that is a program crashed. */
+/* Returns whether a node that is a program crashed. */
 bool failure_is_crash(const struct failure *failure);
 
-/* The one of its unmet expectations that stands for it: a broken rule, or else
- * the first. */
+/* Returns the one of its unmet expectations that stands for it: a broken rule,
+ * or else the first. */
 const struct sim_unmet *failure_unmet(const struct sim_result *result);
 
-/* What a run that ended says of it, with its numbers; "" if nothing. Valid as
- * long as the result. */
+/* Returns the run's own sentence on the failure, or "". It is valid as long as
+ * the result. */
 const char *failure_words(const struct sim_result *result);
 
-/* The same thing went wrong, as far as is known: a check, kind or rule that is
- * empty is not. */
+/* Returns whether the same thing went wrong, as far as is known. An empty
+ * check, kind or rule matches any. */
 bool failure_equal(const struct failure *a, const struct failure *b);
 
-/* In a word: the rule that was broken, or else `what`. */
+/* Returns one word: the rule that was broken, or else `what`. */
 const char *failure_name(const struct failure *failure);
 
-/* What exactly went wrong, in one text, by which failures with the same name
- * can be counted: the identifier of the check, or else the kind. */
+/* Returns the text that tells failures of the same name apart: the identifier
+ * of the check, or else the kind. */
 const char *failure_exactly(const struct failure *failure);
 
-/* The narrowest name that --allow takes for it: the check, the rule or `what`.
- */
+/* Returns the narrowest name that --allow takes: the check, rule or `what`. */
 const char *failure_check_name(const struct failure *failure);
 
-/* Whether its check, its rule or its `what` is among these names. A broken rule
- * does not excuse other expectations that were missed. */
+/* Returns whether its check, its rule or its `what` is among these names. A
+ * broken rule does not excuse other expectations that were missed. */
 bool failure_is_allowed(const struct failure *failure,
                         const struct arguments *names);
 
@@ -145,12 +145,12 @@ bool failure_is_rule_allowed(const char *rule, const struct arguments *names);
 void failure_remark_allowed(const struct failure *failure,
                             struct sim_remarks *remarks);
 
-/* The failure that a file or a worker's line names by its texts. */
+/* Reads a failure from the texts in a file or in a worker's line. */
 void failure_read(struct failure *failure, const char *what, const char *check,
                   const char *kind, const char *rule);
 
-/* The same for the report of a sweep, which has, in the place of check
- * and kind, what failure_exactly() says. */
+/* Does the same for a report, which has failure_exactly() in place of check and
+ * kind. */
 void failure_from(struct failure *failure, const char *what,
                   const char *exactly, const char *rule);
 
@@ -158,23 +158,23 @@ void failure_from(struct failure *failure, const char *what,
  * after any line with "rror" in it; such a failure matches every crash. */
 void failure_read_words(struct failure *failure, const char *words);
 
-/* Returns the place of an expectation: "/expect/during/1/leader". */
+/* Returns the JSON pointer of an expectation: "/expect/during/1/leader". */
 struct sim_words failure_pointer(const struct failure_expectation *expectation);
 
 /* Notes that the window at `from` in /expect/during is now at `to`. */
 void failure_move_window(struct failure *failure, uint32_t from, uint32_t to);
 
-/* How bad it is, as `raftsim run` would say. */
+/* Returns the exit code that `raftsim run` has for such a failure. */
 enum exit_code failure_exit_code(enum failure_type type);
 
-/* Why such a failure cannot be made smaller, in a sentence without its end;
- * NULL if it can. A literal. `controlled`: what is left has to pass without the
- * defect. */
+/* Returns why the failure cannot be shrunk, as a literal without a full stop,
+ * or NULL if it can. With `controlled`, the result has to pass on an
+ * implementation without the defect. */
 const char *failure_unshrinkable(const struct failure *failure,
                                  bool controlled);
 
-/* "election_safety.second_leader_in_term", "died: killed by SIGSEGV"; `text`
- * has room for FAILURE_TEXT_SIZE bytes. Returns it. */
+/* Writes "election_safety.second_leader_in_term" or "died: killed by SIGSEGV"
+ * into `text`, which has FAILURE_TEXT_SIZE bytes, and returns it. */
 const char *failure_print(const struct failure *failure, char *text);
 
 #endif

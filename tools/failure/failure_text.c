@@ -23,7 +23,7 @@ static const char *const whats[FAILURE_VIOLATION] = {
     [FAILURE_DIED] = "died",
 };
 
-/* How the kind of each begins. */
+/* How the kind of each death begins. */
 static const char *const deaths[] = {
     [DEATH_NONE] = "",
     [DEATH_SIGNAL] = "killed by ",

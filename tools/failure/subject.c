@@ -9,7 +9,7 @@
 #include "tools/cli/shipped.h"
 #include "tools/run/without.h"
 
-/* A failure that was kept is run from its decisions. */
+/* Reads a saved failure, which is run from its recorded decisions. */
 static bool read_failure(struct subject *subject, const struct input_text *text)
 {
     struct artifact *artifact = &subject->artifact;

@@ -6,23 +6,23 @@
 #include "tools/failure/artifact.h"
 #include "tools/run/request.h"
 
-/* All zero but for the request, and for what `runner` is to have beside its
- * simulation: nothing was read yet. */
+/* Before subject_read(), all is zero except the request and the options of
+ * `runner` beside its simulation. */
 struct subject {
     struct run_request request;
     const char *program;
-    char *path; /* of a scenario or a saved failure */
+    char *path; /* a scenario or a saved failure */
     struct sim_scenario *scenario;
     struct artifact artifact; /* all zero: `path` is a scenario */
     struct runner_options runner;
 };
 
-/* Reads the line's one operand, and loads the node. EXIT_AS_EXPECTED, or, after
- * saying so on stderr, what to exit with. */
+/* Reads the line's one operand, and loads the node. Returns EXIT_AS_EXPECTED,
+ * or another exit code after printing why. */
 enum exit_code subject_read(struct subject *subject,
                             const struct command_line *line);
 
-/* The command that runs the same again, quoted for a shell; to be freed. */
+/* Returns the command that reproduces the run, quoted, to be freed. */
 char *subject_repeat(const struct subject *subject);
 
 void subject_clear(struct subject *subject);

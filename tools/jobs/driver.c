@@ -14,14 +14,14 @@
 #include "tools/run/guide.h"
 #include "tools/run/runner.h"
 
-/* A process. Callbacks may submit more and so move the array: across them, a
- * worker is known by its number. */
+/* A process. Callbacks may submit more and so move the array, so refer to a
+ * worker by its number across them. */
 struct driver_worker {
-    struct job *job;          /* NULL: none any more */
-    struct failed_run *death; /* whose last steps it finds; or NULL */
-    bool was_good;            /* that run, alone */
-    struct arguments words; /* of one that is shared, which reads its jobs from
-                               its input; else empty */
+    struct job *job;          /* NULL: it has none any more */
+    struct failed_run *death; /* the death whose last steps it finds; or NULL */
+    bool was_good;            /* that run was as expected when run alone */
+    struct arguments words; /* the command line of a shared worker, which reads
+                               its jobs from its input; else empty */
     struct pool_limits limits;
 };
 
@@ -69,7 +69,7 @@ void driver_renew_workers(struct driver *driver)
 
 /* --- workers for jobs ----------------------------------------------------- */
 
-/* Those that have not ended. */
+/* Returns the seeds whose runs have not ended. */
 static struct seeds seeds_left(const struct job *job)
 {
     const struct run_request *request = &job->request;
@@ -113,7 +113,7 @@ static uint32_t submit(struct driver *driver, struct driver_worker worker,
     return number;
 }
 
-/* The rest of a job, in a process of its own. */
+/* Adds a process for the rest of a job. */
 static void resume(struct driver *driver, struct job *job)
 {
     struct run_request request = job->request;
@@ -122,7 +122,8 @@ static void resume(struct driver *driver, struct job *job)
            &request);
 }
 
-/* It prints its steps on standard error, of which the pool keeps the end. */
+/* Starts a worker that prints its steps on standard error, of which the pool
+ * keeps the end. */
 static void ask_for_last_steps(struct driver *driver, struct job *job,
                                struct failed_run *death, uint64_t seed)
 {
@@ -168,7 +169,7 @@ void driver_add(struct driver *driver, struct job *job)
     say_job(driver, submit(driver, worker, &request));
 }
 
-/* Whether a shared worker does a job as a new one would. */
+/* Returns whether a shared worker does a job as a new one would. */
 static bool can_do(const struct driver *driver, uint32_t number,
                    const struct job *job)
 {
@@ -190,8 +191,8 @@ static bool can_do(const struct driver *driver, uint32_t number,
     return same;
 }
 
-/* A job for each worker and no more, so that what a death or a callback asks
- * for need not wait long. `n_idle` of them have none. */
+/* Returns a job, but only one for each worker, so that what a death or a
+ * callback asks for need not wait long. `n_idle` workers have none. */
 static struct job *next_job(struct driver *driver, uint32_t n_idle)
 {
     return driver->end == DRIVER_DONE && !runner_is_interrupted() &&
@@ -216,7 +217,7 @@ static void release(struct driver *driver, uint32_t number)
     }
 }
 
-/* A shared worker has done its job. */
+/* Gives the next job to a shared worker that has done its last. */
 static void go_on(struct driver *driver, uint32_t number)
 {
     release(driver, number);
@@ -235,7 +236,8 @@ static void go_on(struct driver *driver, uint32_t number)
 
 /* --- outcomes ------------------------------------------------------------- */
 
-/* Of the job's present run. False if the job ends before its last one. */
+/* Hands on the outcome of the job's present run. Returns false if that ends the
+ * job early. */
 static bool yield(struct driver *driver, uint32_t number,
                   struct outcome *outcome)
 {
@@ -261,7 +263,8 @@ static bool yield(struct driver *driver, uint32_t number,
     return goes_on;
 }
 
-/* A worker applies --allow itself, but not to its own death. */
+/* Applies --allow to a death, which the worker cannot do itself. Returns
+ * whether the death is waived. */
 static bool waive(struct job *job, struct outcome *death, uint64_t seed)
 {
     struct sim_remarks remarks = {0};
@@ -276,7 +279,7 @@ static bool waive(struct job *job, struct outcome *death, uint64_t seed)
     return true;
 }
 
-/* `end` as for failure_of_death(). */
+/* Hands on a death. `end` is as for failure_of_death(). */
 static void yield_death(struct driver *driver, uint32_t number,
                         const struct child_end *end)
 {
@@ -296,7 +299,7 @@ static void yield_death(struct driver *driver, uint32_t number,
     }
 }
 
-/* Whether a result is that of the job's present run. */
+/* Returns whether a result is that of the job's present run. */
 static bool is_due(const struct job *job, const struct outcome *outcome)
 {
     enum replay_end end = outcome->replay.end;
@@ -351,7 +354,7 @@ static void take_line(struct pool_client *self, uint32_t number,
     sim_remarks_clear(&remarks);
 }
 
-/* It was used wrongly, or not found by a shell. */
+/* Returns whether the worker had a usage error, or a shell did not find it. */
 static bool has_refused(const struct job *job, const struct child_end *end)
 {
     return end->kind == CHILD_EXITED && job->refusal != REFUSAL_NEVER &&
@@ -379,8 +382,8 @@ static void take_refusal(struct driver *driver, const struct job *job,
     free(problem.bytes);
 }
 
-/* Whoever ends a whole machine, or a job of one, signals the workers as well.
- * (A node that sends such a signal to itself does so again.) */
+/* Returns whether the worker got a signal such as a shutdown or a scheduler
+ * sends. (A node that sends one to itself does so again in the retry.) */
 static bool was_sent_away(const struct child_end *end)
 {
     return (end->kind == CHILD_EXITED && end->code == EXIT_INTERRUPTED) ||
@@ -389,7 +392,7 @@ static bool was_sent_away(const struct child_end *end)
              end->code == SIGHUP));
 }
 
-/* The worker is gone, and has not said how its run ended. */
+/* Handles a worker that is gone and has not reported its run. */
 static void take_loss(struct driver *driver, uint32_t number,
                       const struct child_end *end)
 {

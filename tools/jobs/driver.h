@@ -1,11 +1,11 @@
 /* The job driver: runs requests in worker processes, and yields an outcome for
  * each seed. It alone speaks to workers that run or replay.
  *
- * A worker may crash, hang, leak or print garbage. That takes only this worker:
- * the run at which it was has died, and another worker goes on with the next
- * seed. A worker that was sent away by SIGTERM, SIGINT or SIGHUP is not to
- * blame, so its seed is tried once more. One that refuses its work ends all
- * jobs, because every other one would refuse too.
+ * A worker may crash, hang, leak or print garbage. That affects only this
+ * worker: its present run counts as a death, and another worker goes on with
+ * the next seed. A worker that was terminated by SIGTERM, SIGINT or SIGHUP is
+ * not to blame, so its seed is tried once more. One that refuses its work ends
+ * all jobs, because every other one would refuse too.
  *
  * Outcomes of one job come in order; those of different jobs as they happen.
  * For a fixed order, see plan.h. */
@@ -20,7 +20,7 @@
 
 /* When the exit code 2, 126 or 127 of a worker is a refusal of its work. */
 enum job_refusal {
-    REFUSAL_WITH_REASON, /* on stderr; a node that exits may give none */
+    REFUSAL_WITH_REASON, /* if it prints a reason; a node that exits may not */
     REFUSAL_ALWAYS,      /* its node never calls exit() */
     REFUSAL_NEVER,       /* it has nothing to refuse */
 };
@@ -32,36 +32,36 @@ struct job {
      * first failure or death, whatever the reason. */
     struct run_request request;
     const char *executable;   /* what its workers run */
-    const char *const *files; /* scenarios: all with one seed, then all with the
-                                 next; several only `until_failure` */
+    const char *const *files; /* scenarios, which take turns for each seed; more
+                                 than one only with `until_failure` */
     uint32_t n_files;
     bool replays;              /* the file is a saved failure of that seed */
-    struct pool_limits limits; /* of each of its workers */
+    struct pool_limits limits; /* for each of its workers */
     /* Its worker may have done other jobs, and go on to more. Only for a node
      * that keeps nothing from one run to the next. */
     bool shares_worker;
     enum job_refusal refusal;
     /* The seed of a death is run again, alone, to add the last steps to the
-     * failure, which the job then has to keep until its end. */
+     * failure. The job then has to keep the failure until its end. */
     bool wants_last_steps;
-    struct remark_counts *remarks; /* gets those of its runs; or NULL */
+    struct remark_counts *remarks; /* gets the remarks of its runs; or NULL */
 
-    /* Takes over an outcome. False ends the job. */
+    /* Takes over an outcome. Returns false to end the job. */
     bool (*take)(struct job *self, struct outcome *outcome);
-    /* No worker is busy with it any more, also if it was cut short. */
+    /* Called when no worker runs the job any more, also if it was cut short. */
     void (*end)(struct job *self);
 
-    /* The driver's; all zero at first. */
-    uint64_t n_done;    /* runs */
+    /* The rest belongs to the driver, and is zero at first. */
+    uint64_t n_done;
     bool has_begun;     /* a worker of it was started, and has ended */
     bool is_over;       /* no further outcome is to come */
-    bool was_sent_away; /* a worker, in the present run */
+    bool was_sent_away; /* a worker was, in the present run */
     uint32_t n_workers;
-    char draws[DRAWS_SIZE]; /* of the present run */
+    char draws[DRAWS_SIZE]; /* those of the present run */
 };
 
 enum driver_end {
-    DRIVER_DONE, /* as long as it runs, too */
+    DRIVER_DONE, /* also while it runs */
     DRIVER_STOPPED,
     DRIVER_GIVEN_UP, /* stderr says why */
     DRIVER_INTERRUPTED,
@@ -69,40 +69,41 @@ enum driver_end {
 
 struct driver_worker;
 
-/* All zero but for the first three after `client`. Derive from it to add
- * context. */
+/* The caller sets the three fields after `client`, and leaves the others zero.
+ * Derive from it to add context. */
 struct driver {
     struct pool_client client;
     uint32_t n_workers; /* at the same time */
-    /* Asked when a worker has nothing to do. NULL: there is no job now. */
+    /* Returns a job for an idle worker, or NULL if there is none now. */
     struct job *(*next)(struct driver *self);
-    /* Some times a second, to draw the bar. */
+    /* Called several times a second, to draw the bar. */
     void (*turn)(struct driver *self);
 
     struct progress_bar bar;   /* to be cleared before anything is printed */
-    uint64_t n_runs, n_failed; /* of all jobs */
+    uint64_t n_runs, n_failed; /* in all jobs */
     enum driver_end end;
 
     struct pool *pool;
-    struct driver_worker *workers; /* by the pool's numbers */
+    struct driver_worker *workers; /* indexed by the pool's numbers */
     size_t n_submitted, capacity;
     uint32_t n_open;    /* workers that run or wait */
-    size_t first_young; /* those before it get no further job */
+    size_t first_young; /* workers before this one get no further job */
 };
 
-/* Whether so many workers can run at the same time; false, after saying so on
- * stderr, if the limit on open files forbids it. */
+/* Returns whether the limit on open files allows this many workers at once, and
+ * prints why if it does not. */
 bool driver_can_afford(uint32_t n_workers);
 
-/* Runs all jobs to their end, or until an interrupt. Every job gets its end. */
+/* Runs all jobs to their end, or until an interrupt. It calls `end` of every
+ * job. */
 enum driver_end driver_run(struct driver *driver);
 
-/* The rest is for the callbacks. */
+/* The callbacks may call the functions below. */
 
-/* One more job, which comes before those of `next`. */
+/* Adds one more job, which comes before those of `next`. */
 void driver_add(struct driver *driver, struct job *job);
 
-/* Further jobs get new processes: the environment has changed. */
+/* Gives further jobs new processes, because the environment has changed. */
 void driver_renew_workers(struct driver *driver);
 
 /* Ends all jobs, because enough is known. */

@@ -12,7 +12,7 @@
 #include "tools/report/samples_json.h"
 #include "tools/report/scope.h"
 
-/* So much of a worker's last line on standard error is quoted. */
+/* This much of a worker's last line on standard error is quoted. */
 #define LAST_WORDS_SIZE 191
 
 /* Longer texts of a failure are cut off. */
@@ -111,7 +111,7 @@ static bool read_failure(const cJSON *line, const char *verdict,
     return failure->id.type != FAILURE_NONE && strlen(what) < FAILURE_WHAT_SIZE;
 }
 
-/* Older revisions did not write all of them. */
+/* Reads the figures. Workers of older releases do not write all of them. */
 static void read_figures(const cJSON *line, struct outcome_figures *figures)
 {
     const struct {
@@ -136,7 +136,7 @@ static void read_figures(const cJSON *line, struct outcome_figures *figures)
     figures->violated = cJSON_IsObject(json_member(line, "violation"));
 }
 
-/* A run that goes on beyond the end of its recording has not parted from it. */
+/* A run that goes on beyond the end of its recording has not diverged. */
 static struct outcome_replay read_replay(const cJSON *item)
 {
     struct outcome_replay replay = {
@@ -147,7 +147,7 @@ static struct outcome_replay read_replay(const cJSON *item)
     return replay;
 }
 
-/* One of a kind that is not known here is left out. */
+/* Reads the remarks, except those of unknown kinds. */
 static void read_remarks(const cJSON *list, struct sim_remarks *remarks)
 {
     const cJSON *item;
@@ -222,7 +222,7 @@ enum outcome_line outcome_read(const char *text, size_t size,
 
 /* --- a death -------------------------------------------------------------- */
 
-/* What steers a terminal, or is no text at all, becomes '?'; newlines stay. */
+/* Replaces control characters and non-ASCII bytes with '?'. Newlines stay. */
 static void clean(char *text)
 {
     for (; *text != '\0'; text++) {
@@ -273,8 +273,7 @@ struct outcome outcome_of_death(const struct child_end *end,
     return (struct outcome){.failure = death, .replay.end = REPLAY_INTERRUPTED};
 }
 
-/* The first line may have lost its beginning, where there was more than is
- * kept, and the last one its end. */
+/* The first line may have lost its beginning, and the last one its end. */
 void outcome_add_last_steps(struct failed_run *death,
                             const struct child_end *end, bool was_good)
 {

@@ -1,4 +1,4 @@
-/* What came of one run in a worker: the line of JSON that the worker printed
+/* The result of one run in a worker: the line of JSON that the worker printed
  * for it, or else how the worker died. */
 #ifndef TOOLS_OUTCOME_H
 #define TOOLS_OUTCOME_H
@@ -17,21 +17,21 @@ struct outcome_figures {
     bool violated; /* a property, expected or not: the run ended there */
 };
 
-/* What became of a saved failure that was replayed. */
+/* The result of replaying a saved failure. */
 struct outcome_replay {
     enum replay_end end; /* REPLAY_INTERRUPTED: the worker did not say */
-    bool parted;         /* before all that was recorded was done again; */
+    bool parted;         /* it diverged before the end of the recording */
     uint64_t parted_at;  /* the first step that is not the recorded one */
 };
 
-/* It is small: those of a long sweep may have to wait for their turn. */
+/* It is kept small, because a long sweep may hold many back. */
 struct outcome {
     uint64_t seed;
-    uint32_t file;              /* by its place in the job */
+    uint32_t file;              /* its position in the job */
     struct failed_run *failure; /* owned; NULL: as expected */
     uint64_t steps;
     char hash[RUN_HASH_SIZE]; /* over all steps; empty after a death */
-    uint64_t cpu_us;          /* of its worker, until then */
+    uint64_t cpu_us;          /* the worker's processor time until then */
     /* SIM_FEATURE_... that the node does not have, and that the scenario asks
      * for, or would make use of. */
     uint32_t lacks, is_without;
@@ -52,23 +52,23 @@ enum outcome_line {
 };
 
 /* Reads a line of `size` bytes, which a zero follows: a result into `outcome`
- * and `remarks`, or draws. The first two are to be cleared in any case. */
+ * and `remarks`, or draws. The caller clears the first two in any case. */
 enum outcome_line outcome_read(const char *text, size_t size,
                                struct outcome *outcome,
                                struct sim_remarks *remarks,
                                char draws[DRAWS_SIZE]);
 
-/* Of a run whose worker is gone; `end` as for failure_of_death(). `silence_us`
- * is the limit that the worker had. */
+/* Returns the outcome of a run whose worker is gone. `end` is as for
+ * failure_of_death(), and `silence_us` is the limit that the worker had. */
 struct outcome outcome_of_death(const struct child_end *end,
                                 uint64_t silence_us);
 
-/* Completes a death by a worker that ran the seed alone and printed its steps.
- * `was_good`: that run was as expected. */
+/* Adds the steps that a worker printed when it ran the seed of a death alone.
+ * `was_good` says that this run was as expected. */
 void outcome_add_last_steps(struct failed_run *death,
                             const struct child_end *end, bool was_good);
 
-/* FAILURE_NONE if it was as expected. */
+/* Returns the type of its failure, or FAILURE_NONE. */
 enum failure_type outcome_type(const struct outcome *outcome);
 
 /* Returns a record with the seed, steps and hash of the run, and no failure. */

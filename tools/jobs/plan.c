@@ -14,8 +14,8 @@ struct planner {
     struct driver driver;
     struct plan *plan;
     uint32_t shard, shards;
-    uint64_t round;               /* of the next batch, */
-    size_t item;                  /* and whose turn it is */
+    uint64_t round;               /* the round of the next batch, */
+    size_t item;                  /* and its item */
     size_t n_passed;              /* turns in a row without a batch */
     struct pending *first, *last; /* in order */
     struct progress progress;
@@ -67,7 +67,7 @@ static void end_batch(struct job *self)
 
 /* --- the next batch ------------------------------------------------------- */
 
-/* That of the item whose turn it is; false if it has no more. */
+/* Returns the next batch of the current item, or false if it has no more. */
 static bool find_batch(const struct planner *planner, struct plan_batch *batch)
 {
     const struct plan_item *item = &planner->plan->items[planner->item];
@@ -91,7 +91,8 @@ static bool find_batch(const struct planner *planner, struct plan_batch *batch)
     return true;
 }
 
-/* A worker that hangs when this process is gone ends by its processor time. */
+/* Returns the job for a batch. The limit on processor time ends a worker that
+ * hangs after this process is gone. */
 static struct job *begin_batch(struct planner *planner,
                                const struct plan_batch *batch)
 {
@@ -129,7 +130,7 @@ static struct job *begin_batch(struct planner *planner,
     return &pending->job;
 }
 
-/* `found`: the item whose turn it was had a batch. */
+/* Moves on to the next item. `found` says whether this one had a batch. */
 static void pass_turn(struct planner *planner, bool found)
 {
     if (planner->plan->is_item_by_item) {
@@ -162,9 +163,9 @@ static struct job *next_batch(struct driver *self)
     return NULL;
 }
 
-/* --- the whole ------------------------------------------------------------ */
+/* --- running a plan ------------------------------------------------------- */
 
-/* About the runs of this shard; 0 if they have no end to speak of. */
+/* Estimates the runs of this shard. Returns 0 if they are nearly endless. */
 static uint64_t count_runs(const struct plan *plan, uint32_t shards)
 {
     uint64_t count = 0;

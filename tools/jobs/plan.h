@@ -1,11 +1,11 @@
 /* A plan: a list of requests, each with its seeds, and a callback that gets
- * what came of them.
+ * their outcomes.
  *
  * Seeds come in batches (tools/run/batches.h), and the items take turns: all
  * with their first batch, then all with their second. A batch is a job of the
  * driver (driver.h). A node that was loaded, which may keep something between
- * runs, has a process of its own for each batch. That of the built-in one goes
- * on, and so does that of a program which stays alive, and is slow to start.
+ * runs, has a process of its own for each batch. Processes are reused for the
+ * built-in node, and for a program that stays alive, which is slow to start.
  *
  * Whichever worker is done first, the callback gets the batches in that order.
  * So whatever is made of them is the same for any number of workers. */
@@ -16,39 +16,38 @@
 
 struct plan_item {
     struct run_request request;       /* with a range of seeds */
-    const struct sim_node_type *type; /* of the request's node */
-    const char *path;                 /* of a scenario, */
+    const struct sim_node_type *type; /* the type of the request's node */
+    const char *path;                 /* a scenario, */
     bool replays;                     /* or a saved failure of its one seed */
     uint32_t batch_size;              /* in seeds; 0: guide_batch_size() */
 };
 
 /* Some seeds of an item. */
 struct plan_batch {
-    size_t item;                  /* by its place */
+    size_t item;                  /* its position in the plan */
     uint64_t number;              /* see batch_of() */
-    struct seeds seeds;           /* of the batch, those that the item has */
+    struct seeds seeds;           /* those of the batch that the item has */
     struct outcome *outcomes;     /* from the first seed on; */
     size_t n_outcomes;            /* fewer only if it was cut short */
-    struct remark_counts remarks; /* of these runs */
+    struct remark_counts remarks; /* those of these runs */
 };
 
-/* Zero is the default of all but the first five. Derive from it to add context.
- */
+/* The first five fields are required. Derive from it to add context. */
 struct plan {
     const struct plan_item *items;
     size_t n_items;
-    /* The batch is valid until it returns. It may stop the driver, and has to
-     * clear its bar before it prints. */
+    /* Gets each batch, which is valid until it returns. It may stop the driver,
+     * and has to clear the driver's bar before it prints. */
     void (*take)(struct plan *self, const struct plan_batch *batch,
                  struct driver *driver);
     const char *executable; /* what the workers run */
     uint32_t n_workers;
 
-    /* Hears of each death at once, in no order: a batch of runs that hang takes
-     * minutes. */
+    /* Gets each death at once and in no order, because a batch of runs that
+     * hang takes minutes. */
     void (*note_death)(struct plan *self, size_t item,
                        const struct outcome *outcome);
-    /* Called some times a second. It may end the driver. */
+    /* Called several times a second. It may end the driver. */
     void (*turn)(struct plan *self, struct driver *driver);
     /* All batches of an item come before those of the next. A worker is shared
      * only by items with the same request, so fewer are started. */
@@ -57,9 +56,9 @@ struct plan {
     bool is_foreign;          /* the executable is not this command itself */
     uint32_t shard, shards;   /* only the batches of this part, from 1 */
     uint64_t time_us;         /* then no further batch is begun */
-    uint64_t silence_us;      /* wall time of a run; node_patience_us() */
-    uint64_t memory_bytes;    /* of a worker; WORKERS_MEMORY_BYTES */
-    enum job_refusal refusal; /* as of a job */
+    uint64_t silence_us;      /* wall time of a run; 0: node_patience_us() */
+    uint64_t memory_bytes;    /* for each worker; 0: WORKERS_MEMORY_BYTES */
+    enum job_refusal refusal; /* see struct job */
     bool wants_last_steps;    /* likewise */
     enum {
         PLAN_BAR,   /* on a terminal */
@@ -68,8 +67,8 @@ struct plan {
     } progress; /* on stderr */
 };
 
-/* If it is given up or interrupted, the callback still gets the runs so far.
- */
+/* Runs the plan, and returns how it ended. If it is given up or interrupted,
+ * the callback still gets the runs so far. */
 enum driver_end plan_run(struct plan *plan);
 
 /* Returns the limit on the address space of each worker. */

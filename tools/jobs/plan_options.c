@@ -6,7 +6,6 @@
 #include "tools/jobs/plan.h"
 #include "tools/run/batches.h"
 
-/* "2/4" */
 static bool read_shard(const struct option_row *row, const char *text,
                        void *field)
 {

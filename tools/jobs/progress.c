@@ -6,8 +6,8 @@
 #include "sim/base/text.h"
 #include "tools/cli/wall_clock.h"
 
-/* A line comes that late at first, and then after a quarter of the time so far:
- * a day has some forty. */
+/* The first line comes this late, and each further one after a quarter of the
+ * time so far, which makes about forty in a day. */
 #define FIRST_LINE_US UINT64_C(10000000)
 #define LINE_SHARE 4u
 
@@ -30,7 +30,7 @@ static void print_line(const struct progress *progress,
             progress_bar_pace(bar, progress->n_done).text, progress->n_failed);
 }
 
-/* By whatever is nearer to its end: runs or time. */
+/* Draws the bar for runs or for time, whichever is nearer to its end. */
 static void draw_bar(const struct progress *progress, struct progress_bar *bar,
                      uint64_t now_us)
 {

@@ -6,7 +6,7 @@
 
 #include "tools/process/child.h"
 
-/* Digits of a hash that are used; all that it has to have. */
+/* How many digits of a hash are used, and how many it has to have. */
 #define DIGITS 13u
 #define MIN_DIGITS 40u
 

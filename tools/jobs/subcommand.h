@@ -13,9 +13,10 @@ struct subcommand {
     const char *complaint;     /* printed for each error; or NULL */
 
     struct pool *pool;
-    struct sim_text output; /* of all workers, in order; the caller frees it */
-    size_t n_good;          /* workers that exited with 0, */
-    size_t n_done;          /* or with 0 or 1 */
+    struct sim_text
+        output;     /* from all workers, in order; the caller frees it */
+    size_t n_good;  /* workers that exited with 0, */
+    size_t n_done;  /* or with 0 or 1 */
     bool has_error; /* a worker ended otherwise, and was not interrupted */
 };
 

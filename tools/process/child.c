@@ -22,12 +22,12 @@
 #include "tools/cli/command.h"
 #include "tools/cli/wall_clock.h"
 
-/* A process has ended some microseconds after its pipes close. Naps between two
- * looks at it begin that short, and double. */
+/* A process ends some microseconds after its pipes close. The sleeps between
+ * two checks begin that short, and double. */
 #define FIRST_NAP_US 25u
 #define LONGEST_NAP_US 1000u
 
-/* Of each pipe, [0] is the parent's end and [1] the child's. The first three
+/* In each pipe, [0] is the parent's end and [1] the child's. The first three
  * are numbered as the standard descriptors. STATUS carries the errno of a start
  * that failed, or 0 when work has returned; exec() closes it. */
 enum { IN, OUT, ERR, STATUS, PIPES };
@@ -42,7 +42,7 @@ void child_close(int *pipe)
 
 /* --- in the child --------------------------------------------------------- */
 
-/* A lower limit stays: it is the user's. */
+/* Sets a limit, unless the user's is lower. */
 static void set_limit(int resource, uint64_t value)
 {
     struct rlimit limit;
@@ -110,8 +110,8 @@ static _Noreturn void become(const struct child_options *options,
 
 /* --- starting ------------------------------------------------------------- */
 
-/* A copy above the standard descriptors, which may be closed here. No program
- * that is started inherits it. */
+/* Returns a copy above the standard descriptors, which may be closed here. No
+ * program that is started inherits it. */
 static int move_up(int descriptor)
 {
     if (descriptor < 0) {
@@ -124,7 +124,8 @@ static int move_up(int descriptor)
     return high;
 }
 
-/* Input is a socket: writing to one whose reader has died raises no signal. */
+/* Uses a socket for input, because writing to a socket whose reader has died
+ * raises no signal. Returns false on an error. */
 static bool open_stream(int ends[2], int number, enum child_stream stream)
 {
     int low[2];
@@ -162,7 +163,7 @@ static bool open_streams(const struct child_options *options,
            open_stream(pipes[STATUS], STATUS, CHILD_PIPE);
 }
 
-/* Reads the status pipe, once: an errno, or 0. */
+/* Reads the status pipe once, and returns an errno or 0. */
 static int read_status(struct child *child)
 {
     int error = 0;
@@ -288,7 +289,7 @@ static uint64_t us_of(struct timeval time)
     return (uint64_t)time.tv_sec * 1000000u + (uint64_t)time.tv_usec;
 }
 
-/* It has ended, or was killed. */
+/* Reaps a child that has ended or was killed. */
 static void reap(struct child *child)
 {
     struct child_end *end = &child->end;
@@ -312,7 +313,7 @@ static void reap(struct child *child)
     }
 }
 
-/* Does not reap it. */
+/* Returns whether the child has ended, without reaping it. */
 static bool has_ended(const struct child *child)
 {
     siginfo_t info = {0};

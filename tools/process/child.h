@@ -15,7 +15,7 @@
 
 #include "sim/base/text.h"
 
-/* A wait that may be interrupted looks for that so often. */
+/* A wait checks for an interrupt at this interval. */
 #define CHILD_TURN_US UINT64_C(50000)
 
 /* As `memory_bytes`: lifts the limit that this process has. */
@@ -27,14 +27,14 @@ struct child_work {
 };
 
 enum child_stream {
-    CHILD_SHARED,  /* with this process */
+    CHILD_SHARED,  /* the same stream as this process has */
     CHILD_NOWHERE, /* /dev/null */
     CHILD_PIPE,    /* for child_write() or child_read() */
 };
 
 struct child_options {
-    char *const *argv;       /* a program; or */
-    struct child_work *work; /* if `argv` is NULL */
+    char *const *argv;       /* a program, or NULL */
+    struct child_work *work; /* what to do if `argv` is NULL */
     bool on_path;            /* a program without a '/' is looked up there */
     const char *variable;    /* set to 1 in its environment; NULL: none */
     enum child_stream in, out, err;
@@ -42,28 +42,28 @@ struct child_options {
     /* In a process group of its own, the Ctrl-C of a terminal does not reach
      * it, and whatever it starts ends with it. */
     bool own_group;
-    bool may_outlive;      /* this process; else Linux kills it then */
+    bool may_outlive;      /* else Linux kills it when this process ends */
     bool no_core;          /* it leaves no core file */
     uint64_t cpu_us;       /* the system ends it 1 to 2 s later; 0: no limit */
     uint64_t memory_bytes; /* its address space; 0: as this process */
 };
 
 enum child_end_kind {
-    CHILD_EXITED,      /* by itself; `code` is its exit code */
-    CHILD_KILLED,      /* by a signal; `code` is its number */
+    CHILD_EXITED,      /* `code` is its exit code */
+    CHILD_KILLED,      /* `code` is the number of the signal */
     CHILD_NOT_STARTED, /* `code` is the errno */
     /* The reasons of child_kill(): */
     CHILD_CPU_LIMIT,   /* also the system's limit */
     CHILD_SILENT,      /* it printed no line for too long */
     CHILD_LONG_LINE,   /* it printed a line without an end */
     CHILD_STOPPED,     /* it is not needed any more */
-    CHILD_INTERRUPTED, /* this process was */
+    CHILD_INTERRUPTED, /* this process was interrupted */
 };
 
 struct child_end {
     enum child_end_kind kind;
     int code;
-    bool returned;            /* its work did, and nothing called exit() */
+    bool returned;            /* its work returned, and nothing called exit() */
     uint64_t wall_us, cpu_us; /* how long it ran */
     const char *complaint;    /* the end of its standard error, where a pool has
                                  kept that; else "" */
@@ -78,7 +78,7 @@ struct child {
     struct child_end end; /* final once `pid` is 0 */
 };
 
-/* False if there is no such process; then `child->end` says why. */
+/* Starts the child. Returns false if it cannot; `child->end` says why. */
 bool child_start(struct child *child, const struct child_options *options);
 
 /* Writes as much as the child takes now, or with `waits`, everything. Returns
@@ -86,38 +86,38 @@ bool child_start(struct child *child, const struct child_options *options);
 size_t child_write(const struct child *child, const char *bytes, size_t size,
                    bool waits);
 
-/* Reads from `&child->out` or `&child->err` without waiting. 0 if there is
- * nothing now, or never again: then the pipe is closed. */
+/* Reads from `&child->out` or `&child->err` without waiting, and returns the
+ * size. That is 0 if there is nothing now, or at the end, where it closes the
+ * pipe. */
 size_t child_read(int *pipe, char *bytes, size_t room);
 
 /* Closes one of its pipes, unless it is closed. */
 void child_close(int *pipe);
 
-/* Its processor time until now; 0 where the system does not tell. */
+/* Returns its processor time so far, or 0 if the system does not report it. */
 uint64_t child_cpu_us(const struct child *child);
 
-/* How long it has waited for a processor; 0 where the system does not tell. */
+/* Returns how long it has waited for a processor, or 0 if that is not known. */
 uint64_t child_queued_us(const struct child *child);
 
 /* Kills it, if it is there, with its group. The first reason given becomes the
  * kind of its end. */
 void child_kill(struct child *child, enum child_end_kind reason);
 
-/* Waits up to `patience_us` for its end. True if it has ended: then it is
- * reaped, what is left of its group is killed, and `child->end` is final. What
- * it printed can still be read. */
+/* Waits up to `patience_us` for its end. Returns true if it has ended: then it
+ * is reaped, what is left of its group is killed, and `child->end` is final.
+ * What it printed can still be read. */
 bool child_wait(struct child *child, uint64_t patience_us);
 
 /* Kills it for `reason` unless it was reaped, reaps it, and closes all pipes.
  */
 void child_finish(struct child *child, enum child_end_kind reason);
 
-/* Zeroed memory that this process shares with the copies of it that are started
- * from now on. */
+/* Returns zeroed memory that is shared with children forked from now on. */
 void *child_share(size_t size);
 void child_unshare(void *memory, size_t size);
 
-/* "SIGSEGV"; NULL for one without a name here. Safe in a signal handler. */
+/* Returns a name such as "SIGSEGV", or NULL. Safe in a signal handler. */
 const char *child_signal_name(int number);
 
 /* Appends that name, or "signal 10". */

@@ -7,13 +7,13 @@
 
 #define CHUNK_SIZE ((size_t)65536)
 
-/* So much of one worker is read before the others have their turn. */
+/* This much is read from one worker before the others have their turn. */
 #define CHUNKS_AT_ONCE 16u
 
 /* More than a pipe holds. */
 #define REST_SIZE ((size_t)1 << 20)
 
-/* False when there is nothing more for now. */
+/* Returns false when there is nothing more for now. */
 static bool read_lines(struct pool_worker *worker)
 {
     struct pool_text *text = &worker->text;
@@ -35,7 +35,7 @@ static bool read_lines(struct pool_worker *worker)
     return got > 0;
 }
 
-/* Only the end of it is kept. */
+/* Keeps the end of standard error. Returns false if there was nothing. */
 static bool read_complaint(struct pool_worker *worker)
 {
     char bytes[POOL_COMPLAINT_SIZE];
@@ -60,7 +60,7 @@ void pool_worker__read(struct pool_worker *worker)
     }
 }
 
-/* What it left in its pipes, and no more: who left its group may write on. */
+/* The amount is limited, because a process that left the group may write on. */
 void pool_worker__read_rest(struct pool_worker *worker)
 {
     for (size_t i = 0; i < REST_SIZE / CHUNK_SIZE &&

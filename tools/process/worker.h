@@ -5,7 +5,7 @@
 
 #include "tools/process/pool.h"
 
-/* What a worker wrote, as far as it was not handed on. */
+/* The output of a worker that was not handed on yet. */
 struct pool_text {
     char *bytes;
     size_t size, capacity;
@@ -17,7 +17,7 @@ struct pool_worker {
     uint64_t heard_us; /* wall time of its latest line, or of its start */
     uint64_t silent_since_us; /* `heard_us` when `queued_us` was read */
     uint64_t queued_us;       /* see child_queued_us() */
-    struct pool_text text;    /* of its standard output */
+    struct pool_text text;    /* from its standard output */
     char *complaint;          /* POOL_COMPLAINT_SIZE bytes and a zero */
     size_t complaint_size;
 };
@@ -25,7 +25,7 @@ struct pool_worker {
 /* Reads what is there to be read, without waiting. */
 void pool_worker__read(struct pool_worker *worker);
 
-/* Once it has ended: reads what it left in its pipes. */
+/* Reads what a worker that has ended left in its pipes. */
 void pool_worker__read_rest(struct pool_worker *worker);
 
 #endif

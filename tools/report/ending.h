@@ -1,5 +1,5 @@
-/* The end of what `raftsim run` prints: what failed, each with the command that
- * shows it again, as it may be thousands of lines above. */
+/* The list at the end of `raftsim run`: what failed, each with the command that
+ * reproduces it, because the failure may be thousands of lines above. */
 #ifndef TOOLS_ENDING_H
 #define TOOLS_ENDING_H
 
@@ -8,7 +8,7 @@
 
 /* Longer texts are cut off. */
 struct ending_entry {
-    const char *path; /* of the scenario */
+    const char *path; /* the scenario's */
     char title[32], problem[1280], command[16384];
 };
 
@@ -19,17 +19,18 @@ struct ending {
     struct ending_entry failures[];
 };
 
-/* With room for so many failures; more are dropped. */
+/* Returns a list with room for `capacity` entries. It drops further ones. */
 struct ending *ending_new(size_t capacity);
 
-/* `title`: "seed 7", or "" if there was no run. `path` must outlive it. */
+/* Adds an entry. `title` is "seed 7", or "" if there was no run. `path` must
+ * outlive the list. */
 void ending_add(struct ending *ending, const char *path, const char *title,
                 const char *problem, const char *command);
 
-/* Nothing if nothing failed. */
+/* Prints the list, unless it is empty. */
 void ending_print(const struct ending *ending, FILE *out);
 
-/* The first of them as annotations, where GitHub reads. */
+/* Prints the first entries as annotations, if GitHub reads the output. */
 void ending_tell_github(const struct ending *ending, FILE *out);
 
 void ending_free(struct ending *ending);

@@ -6,10 +6,10 @@
 #include "sim/explain/why.h"
 #include "tools/failure/decided.h"
 
-/* One object; 'raftsim help explain' lists its fields. `name` as for all of the
- * writer's functions. `path`: the file as typed. `story`: NULL if there is
- * none. `remarks`, `decided`: NULL if nobody asked. `repeat`: the command that
- * repeats the run, or NULL. */
+/* Writes one object, whose fields 'raftsim help explain' lists. `name` is as
+ * for all of the writer's functions, and `path` is the file as typed. `story`,
+ * `remarks`, `decided` and `repeat`, the command that repeats the run, may be
+ * NULL. */
 void explain_put_json(struct sim_json_writer *json, const char *name,
                       const char *path, const struct runner_outcome *outcome,
                       const struct sim_why_story *story,

@@ -1,4 +1,4 @@
-/* A sum of SIM_FEATURE_... by their names. */
+/* The names of a sum of SIM_FEATURE_... */
 #ifndef TOOLS_FEATURES_H
 #define TOOLS_FEATURES_H
 
@@ -7,7 +7,7 @@
 #include "sim/base/json_write.h"
 #include "sim/base/text.h"
 
-/* As a list in JSON, and back. Names that are not known here are left out. */
+/* Write and read them as a list in JSON. Unknown names are left out. */
 void features_put(struct sim_json_writer *json, const char *key,
                   uint32_t features);
 uint32_t features_read(const cJSON *list);

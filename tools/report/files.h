@@ -10,25 +10,25 @@
 /* Paths, or NULL; "-" is standard output. */
 struct report_files {
     const char *json, *junit;
-    bool strict; /* JUnit's test cases fail for what tested nothing, too */
-    bool merged; /* and one fails if a shard or a seed is missing */
+    bool strict; /* JUnit's test cases also fail if they tested nothing */
+    bool merged; /* one more fails if a shard or a seed is missing */
 };
 
 /* The options for the two paths. */
 extern const struct option_row report_files_rows[];
 
-/* Whether they can be written, and overwrite nothing but earlier reports;
- * false, after saying so on stderr, if not. A sweep may take hours: better
- * before than after. */
+/* Returns whether the files can be written without replacing anything but
+ * earlier reports, and prints why if not. Call it before the runs, which may
+ * take hours. */
 bool report_files_check(const struct report_files *files,
                         enum file_kind of_json);
 
-/* Where what people read goes: standard output, or standard error if a report
- * goes there. */
+/* Returns the stream for people: standard output, or standard error if a report
+ * goes to standard output. */
 FILE *report_files_out(const struct report_files *files);
 
-/* Writes a text, which it frees, to one of the paths. False, after saying so on
- * stderr, if that failed. */
+/* Writes a text, which it frees, to one of the paths. Returns false, after
+ * printing why, if that failed. */
 bool report_files_put(const char *path, char *text);
 
 #endif

@@ -35,7 +35,7 @@ void implementation_end_line(const char *node,
 void implementation_copy_substituted(struct arguments *to,
                                      const struct arguments *from);
 
-/* Tells whether two lists have the same texts in the same order. */
+/* Returns whether two lists have the same texts in the same order. */
 bool implementation_is_same_substituted(const struct arguments *a,
                                         const struct arguments *b);
 

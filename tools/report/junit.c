@@ -7,7 +7,7 @@
 #include "sim/base/utf8.h"
 #include "tools/report/implementation.h"
 
-/* What stands for a character that XML has not, also not escaped. */
+/* What stands for a character that XML does not allow even if escaped. */
 #define REPLACEMENT "\xef\xbf\xbd"
 
 static bool is_forbidden(const char *character, size_t size)
@@ -17,8 +17,8 @@ static bool is_forbidden(const char *character, size_t size)
                           memcmp(character, "\xef\xbf\xbf", 3) == 0));
 }
 
-/* A character that is written otherwise, or NULL. White space in an attribute
- * would become a space. */
+/* Returns the escape for a character, or NULL if it needs none. White space in
+ * an attribute would become a space. */
 static const char *escape(char character, bool attribute)
 {
     switch (character) {

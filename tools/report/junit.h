@@ -24,15 +24,15 @@ void junit_add_escaped(struct sim_text *text, const char *plain,
 void junit_add_implementation(struct sim_text *cases, const char *node,
                               const struct arguments *substituted);
 
-/* Up to the end of its attributes. */
+/* Appends the tag of a test case up to the end of its attributes. */
 void junit_begin_case(struct sim_text *text, const char *class,
                       const char *name);
 
-/* Takes over `cases`. */
+/* Appends a suite, and frees `cases`. */
 void junit_add_suite(struct sim_text *text, const char *name,
                      struct sim_text *cases, struct junit_counts counts);
 
-/* The file of a command ("sweep"), to be freed. Takes over `suites`. */
+/* Returns the file of a command ("sweep"), to be freed. Frees `suites`. */
 char *junit_file(const char *command, struct sim_text *suites,
                  struct junit_counts counts);
 

@@ -10,7 +10,7 @@
 #include "tools/load/node.h"
 #include "tools/report/implementation.h"
 
-/* Takes over `command`. `made` is "shrunk" or "saved". */
+/* Returns the note, and frees `command`. `made` is "shrunk" or "saved". */
 static char *note_of(const char *path, const char *made, const char *origin,
                      const char *node, char *command)
 {

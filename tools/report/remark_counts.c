@@ -20,7 +20,7 @@ bool remark_kind_of(const char *name, enum sim_remark_kind *kind)
 
 /* --- counting ------------------------------------------------------------- */
 
-/* "/nemeses/9" comes before "/nemeses/10". */
+/* Compares two pointers so that "/nemeses/9" comes before "/nemeses/10". */
 static int compare_places(const char *a, const char *b)
 {
     while (*a != '\0' && *a == *b) {
@@ -42,7 +42,7 @@ static int compare(const struct remark_count *item, enum sim_remark_kind kind,
     return places != 0 ? places : (int)item->kind - (int)kind;
 }
 
-/* The place of the first that is not before this one. */
+/* Returns the position of the first item that is not before this one. */
 static size_t find(const struct remark_counts *counts,
                    enum sim_remark_kind kind, const char *pointer)
 {
@@ -59,7 +59,7 @@ static size_t find(const struct remark_counts *counts,
     return low;
 }
 
-/* The item of this place and kind, made anew if there is none. */
+/* Returns the item of this place and kind, which it adds if there is none. */
 static struct remark_count *item_of(struct remark_counts *counts,
                                     enum sim_remark_kind kind,
                                     const char *pointer)
@@ -78,7 +78,7 @@ static struct remark_count *item_of(struct remark_counts *counts,
     return &counts->items[at];
 }
 
-/* The text is that of the least seed. */
+/* Keeps the text of the least seed. */
 static void take_text(struct remark_count *item, const char *text,
                       uint64_t first)
 {
@@ -131,16 +131,16 @@ void remark_counts_clear(struct remark_counts *counts)
     *counts = (struct remark_counts){0};
 }
 
-/* --- judging -------------------------------------------------------------- */
+/* --- checking ------------------------------------------------------------- */
 
-/* What a place comes to in all runs. */
+/* The result for one place over all runs. */
 struct verdict {
-    const struct remark_count *item; /* that says it best */
+    const struct remark_count *item; /* the remark that describes it best */
     uint64_t seeds;
     bool fails;
 };
 
-/* Goes through the places; false after the last. */
+/* Iterates over the places. Returns false after the last. */
 static bool next_place(const struct remark_counts *counts, uint64_t runs,
                        size_t *at, struct verdict *verdict)
 {
@@ -185,7 +185,7 @@ uint64_t remark_counts_failed(const struct remark_counts *counts, uint64_t runs)
     return failed;
 }
 
-/* Up to so many nemeses that never struck get a line each. */
+/* Up to this many nemeses that never struck get a line each. */
 #define MAX_IDLE_NEMESES 3u
 
 static bool is_idle_nemesis(const struct verdict *verdict)

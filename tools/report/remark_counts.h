@@ -1,8 +1,8 @@
-/* The remarks (sim/base/remarks.h) of many runs of one scenario, counted by
- * place: what they say together, and whether --strict fails for it.
+/* The remarks (sim/base/remarks.h) of many runs of one scenario, counted for
+ * each place in it.
  *
- * What chance leaves out of one seed, another has: there --strict fails only if
- * no seed did better. Anything else fails if it is so in a single seed.
+ * Chance may leave a part out of one seed; then --strict fails only if no seed
+ * did better. Any other remark fails in a single seed.
  */
 #ifndef TOOLS_REMARK_COUNTS_H
 #define TOOLS_REMARK_COUNTS_H
@@ -15,21 +15,21 @@
 struct remark_count {
     enum sim_remark_kind kind;
     char *pointer;
-    uint64_t seeds; /* so many have it */
+    uint64_t seeds; /* how many have it */
     uint64_t first; /* the least of them, */
-    char *text;     /* and what it says there */
+    char *text;     /* and its text there */
 };
 
 /* All zero is an empty one. */
 struct remark_counts {
-    struct remark_count *items; /* by place, then by kind */
+    struct remark_count *items; /* sorted by place, then by kind */
     size_t count, capacity;
 };
 
-/* The kind of this name; false if there is none. */
+/* Finds the kind of this name. Returns false if there is none. */
 bool remark_kind_of(const char *name, enum sim_remark_kind *kind);
 
-/* Counts what so many more seeds have, from `first` on. */
+/* Counts a remark for `seeds` more seeds, of which `first` is the least. */
 void remark_counts_add(struct remark_counts *counts, enum sim_remark_kind kind,
                        const char *pointer, const char *text, uint64_t seeds,
                        uint64_t first);
@@ -44,23 +44,23 @@ void remark_counts_add_run(struct remark_counts *counts,
 void remark_counts_join(struct remark_counts *counts,
                         const struct remark_counts *other, uint64_t shared);
 
-/* How many places --strict fails for, of so many runs. */
+/* Returns how many places --strict fails for in `runs` runs. */
 uint64_t remark_counts_failed(const struct remark_counts *counts,
                               uint64_t runs);
 
-/* A line for each of these places. */
+/* Prints a line for each of these places. */
 void remark_counts_print(const struct remark_counts *counts, uint64_t runs,
                          FILE *out);
 
-/* The same, but one line for all nemeses if they are many: in a short sweep of
- * a swarm, most do not strike. */
+/* Does the same with one line for all nemeses if they are many, because most do
+ * not strike in a short sweep of a swarm. */
 void remark_counts_print_briefly(const struct remark_counts *counts,
                                  uint64_t runs, FILE *out);
 
-/* How many runs ended with a failure that --allow waives. */
+/* Returns how many runs ended with a failure that --allow waives. */
 uint64_t remark_counts_allowed(const struct remark_counts *counts);
 
-/* A line for each check that was waived in the scenario at `path`. */
+/* Prints a line for each check that was waived in the scenario at `path`. */
 void remark_counts_print_allowed(const struct remark_counts *counts,
                                  const char *path, FILE *out);
 

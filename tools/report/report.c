@@ -13,7 +13,7 @@
 #include "tools/report/remark_counts.h"
 #include "tools/report/scope.h"
 
-/* What came of the run itself. */
+/* Returns the exit code of the run itself. */
 static enum exit_code code_of_run(const struct report *report)
 {
     if (report->is_allowed) {
@@ -169,7 +169,7 @@ void report_print_next_obstacle(const struct runner_outcome *outcome,
     }
 }
 
-/* The checker's paragraph says the rest. */
+/* Prints the violation briefly. The checker's paragraph says the rest. */
 static void print_violation(FILE *out, const struct runner_outcome *outcome)
 {
     const struct sim_violation *violation = &outcome->result.violation;
@@ -188,7 +188,7 @@ static void print_violation(FILE *out, const struct runner_outcome *outcome)
     report_print_obstacle(outcome, SIM_OBSTACLE_TO_PROGRESS, out);
 }
 
-/* Whether the last steps have nothing to do with what went wrong. */
+/* Returns whether the last steps have nothing to do with what went wrong. */
 static bool is_of_history(const struct report *report)
 {
     const struct sim_result *result = &report->outcome->result;
@@ -269,7 +269,7 @@ static void print_reasons(FILE *out, const struct report *report)
     print_story(out, report);
 }
 
-/* There may be many that the seed left out: so many are named. */
+/* A seed may leave out many nemeses. This many are named. */
 #define NAMED_LEFT_OUT 3u
 
 static void print_left_out(FILE *out, const struct sim_remarks *remarks)

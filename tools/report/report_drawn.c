@@ -7,7 +7,7 @@
 #include "tools/report/report.h"
 #include "tools/run/settings.h"
 
-/* Of the figures, behind their labels. */
+/* The column of the figures, after their labels. */
 #define INDENT 17u
 
 /* A swarm draws more for its nemeses than a summary has room for. */
@@ -66,7 +66,7 @@ void report_trace_drawn(const struct sim_scenario *scenario, FILE *out)
     }
 }
 
-/* Without the spaces and newlines that its file has between the parts. */
+/* Writes a value without the spaces and newlines that it has in its file. */
 static void put_value(struct sim_json_writer *json,
                       const struct sim_drawn *drawn)
 {

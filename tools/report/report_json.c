@@ -139,7 +139,7 @@ static void put_waits(struct sim_json_writer *json,
     sim_json_put_number(json, "backlog", result->backlog);
 }
 
-/* What the node has not, and the scenario asks for, or would make use of. */
+/* Writes the features that the node lacks and the scenario would use. */
 static void put_lacks(struct sim_json_writer *json, const struct report *report)
 {
     uint32_t has = report->options->simulation.node_type->features;
@@ -174,8 +174,8 @@ static void put_properties(struct sim_json_writer *json,
     sim_json_close_list(json);
 }
 
-/* A brief report has only rules that the type of its node does not show to be
- * off. */
+/* Writes the scope. A brief report lists rules that are off only if the type of
+ * its node does not show that. */
 static void put_scope(struct sim_json_writer *json, const struct report *report)
 {
     const struct sim_node_type *type = report->options->simulation.node_type;
@@ -201,7 +201,7 @@ static void put_situations(struct sim_json_writer *json,
     sim_json_close_object(json);
 }
 
-/* A story as a list of its lines. */
+/* Writes a text as a list of its lines. */
 static void put_lines(struct sim_json_writer *json, const char *name,
                       const char *story)
 {
@@ -216,7 +216,7 @@ static void put_lines(struct sim_json_writer *json, const char *name,
     sim_json_close_list(json);
 }
 
-/* What went wrong, as far as it can be the same in another run. */
+/* Writes what went wrong, as far as it can be the same in another run. */
 static void put_failure(struct sim_json_writer *json,
                         const struct failure *failure)
 {
@@ -301,7 +301,7 @@ static void put_difference(struct sim_json_writer *json,
     sim_json_close_object(json);
 }
 
-/* How the run ended, and what went wrong. */
+/* Writes how the run ended, and what went wrong. */
 static void put_end(struct sim_json_writer *json, const struct report *report)
 {
     const struct sim_result *result = &report->outcome->result;

@@ -1,4 +1,4 @@
-/* What clients felt: latencies and the longest wait. */
+/* Prints what clients saw: latencies and the longest wait. */
 
 #include "sim/base/text.h"
 #include "tools/cli/terminal.h"

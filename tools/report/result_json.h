@@ -1,4 +1,4 @@
-/* What a run came to, as JSON: the parts that all commands share. The names of
+/* The result of a run as JSON: the parts that all commands share. The names of
  * the fields are released: they stay. */
 #ifndef TOOLS_RESULT_JSON_H
 #define TOOLS_RESULT_JSON_H
@@ -6,19 +6,19 @@
 #include "sim/base/json_write.h"
 #include "tools/run/runner.h"
 
-/* How the run ended: "as_expected", "unexpected", "contract" ... A literal. */
+/* Returns a literal for how the run ended: "as_expected", "contract" ... */
 const char *result_json_verdict(const struct sim_result *result);
 
-/* What was violated, when and by which nodes; or null. `name` as for all of the
- * writer's functions. */
+/* Writes what was violated, when and by which nodes, or null. `name` is as for
+ * all of the writer's functions. */
 void result_json_put_violation(struct sim_json_writer *json, const char *name,
                                const struct sim_result *result);
 
-/* A list of the expectations that the run missed. */
+/* Writes a list of the expectations that the run missed. */
 void result_json_put_unmet(struct sim_json_writer *json, const char *name,
                            const struct runner_outcome *outcome);
 
-/* A list of what tested nothing. */
+/* Writes a list of what tested nothing. */
 void result_json_put_remarks(struct sim_json_writer *json, const char *name,
                              const struct sim_remarks *remarks);
 

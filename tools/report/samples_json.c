@@ -16,7 +16,7 @@ static const char *const names[SIM_SAMPLED_COUNT] = {
     [SIM_SAMPLED_LATENCY] = "latency_us",
 };
 
-/* Both write backwards from `at`, and return where they have come to. */
+/* Both write backwards from `at`, and return the new beginning. */
 static char *put_number(char *at, uint64_t number)
 {
     do {

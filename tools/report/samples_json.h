@@ -15,8 +15,8 @@
 void samples_json_put(struct sim_json_writer *json, const char *name,
                       const struct sim_samples *samples);
 
-/* Into samples that are all zero, and are to be cleared. False if `object` is
- * not what samples_json_put() writes. */
+/* Reads into samples that are all zero, which the caller clears. Returns false
+ * if `object` is not what samples_json_put() writes. */
 bool samples_json_read(const cJSON *object, struct sim_samples *samples);
 
 #endif

@@ -79,7 +79,7 @@ const char *scope_limit(enum sim_property property,
     return NULL;
 }
 
-/* Returns the rules of all topics from 0 on, and NULL after the last. */
+/* Returns the rule of this number, counted from 0 over all groups, or NULL. */
 static const struct sim_rule *rule_at(size_t number)
 {
     const struct sim_rule_topic *topic;

@@ -35,7 +35,7 @@ struct scope scope_of_run(const struct sim_node_type *type,
                           const struct sim_result *result);
 
 /* Returns the share of a property that the node's own code decided in the run,
- * such as "for its log; raftsim drops repeated commands"; NULL if it decided
+ * such as "for its log; raftsim drops repeated commands", or NULL if it decided
  * all of it. */
 const char *scope_limit(enum sim_property property,
                         const struct sim_node_type *type,

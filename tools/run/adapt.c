@@ -9,7 +9,7 @@
 #include "sim/scenario/scenario.h"
 #include "sim/scenario/units.h"
 
-/* The most that a scenario takes of a bandwidth, and of a frequency. */
+/* The largest bandwidth and frequency that a scenario accepts. */
 #define MAX_BYTES_A_SECOND UINT64_C(1000000000000)
 #define MAX_TIMES_IN_1000_S UINT64_C(1000000000)
 
@@ -53,7 +53,7 @@ static cJSON *new_range(const struct sim_key *key)
     return range;
 }
 
-/* The key's default, if that has to do with time; else NULL. */
+/* Returns the key's default, if that has to do with time; else NULL. */
 static cJSON *new_default(const struct sim_key *key)
 {
     enum sim_form form = key->type->form;
@@ -89,7 +89,7 @@ static void add_defaults(cJSON *object, const struct sim_key *key)
     }
 }
 
-/* What stands deeper has no time as its default, or that of these objects. */
+/* Adds the defaults that are times. Deeper keys have none of their own. */
 static void add_all_defaults(cJSON *scenario)
 {
     struct sim_keys keys;
@@ -118,7 +118,7 @@ struct ratio {
     uint64_t times, over;
 };
 
-/* What is above 0 stays so. */
+/* Returns the scaled value, at most `max`. A value above 0 stays above 0. */
 static uint64_t multiply(uint64_t value, struct ratio ratio, uint64_t max)
 {
     uint64_t whole = value / ratio.over;
@@ -130,7 +130,7 @@ static uint64_t multiply(uint64_t value, struct ratio ratio, uint64_t max)
     return product == 0 && value > 0 ? 1 : product;
 }
 
-/* Words such as "never" stay. */
+/* Scales an amount. Words such as "never" stay. */
 static void scale_amount(cJSON *item, enum sim_form form, struct ratio ratio)
 {
     const struct ratio inverse = {ratio.over, ratio.times};
@@ -216,7 +216,8 @@ void adapt_scale(cJSON *scenario, uint64_t timeout_us)
 
 /* --- for any implementation ----------------------------------------------- */
 
-/* Without flow control, a narrow link fills with repeated entries for good. */
+/* Lifts the limits on bandwidth. Without flow control, a narrow link fills with
+ * repeated entries for good. */
 static void widen_links(cJSON *network)
 {
     cJSON *link = NULL;
@@ -297,7 +298,7 @@ static void limit_rate(cJSON *scenario, cJSON *workload, uint64_t commands)
     }
     FOR_EACH_DRAW(each, rate)
     {
-        if (cJSON_IsString(each) && /* "max" is no frequency */
+        if (cJSON_IsString(each) && /* "max" is not a frequency */
             (!sim_read_frequency(each->valuestring, UINT64_MAX, &value) ||
              value > most)) {
             cJSON_SetValuestring(each, frequency_text(most).text);
@@ -324,8 +325,9 @@ static void limit_values(cJSON *workload, uint64_t most)
     }
 }
 
-/* Other keys may name the nodes of the largest alternative, so that stays in
- * the list, where no seed draws it. */
+/* Limits the cluster size that a seed draws. Other keys may name the nodes of
+ * the largest alternative, so that stays in the list, where no seed draws
+ * it. */
 static void limit_draws(cJSON *nodes, double most)
 {
     cJSON *list = member(nodes, "one_of");

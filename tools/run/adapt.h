@@ -10,7 +10,7 @@
 
 #include "tools/load/program.h"
 
-/* The shortest election timeout of a scenario that names none. */
+/* Returns the shortest election timeout of a scenario that names none. */
 uint64_t adapt_usual_timeout_us(void);
 
 /* Multiplies all times of a valid scenario, defaults included, so that the
@@ -19,7 +19,7 @@ uint64_t adapt_usual_timeout_us(void);
  * that the scenario names: checks go by them. */
 void adapt_scale(cJSON *scenario, uint64_t timeout_us);
 
-/* Leaves of a valid scenario what every correct Raft meets, whatever its speed
+/* Reduces a valid scenario to what every correct Raft meets, whatever its speed
  * and its features: properties and promises, in a network that this type can
  * work in. */
 void adapt_make_portable(cJSON *scenario, const struct sim_node_type *type);

@@ -1,6 +1,6 @@
-/* What is left by a run whose node takes the process with it (an assertion, a
- * bad pointer): on standard error, in which step that was, and what survives
- * it; of the trace, all up to the input that the node was given. */
+/* What a run leaves when its node ends the process, as by an assertion or a bad
+ * pointer: a note on standard error with the step and what survives it, and the
+ * trace up to the input that the node was given. */
 #ifndef TOOLS_DEATH_H
 #define TOOLS_DEATH_H
 
@@ -14,19 +14,19 @@ struct death_trace {
     char text[16384];
 };
 
-/* From now on a signal that ends the process completes `trace`, and if `tells`,
- * says so of the run with this seed. Not if anything but the default would
- * happen. */
+/* Makes a signal that ends the process complete `trace` and, with `tells`,
+ * print a note on the run with this seed. It leaves signals alone that have
+ * another action than the default. */
 void death_watch(uint64_t seed, bool tells, const struct death_trace *trace);
 
-/* The run's simulation, once it is there: then it says where that was. */
+/* Sets the run's simulation, so that the note can name the step. */
 void death_watch_steps(const struct sim_simulation *simulation);
 
-/* The run is over. */
+/* Stops watching, because the run is over. */
 void death_unwatch(void);
 
-/* From now on, a run that is watched leaves in `place` where it was when the
- * process ended, by a signal or by exit(). */
+/* Makes a watched run write to `place` where it was when the process ended, by
+ * a signal or by exit(). */
 void death_note_in(struct sim_whereabouts *place);
 bool death_is_noted(void);
 

@@ -11,19 +11,19 @@
 /* Room for the word and its end. */
 #define DRAWS_SIZE 336u
 
-/* False if the text is not such a word. */
+/* Reads such a word. Returns false if the text is not one. */
 bool draws_read(const char *text, struct sim_draws *draws);
 
 /* Returns `text`, of DRAWS_SIZE bytes. */
 const char *draws_print(const struct sim_draws *draws, char *text);
 
-/* The scenario's text with these draws made, so that they are the same for each
- * seed; `bytes` is to be freed. `draws` may be empty: the text is copied. */
+/* Returns the scenario's text with these draws made, so that they are the same
+ * for each seed. The caller frees `bytes`. Empty `draws` give a copy. */
 struct input_text draws_make(const struct input_text *text, uint64_t seed,
                              const char *draws);
 
-/* The scenario with these draws, or as its seed draws it if `draws` is empty;
- * as input_parse() gives it, with problems on stderr. */
+/* Returns the scenario with these draws, or with those of its seed if `draws`
+ * is empty. It prints problems as input_parse() does. */
 struct sim_scenario *draws_scenario(const char *path,
                                     const struct input_text *text,
                                     const uint64_t *seed, const char *draws);

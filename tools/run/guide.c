@@ -10,11 +10,11 @@
 #include "sim/base/memory.h"
 #include "sim/random/prng.h"
 
-/* So many of the best runs are kept as parents. */
+/* This many of the best runs are kept as parents. */
 #define PARENTS 10u
 
-/* Of a run that has parents, each share of the draws is drawn anew with a
- * chance of 5%; and 15% of the runs have none. */
+/* A run with parents draws each share anew with a chance of 5%, and 15% of the
+ * runs have no parents. */
 #define ANEW_PPM 50000u
 #define ALONE_PPM 150000u
 
@@ -29,11 +29,11 @@ struct guide_run {
 };
 
 struct guide {
-    struct guide_run runs[GUIDE_SEEDS]; /* of this round, the best of them first
-                                          once a batch is over */
+    struct guide_run runs[GUIDE_SEEDS]; /* this round's, with the best first
+                                           after each batch */
     size_t n_runs;
-    size_t n_parents;      /* the first so many may be parents */
-    struct sim_draws next; /* of the run that comes, or is under way */
+    size_t n_parents;      /* this many at the front may be parents */
+    struct sim_draws next; /* for the next or the present run */
 };
 
 const char *guide_conflict(const struct run_request *request)
@@ -86,7 +86,7 @@ void guide_free(struct guide *guide)
 
 /* --- what comes next ------------------------------------------------------ */
 
-/* Each share comes from one of two parents, unless it is drawn anew. */
+/* Takes each share from one of two parents, or draws it anew. */
 static void mix(const struct guide *guide, uint64_t seed, struct sim_prng *luck,
                 struct sim_draws *draws)
 {
@@ -100,7 +100,7 @@ static void mix(const struct guide *guide, uint64_t seed, struct sim_prng *luck,
     }
 }
 
-/* True if the draws differ from those of the seed without a guide. */
+/* Returns true if the draws differ from those of the seed without a guide. */
 static bool draw(struct guide *guide, uint64_t seed, struct sim_draws *draws)
 {
     struct sim_prng luck = sim_prng_stream(seed, SIM_STREAM_SCENARIO, 0, 0);
@@ -142,7 +142,7 @@ struct sim_scenario *guide_scenario(struct guide *guide,
 
 /* --- what was learnt ------------------------------------------------------ */
 
-/* 256 times the logarithm of a / b to the base 2, where a >= b >= 1; straight
+/* Returns 256 times log2(a / b), where a >= b >= 1, interpolated linearly
  * between powers of 2. */
 static uint64_t logarithm(uint64_t a, uint64_t b)
 {
@@ -154,7 +154,8 @@ static uint64_t logarithm(uint64_t a, uint64_t b)
     return whole + (a - b) * 256 / b;
 }
 
-/* By how rare what it reached is among these runs, for its cost. */
+/* Scores each run by how rare its coverage is among these runs, for its
+ * cost. */
 static void judge(struct guide *guide)
 {
     uint64_t rarity[SIM_SITUATION_COUNT];
@@ -175,7 +176,7 @@ static void judge(struct guide *guide)
     }
 }
 
-/* The best first; equal ones by their seeds. */
+/* Orders the best run first, and equal ones by their seeds. */
 static int compare(const void *a, const void *b)
 {
     const struct guide_run *one = a;

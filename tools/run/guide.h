@@ -3,7 +3,7 @@
  * A seed draws two things: before the run, what the scenario leaves to chance
  * (the cluster, its settings, which nemeses there are), and then what happens.
  * How soon a defect shows depends on the first far more than on the second, and
- * it helps to reach many situations (sim/coverage/situations.h), rare ones
+ * it helps to reach many coverage points (sim/coverage/situations.h), rare ones
  * above all, in few steps. So the first runs are as without a guide. After
  * them, most runs take what is drawn before the run from two of the best runs
  * so far, a part of it drawn anew, and what happens from their own seed.
@@ -26,42 +26,42 @@
 /* A round: long enough to learn, and short enough for many workers. */
 #define GUIDE_SEEDS 250u
 
-/* Why the request cannot be guided as it asks, for the user; else NULL. */
+/* Returns why the request cannot be guided as it asks, or NULL. */
 const char *guide_conflict(const struct run_request *request);
 
 /* --- where the seeds are divided ------------------------------------------ */
 
-/* How many seeds a batch has: a round is not divided. `is_slow`: a run takes
- * seconds, so a batch is otherwise a single seed. */
+/* Returns how many seeds a batch has. A round is not divided. Without a guide,
+ * a batch is a single seed if `is_slow` says that a run takes seconds. */
 uint32_t guide_batch_size(const struct run_request *request, bool is_slow);
 
-/* The first seed that has to be run in order to run `seed`. */
+/* Returns the first seed that has to be run in order to run `seed`. */
 uint64_t guide_first(const struct run_request *request, uint64_t seed);
 
-/* The least seed from `seed` on that needs no others before it. */
+/* Returns the least seed from `seed` on that needs no others before it. */
 uint64_t guide_next_start(const struct run_request *request, uint64_t seed);
 
-/* A run has ended its process. Whoever learnt from it would end too, so the
- * rest of the request's seeds go without a guide. */
+/* Stops guiding the rest of the request's seeds after a run has ended its
+ * process, because a worker that learnt from that run would end too. */
 void guide_leave(struct run_request *request);
 
 /* --- where they are run --------------------------------------------------- */
 
 struct guide;
 
-/* For one scenario. NULL if the request is not guided, which the others take.
- */
+/* Returns a guide for one scenario, or NULL if the request is not guided. The
+ * functions below accept NULL. */
 struct guide *guide_new(const struct run_request *request);
 void guide_free(struct guide *guide);
 
-/* The scenario of the run with this seed, one seed after the other; NULL if it
- * is not valid. Sets the request's draws, and with `json` prints them: a worker
- * may not live to do so after the run. */
+/* Returns the scenario for this seed, or NULL if it is not valid. Seeds have to
+ * come in order. It sets the request's draws, and with `json` prints them,
+ * because a worker may not survive the run. */
 struct sim_scenario *guide_scenario(struct guide *guide,
                                     struct sim_scenario_text *text,
                                     uint64_t seed, struct run_request *request);
 
-/* How that run ended. Only one that is as expected is learnt from. */
+/* Takes the result of that run, and learns from it if it is as expected. */
 void guide_learn(struct guide *guide, const struct sim_result *result);
 
 #endif

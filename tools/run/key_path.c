@@ -10,7 +10,7 @@
  * "workload.operations.read". */
 #define SEARCH_DEPTH 3u
 
-/* A list of keys longer than this is no help. */
+/* A longer list of keys does not help the user. */
 #define SHORT_LIST 12u
 
 const struct sim_key *key_path_end(const struct key_path *path)
@@ -78,7 +78,7 @@ static bool search(const struct sim_key *key, const char *name, bool is_exact,
     return false;
 }
 
-/* The one key below `key` whose name has this one in it, or NULL. */
+/* Returns the one key below `key` whose name has this one in it, or NULL. */
 static const char *containing(const struct sim_keys *keys, const char *name)
 {
     const char *found = NULL;
@@ -101,7 +101,8 @@ static void add_names(struct sim_text *text, const struct arguments *names,
     }
 }
 
-/* The whole path that was probably meant where names[i] is not below `key`. */
+/* Finds the path that was probably meant if names[i] is not below `key`.
+ * Returns false if there is none. */
 static bool find_meant(const struct sim_key *key, const struct arguments *names,
                        size_t i, struct sim_text *meant)
 {
@@ -177,8 +178,8 @@ static struct key_part *add_part(struct key_path *path, const char *name,
     return part;
 }
 
-/* Whether `next` is meant within `row`, which an item of `list` has, and not
- * beside it. */
+/* Returns whether `next` is meant within `row`, which an item of `list` has,
+ * and not beside it. */
 static bool goes_within(const struct sim_key *list, const struct sim_key *row,
                         const char *next)
 {
@@ -186,7 +187,7 @@ static bool goes_within(const struct sim_key *list, const struct sim_key *row,
            (find_below(list, next) == NULL && nearest_below(row, next) != NULL);
 }
 
-/* A percentile such as 99.9 has a dot of its own. */
+/* Adds a percentile such as 99.9, which has a dot of its own. */
 static void add_percentile(struct key_path *path, const struct arguments *names,
                            size_t i)
 {

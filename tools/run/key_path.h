@@ -24,7 +24,7 @@ struct key_part {
     } kind;
     char name[32]; /* as it is written */
     size_t position;
-    struct sim_key key; /* of the value that it leads to */
+    struct sim_key key; /* describes the value that it leads to */
 };
 
 struct key_path {
@@ -32,12 +32,12 @@ struct key_path {
     size_t count; /* at least one */
 };
 
-/* Reads the first `size` bytes of `text`. False, with a clause added to
+/* Reads the first `size` bytes of `text`. Returns false, with a clause added to
  * `problem`, if the format has no such key. */
 bool key_path_read(struct key_path *path, const char *text, size_t size,
                    struct sim_text *problem);
 
-/* The key at its end. */
+/* Returns the key at its end. */
 const struct sim_key *key_path_end(const struct key_path *path);
 
 #endif

@@ -19,8 +19,8 @@
 struct run_request {
     struct option_number seed; /* not given: the scenario's own */
     const char *node;          /* NULL: builtin, or that of a saved failure */
-    const struct sim_node_type *type; /* of that node; see run_request_load() */
-    bool may_not_start;   /* that is the saved failure, so it is not refused */
+    const struct sim_node_type *type; /* that node's; see run_request_load() */
+    bool may_not_start; /* a failed start is the saved failure, not an error */
     struct arguments set; /* see settings.h */
     bool rules;
     bool portable;                /* see adapt.h */
@@ -278,60 +278,59 @@ static const struct option_row run_request_rows[] = {
     {0},
 };
 
-/* The word for whose Raft runs a scenario (tools/load/node.h); never NULL. */
+/* Returns the word that names the implementation (tools/load/node.h). */
 const char *run_request_node(const struct run_request *request);
 
-/* The seed, the checks and the limits; all other options are zero. */
+/* Returns options with the seed, the checks and the limits, and no others. */
 struct sim_options run_request_simulation(const struct run_request *request);
 
 /* Loads the node that the request names, or else `saved`, which the file at
- * `path` names (NULL: builtin), and puts its word into the request. As
- * node_load() and node_load_saved(). A portable scenario depends on the type,
- * so this comes before it is read. */
+ * `path` names (NULL: builtin), and puts its word into the request. Returns as
+ * node_load() and node_load_saved() do. A portable scenario depends on the
+ * type, so this comes before it is read. */
 enum exit_code run_request_load(struct run_request *request, const char *saved,
                                 const char *path,
                                 const struct command_line *line,
                                 const struct sim_node_type **type);
 
-/* Whether the run of this seed is double-checked. */
+/* Returns whether the run of this seed is double-checked. */
 bool run_request_is_twice(const struct run_request *request, uint64_t seed);
 
-/* The request of one of its runs alone. `twice`: it takes a double check to see
- * what is wrong. */
+/* Returns the request for one of its runs alone. `twice` says that the failure
+ * shows only in a double check. */
 struct run_request run_request_single(const struct run_request *request,
                                       uint64_t seed, bool twice);
 
-/* A saved failure holds all that decides its run but the node. False, after
- * saying so on stderr, if the request asks to change more of the one at `path`.
- */
+/* Returns false, after printing why, if the request would change the saved
+ * failure at `path`, which holds all that decides its run except the node. */
 bool run_request_fits_failure(const struct run_request *request,
                               const char *path);
 
 /* Takes over the text of a scenario, and returns it as it is to be run. The
  * request is written into the text, so that saved failures and the scenario's
- * hash in a report carry it. A text that is not valid stays as it is. NULL,
- * after saying why on stderr, if --set does not fit the scenario at `path`. */
+ * hash in a report carry it. A text that is not valid stays as it is. Returns
+ * NULL, after printing why, if --set does not fit the scenario at `path`. */
 char *run_request_edit(const struct run_request *request, const char *path,
                        char *bytes, size_t *size);
 
-/* input_read(), and then that. */
+/* Returns the result of input_read() and then run_request_edit(). */
 char *run_request_read(const struct run_request *request, const char *path,
                        size_t *size);
 
-/* Whether the scenario at `path` can be run as the request says; false after
- * saying why on stderr. */
+/* Returns whether the scenario at `path` can be run as the request says, and
+ * prints why if not. */
 bool run_request_check(const struct run_request *request, const char *path);
 
-/* The command line of a worker, to be freed: EXECUTABLE COMMAND --json, the
- * options that `command` ("run", "replay") takes, and -- FILE... if there are
- * files. */
+/* Returns the command line of a worker, to be freed: EXECUTABLE COMMAND --json,
+ * the options that `command` ("run", "replay") takes, and -- FILE... if there
+ * are files. */
 struct arguments run_request_argv(const struct run_request *request,
                                   const char *executable, const char *command,
                                   const char *const *files, size_t n_files);
 
-/* The command line for a person, quoted for a shell; to be freed: "raftsim
- * explain f.json --seed 7 --rules". It has the options that `command` takes and
- * that can change how a run ends. `path` may be NULL. */
+/* Returns the command line for a person, quoted for a shell, to be freed:
+ * "raftsim explain f.json --seed 7 --rules". It has the options that `command`
+ * takes and that can change how a run ends. `path` may be NULL. */
 char *run_request_command(const struct run_request *request,
                           const char *program, const char *command,
                           const char *path);

@@ -55,7 +55,7 @@ static cJSON *new_range(uint64_t low_us, uint64_t high_us)
     return range;
 }
 
-/* The list that says the same as `old`, which may be NULL. */
+/* Returns the list that says the same as `old`, which may be NULL. */
 static cJSON *new_list(const struct sim_key *key, const cJSON *old)
 {
     const struct sim_key_type *type = key->type;
@@ -74,8 +74,8 @@ static cJSON *new_list(const struct sim_key *key, const cJSON *old)
     return list;
 }
 
-/* What has to replace `old`, the value of `key` or NULL, for `part` to lead
- * into it; NULL: nothing. */
+/* Returns what has to replace `old`, the value of `key` or NULL, for `part` to
+ * lead into it, or NULL if it can stay. */
 static cJSON *new_container(const struct sim_key *key, const cJSON *old,
                             const struct key_part *part)
 {
@@ -137,7 +137,8 @@ static bool refuse_part(struct edit *edit, size_t i, int n_items)
 /* NOLINTBEGIN(misc-no-recursion): a path has few parts. */
 static bool edit_within(struct edit *edit, size_t i, cJSON *container);
 
-/* `old`, which may be NULL, is what part `i` names in the container. */
+/* Edits `old`, which part `i` names in the container, and which may be NULL.
+ * Returns whether that succeeded. */
 static bool edit_value(struct edit *edit, size_t i, cJSON *container,
                        cJSON *old)
 {
@@ -206,7 +207,8 @@ struct attempt {
     const char *word;
 };
 
-/* The text, to be freed; NULL, and the first problem, if it is not valid. */
+/* Returns the text, to be freed, or NULL and the first problem if it is
+ * invalid. */
 static char *make(const struct attempt *attempt, struct sim_text *problem)
 {
     struct sim_scenario_problems problems = {0};
@@ -239,7 +241,7 @@ static char *make(const struct attempt *attempt, struct sim_text *problem)
     return text;
 }
 
-/* Whether the attempt has this very problem. */
+/* Returns whether the attempt has this very problem. */
 static bool has_too(const struct attempt *attempt, const char *problem)
 {
     struct sim_text own = {0};
@@ -249,8 +251,8 @@ static bool has_too(const struct attempt *attempt, const char *problem)
     return has;
 }
 
-/* Whether no problem is left at the setting in the attempt's place: there is
- * none, or the one that the others have without it. */
+/* Returns whether no problem is left at the setting in the attempt's place:
+ * there is none, or the one that the others have without it. */
 static bool mends(struct attempt attempt)
 {
     struct sim_text own = {0};
@@ -279,7 +281,7 @@ static void suggest(struct attempt attempt, struct sim_text *line)
     arguments_free(&guesses);
 }
 
-/* The last setting without which the problem is gone is to blame. */
+/* Prints the problem, and blames the last setting without which it is gone. */
 static void refuse(struct attempt attempt, const char *file,
                    const char *problem)
 {
@@ -296,7 +298,7 @@ static void refuse(struct attempt attempt, const char *file,
     free(line.bytes);
 }
 
-/* cJSON alone would let pass what is not JSON. */
+/* Returns the tree, or NULL. cJSON alone would accept text that is not JSON. */
 static cJSON *parse(const char *bytes, size_t size)
 {
     struct sim_json json = {0};

@@ -7,19 +7,20 @@
 #include "tools/run/key_path.h"
 #include "tools/run/values.h"
 
-/* The value of a setting, to be deleted, and its path. NULL, with a clause
- * added to `problem`, if the word is not a setting of any scenario. */
+/* Returns the value of a setting, to be deleted, and sets its path. Returns
+ * NULL, with a clause added to `problem`, if the word is not a setting of any
+ * scenario. */
 cJSON *settings_read(const char *word, struct key_path *path,
                      struct sim_text *problem);
 
-/* The setting that gives the key at `path` this value; to be freed. NULL if the
- * format has no such key. */
+/* Returns the setting that gives the key at `path` this value, to be freed.
+ * Returns NULL if the format has no such key. */
 char *settings_write(const char *path, const cJSON *value);
 
 /* Takes over the text of the scenario at `file`, and returns it with the
- * settings made in their order; settings_read() takes each of them. NULL, after
- * saying why on stderr, if they make the scenario invalid. One that is invalid
- * with and without them stays as it is. */
+ * settings made in their order; settings_read() takes each of them. Returns
+ * NULL, after printing why, if they make the scenario invalid. A scenario that
+ * is invalid with and without them stays as it is. */
 char *settings_apply(const struct arguments *settings, const char *file,
                      char *bytes, size_t *size);
 

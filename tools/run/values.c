@@ -17,7 +17,8 @@
 /* Numbers with more digits may not be exact. */
 #define EXACT_DIGITS 15u
 
-/* What stands where the format has no key: the reader will refuse it. */
+/* The type of a key that the format does not have. The reader will refuse
+ * it. */
 static const struct sim_key_type any_type = {.form = SIM_FORM_WORD};
 
 static struct sim_key key_of_member(const struct sim_key *key, const char *name)
@@ -43,7 +44,7 @@ static struct sim_key key_of_item(const struct sim_key *key)
 struct reader {
     const char *at;
     unsigned depth;
-    const char *expected; /* at `at`, and is not there; NULL: all is well */
+    const char *expected; /* what is missing at `at`; NULL: all is well */
 };
 
 static cJSON *read_word(enum sim_form form, const char *word)
@@ -64,7 +65,7 @@ static cJSON *read_word(enum sim_form form, const char *word)
                                         : cJSON_CreateString(word);
 }
 
-/* Changes the word. */
+/* Returns the value of a word or a range. It modifies the word. */
 static cJSON *read_word_or_range(enum sim_form form, char *word)
 {
     char *dots = strstr(word, "..");
@@ -97,7 +98,7 @@ static bool take(struct reader *reader, char letter)
     return is_there;
 }
 
-/* A string, or a word that one of `ends` ends. */
+/* Reads a string, or a word that one of `ends` ends. */
 static cJSON *read_plain(struct reader *reader, enum sim_form form,
                          const char *ends)
 {
@@ -199,7 +200,8 @@ cJSON *values_read(const struct sim_key *key, const char *text,
 
 /* --- writing -------------------------------------------------------------- */
 
-/* Whether it is read back as the same string without quotation marks. */
+/* Returns whether it is read back as the same string without quotation
+ * marks. */
 static bool is_plain(const cJSON *value)
 {
     static const char letters[] = "abcdefghijklmnopqrstuvwxyz"
@@ -215,7 +217,8 @@ static bool is_plain(const cJSON *value)
     return is_string;
 }
 
-/* The two ends that A..B would stand for; NULL if it is another value. */
+/* Returns the two ends that A..B would stand for, or NULL if it is another
+ * value. */
 static const cJSON *ends_of(const struct sim_key *key, const cJSON *value)
 {
     enum sim_form form = key->type->form;
@@ -300,7 +303,7 @@ static const char *const units[] = {"ms",  "us", "s",   "m",    "h",    "%",
                                     "ppm", "/s", "KiB", "MiB",  "GiB",  "KB",
                                     "MB",  "GB", "B",   "KB/s", "MB/s", "GB/s"};
 
-/* Whether one begins with the other, or they differ in their order. */
+/* Returns whether one begins with the other, or they differ in their order. */
 static bool is_like(const char *typed, const char *unit)
 {
     size_t size = strlen(typed);
@@ -310,7 +313,7 @@ static bool is_like(const char *typed, const char *unit)
             typed[1] == unit[0]);
 }
 
-/* A number whose unit is missing, or is none. */
+/* Adds guesses for a number whose unit is missing or unknown. */
 static void guess_units(struct arguments *guesses, const char *text)
 {
     const size_t n_units = sizeof units / sizeof *units;
@@ -333,7 +336,7 @@ static void guess_units(struct arguments *guesses, const char *text)
     }
 }
 
-/* "150-300ms", "150ms-300ms", "150..300ms" */
+/* Adds guesses for "150-300ms", "150ms-300ms" and "150..300ms". */
 static void guess_range(struct arguments *guesses, const char *text)
 {
     const char *dots = strstr(text, "..");
@@ -362,7 +365,7 @@ struct arguments values_guess(const char *text)
             arguments_add(&guesses, "%s", flags[i % 2]);
         }
     }
-    /* A fraction is more likely a chance than so many percent. */
+    /* A fraction more likely means a probability than a percentage. */
     if (strncmp(text, "0.", 2) == 0 &&
         text[2 + strspn(text + 2, DIGITS)] == 0) {
         arguments_add(&guesses, "%g%%", 100 * strtod(text, NULL));

@@ -13,21 +13,21 @@
 #include "sim/scenario/keys.h"
 #include "tools/cli/arguments.h"
 
-/* The value of `key` that the text stands for, to be deleted; whether the key
- * takes it is for the scenario's reader to say. NULL, with a clause added to
- * `problem`, if it is no value at all. */
+/* Returns the value of `key` that the text stands for, to be deleted. The
+ * scenario's reader decides whether the key takes it. Returns NULL, with a
+ * clause added to `problem`, if it is not a value at all. */
 cJSON *values_read(const struct sim_key *key, const char *text,
                    struct sim_text *problem);
 
-/* The other way round; to be freed. */
+/* Does the reverse, and returns the text, to be freed. */
 char *values_write(const struct sim_key *key, const cJSON *value);
 
-/* The values of "A,B,C"; a comma within brackets or quotation marks parts none.
- * To be freed. */
+/* Returns the values of "A,B,C", to be freed. A comma within brackets or
+ * quotation marks does not separate values. */
 struct arguments values_split(const char *text);
 
-/* What a text that was refused may have been meant as, the likeliest first:
- * "150ms" for "150" or "150msec", "true" for "yes". To be freed. */
+/* Returns what a refused text may have meant, the likeliest first: "150ms" for
+ * "150" or "150msec", "true" for "yes". The caller frees the list. */
 struct arguments values_guess(const char *text);
 
 #endif

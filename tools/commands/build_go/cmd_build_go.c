@@ -34,7 +34,7 @@ static const struct option_row options[] = {
     {0},
 };
 
-/* The kit does the work, as for --node FOLDER. */
+/* Lets the kit do the work, as for --node FOLDER. */
 static enum exit_code cmd_build_go(const struct command_line *line)
 {
     const struct command *command = line->values;

@@ -4,7 +4,7 @@
 
 #include "sim/base/json.h"
 
-/* So many seeds have to agree, as each may draw other values. */
+/* This many seeds have to agree, because each may draw other values. */
 #define SEEDS UINT64_C(16)
 
 static void remark_with(const char *text, size_t size, uint64_t seed,

@@ -28,7 +28,7 @@ static const struct option_row options[] = {
     {0},
 };
 
-/* `id`: of a remark; NULL for a problem. */
+/* Writes a remark, or a problem if `id` is NULL. */
 static void put_problem(struct sim_json_writer *json, const char *id,
                         uint32_t line, uint32_t column, const char *pointer,
                         const char *message)
@@ -59,7 +59,8 @@ static void put_remarks(struct sim_json_writer *json,
     sim_json_close_list(json);
 }
 
-/* `error`: why the file cannot be read, or 0. */
+/* Prints the result. `error` is the errno of a file that cannot be read, or
+ * 0. */
 static void print_json(const char *path, int error,
                        const struct sim_scenario_problems *problems,
                        const struct sim_remarks *remarks,

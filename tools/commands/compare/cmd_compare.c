@@ -75,7 +75,7 @@ static bool take_nodes_and_seeds(struct command *command)
                "compare", "compare needs --node NODE for each implementation");
 }
 
-/* Workers read them again and again. */
+/* Refuses streams, because workers read the scenarios again and again. */
 static bool check_scenarios(const struct command *command)
 {
     for (uint32_t i = 0; i < command->compare.n_scenarios; i++) {
@@ -93,7 +93,7 @@ static bool check_scenarios(const struct command *command)
     return true;
 }
 
-/* False, after saying so on stderr, if the command line cannot be done. */
+/* Returns false, after printing why, if the command line is not valid. */
 static bool prepare(struct command *command, const struct command_line *line)
 {
     if (!take_nodes_and_seeds(command) ||
@@ -110,7 +110,7 @@ static bool prepare(struct command *command, const struct command_line *line)
              atomic_file_probe(command->output)));
 }
 
-/* Loads all of them: better said before than by each worker. */
+/* Loads all nodes here, so that an error is not printed by each worker. */
 static enum exit_code find_nodes(struct compare_options *compare)
 {
     for (uint32_t i = 0; i < compare->n_nodes; i++) {
@@ -136,7 +136,7 @@ static enum exit_code find_nodes(struct compare_options *compare)
     return EXIT_AS_EXPECTED;
 }
 
-/* The file can be made again, and compared: nothing in it tells when. */
+/* Writes the table without a date, so that a new one can be compared. */
 static bool write_file(const struct command *command,
                        const struct compare *compare)
 {

@@ -1,4 +1,4 @@
-/* How a comparison goes on: a plan with an item for each cell. */
+/* Runs a comparison as a plan with an item for each cell. */
 #include "tools/commands/compare/compare.h"
 
 #include <stdlib.h>
@@ -18,7 +18,7 @@ struct compare_cell *compare_cell(const struct compare *compare,
     return &compare->cells[(size_t)scenario * compare->options.n_nodes + node];
 }
 
-/* --- what came of a run --------------------------------------------------- */
+/* --- outcomes ------------------------------------------------------------- */
 
 static void count_violation(struct compare *compare, uint32_t node,
                             const char *what)
@@ -60,7 +60,7 @@ static enum compare_end end_of(const struct outcome *outcome)
     return COMPARE_AS_EXPECTED;
 }
 
-/* The runs of a cell come in the order of their seeds. */
+/* Counts a run. Those of a cell come in the order of their seeds. */
 static void note(struct compare *compare, size_t place,
                  const struct outcome *outcome)
 {
@@ -106,7 +106,7 @@ static int by_name(const void *a, const void *b)
     return strcmp(one->what, other->what);
 }
 
-/* --- the life of a comparison --------------------------------------------- */
+/* --- running and freeing -------------------------------------------------- */
 
 void compare_run(struct compare *compare, const struct compare_options *options)
 {

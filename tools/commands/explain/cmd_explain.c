@@ -1,5 +1,5 @@
-/* The story of a violation, or of what a scenario expected and did not see: the
- * few steps that led there. */
+/* `raftsim explain`: the few steps that led to a violation or to an unmet
+ * expectation. */
 #define _POSIX_C_SOURCE 200809L
 
 #include <inttypes.h>
@@ -22,16 +22,16 @@
 #include "tools/report/origin.h"
 #include "tools/report/report.h"
 
-/* So many lines are read in a minute. */
+/* This many lines can be read in a minute. */
 #define USUAL_LINES 24u
 
 /* Where a line's words begin. */
 #define WORDS_COLUMN 27u
 
-/* Of a run without a story, and of one whose path was not found. */
+/* How many steps are shown if there is no causal chain. */
 #define LAST_STEPS 20u
 
-/* They take some ten seconds. */
+/* These steps take about ten seconds. */
 #define STEPS_TO_DECIDE UINT64_C(20000000)
 
 enum format { AS_TEXT, AS_JSON, AS_MERMAID };
@@ -42,7 +42,7 @@ struct explanation {
     struct decided decided; /* with `when` */
     enum format format;
     struct runner_outcome outcome;
-    struct sim_remarks remarks; /* of a scenario; a saved failure has none */
+    struct sim_remarks remarks; /* a scenario's; a saved failure has none */
 };
 
 /* --- options -------------------------------------------------------------- */
@@ -95,7 +95,7 @@ static const struct option_row options[] = {
     {0},
 };
 
-/* --- telling -------------------------------------------------------------- */
+/* --- printing ------------------------------------------------------------- */
 
 static void print_line(const struct sim_why_line *line, FILE *out)
 {
@@ -132,7 +132,8 @@ static void print_paragraph(const char *title, const char *text, FILE *out)
     terminal_wrap(out, text, 4, terminal_width(out));
 }
 
-/* Who did what against which rule. `obstacle`: what was in the way is told. */
+/* Prints which node broke which rule, and how. `obstacle` says that the
+ * obstacle is printed too. */
 static void print_breach(const struct sim_why_story *story, bool obstacle,
                          FILE *out)
 {
@@ -171,7 +172,7 @@ static void print_violation(const struct runner_outcome *outcome, FILE *out)
                     out);
 }
 
-/* No way back: the last steps are all that can be shown. */
+/* Prints the last steps, if no causal chain was found. */
 static void print_last_steps(const struct explanation *explanation, FILE *out)
 {
     bool differs = false;
@@ -188,7 +189,8 @@ static void print_last_steps(const struct explanation *explanation, FILE *out)
     free(story);
 }
 
-/* The violation ended the run before the time of this expectation. */
+/* Returns whether the violation ended the run before this expectation was
+ * due. */
 static bool is_cut_short(const struct sim_result *result, uint32_t number)
 {
     return result->violated &&
@@ -295,7 +297,7 @@ static void print_decided(const struct decided *decided, FILE *out)
     }
 }
 
-/* That is often why an expectation was not met. */
+/* Prints the features that the node lacks, which often explain the failure. */
 static void print_lacks(const struct subject *subject, FILE *out)
 {
     struct sim_text names = {0};
@@ -321,7 +323,7 @@ static void print_title(const struct explanation *explanation, FILE *out)
     print_lacks(&explanation->subject, out);
 }
 
-/* A run without a story. */
+/* Prints the result of a run that has nothing to explain. */
 static void print_nothing(const struct explanation *explanation, FILE *out)
 {
     switch (explanation->outcome.result.verdict) {
@@ -339,7 +341,7 @@ static void print_nothing(const struct explanation *explanation, FILE *out)
         break;
     case SIM_VERDICT_UNEXPECTED:
     case SIM_VERDICT_CONTRACT:
-        return; /* these have one */
+        return;
     }
     report_end_verdict(&explanation->subject.runner, out);
 }
@@ -450,8 +452,8 @@ static enum exit_code go_apart(struct died_work *self)
     return explain(work->explanation, stdout);
 }
 
-/* The last steps are all that is known, and only if they were saved with the
- * same kind of failure. */
+/* Prints the last steps, which are known only if they were saved with the same
+ * kind of failure. */
 static enum exit_code explain_death(struct explanation *explanation)
 {
     struct explain_work work = {{go_apart}, explanation};

@@ -5,13 +5,13 @@
 
 #include "sim/base/text.h"
 
-/* A note is broken at the first space from here on: at one node, and over all.
- */
+/* A note is broken at the first space from this column on. A note over all
+ * nodes is wider than one at a single node. */
 #define COLUMNS_OF_ONE 36u
 #define COLUMNS_OF_ALL 72u
 
-/* Text is never markup: what means something to Mermaid, or to the Markdown
- * around it, is written as its number. */
+/* Prints a character, or its number if Mermaid or Markdown would take it for
+ * markup. */
 static void print_character(char character, FILE *out)
 {
     if ((unsigned char)character < 0x20 || character == 0x7f) {
@@ -38,7 +38,7 @@ static void print_note(const char *text, size_t columns, FILE *out)
     fputc('\n', out);
 }
 
-/* --- who takes part ------------------------------------------------------- */
+/* --- participants --------------------------------------------------------- */
 
 static struct sim_set nodes_of(const struct sim_why_story *story)
 {
@@ -58,7 +58,7 @@ static struct sim_set nodes_of(const struct sim_why_story *story)
     return nodes;
 }
 
-/* "Note over n1,n5: " */
+/* Prints the beginning of a note over all nodes: "Note over n1,n5: ". */
 static void print_over_all(const struct sim_set *nodes, FILE *out)
 {
     uint32_t first = sim_set_next(nodes, SIM_NONE);
@@ -73,7 +73,7 @@ static void print_over_all(const struct sim_set *nodes, FILE *out)
     fputs(": ", out);
 }
 
-/* --- the whole ------------------------------------------------------------ */
+/* --- the diagram ---------------------------------------------------------- */
 
 static void print_line(const struct sim_why_line *line,
                        const struct sim_set *nodes, FILE *out)

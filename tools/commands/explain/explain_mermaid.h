@@ -7,9 +7,9 @@
 
 #include "sim/explain/why.h"
 
-/* The nodes of the story side by side, with its steps from top to bottom, and
- * below in `words` what went wrong, "" if nothing did. `implementation` stands
- * above the steps. `story` may be NULL. */
+/* Prints the nodes side by side with the steps from top to bottom.
+ * `implementation` stands above them, and `words`, what went wrong or "",
+ * below. `story` may be NULL. */
 void explain_print_mermaid(const char *words, const char *implementation,
                            const struct sim_why_story *story, FILE *out);
 

@@ -15,7 +15,7 @@ static const struct option_row overview_options[] = {
     {0},
 };
 
-/* Only --version gets as far as this. */
+/* Prints the version. Only --version gets as far as this. */
 static enum exit_code print_version(const struct command_line *line)
 {
     (void)line;

@@ -69,7 +69,7 @@ static const struct help_section prose[] = {
 };
 
 static const struct table {
-    const char *name; /* by which tools/manual/format.md asks for it */
+    const char *name; /* the name under which the manual asks for it */
     const char *path;
     enum key_listing listing;
     const char *heading;

@@ -25,7 +25,7 @@ static cJSON *object_with(const char *name, cJSON *value)
     return object;
 }
 
-/* {"anyOf": [a, b]} */
+/* Returns a schema such as {"anyOf": [a, b]}. */
 static cJSON *combine(const char *how, cJSON *a, cJSON *b)
 {
     cJSON *list = cJSON_CreateArray();
@@ -70,7 +70,7 @@ static cJSON *requiring_any(const struct sim_keys *keys, const char *how)
     return schema;
 }
 
-/* Leaves out what is 0. */
+/* Adds the bounds that are not 0 to the schema, and returns it. */
 static cJSON *bounded(cJSON *schema, const char *least, uint64_t min,
                       const char *most, uint64_t max)
 {
@@ -126,7 +126,8 @@ static cJSON *define(cJSON *definitions, const char *name, const char *suffix,
 
 /* NOLINTBEGIN(misc-no-recursion): keys are nested. */
 
-/* `open`: "one_of" may stand within the value. */
+/* Returns the schema of a key's type. `open` allows "one_of" within the
+ * value. */
 static cJSON *of_type(cJSON *definitions, const struct sim_key *key, bool open);
 
 static cJSON *or_choice(cJSON *definitions, cJSON *schema)
@@ -171,7 +172,7 @@ static cJSON *of_list(cJSON *definitions, const struct sim_key *key, bool open)
     return bounded(schema, "minItems", needs_one ? 1 : 0, "maxItems", 0);
 }
 
-/* A form that is written with a unit, within the range of `key`. */
+/* Returns the schema of a form with a unit, within the range of `key`. */
 static cJSON *of_quantity(cJSON *definitions, const struct sim_key *key,
                           enum sim_form form)
 {
@@ -190,7 +191,7 @@ static cJSON *of_quantity(cJSON *definitions, const struct sim_key *key,
     return combine("allOf", schema, range);
 }
 
-/* NULL if the type has none. */
+/* Returns the schema of the type's words, or NULL if it has none. */
 static cJSON *of_words(const struct sim_key_type *type)
 {
     struct sim_word words[SIM_MAX_KEYS];
@@ -212,7 +213,7 @@ static cJSON *of_words(const struct sim_key_type *type)
 
 /* --- objects -------------------------------------------------------------- */
 
-/* The first value of `key`'s example. */
+/* Returns the first value of `key`'s example. */
 static cJSON *example_of(const struct sim_key *key)
 {
     struct sim_text text = {0};
@@ -242,7 +243,7 @@ static cJSON *of_key(cJSON *definitions, const struct sim_key *key,
     return schema;
 }
 
-/* "for" needs an action that lasts. */
+/* Returns the schema which says that "for" needs an action that lasts. */
 static cJSON *of_lasting(void)
 {
     cJSON *schema = cJSON_CreateObject();
@@ -262,7 +263,8 @@ static cJSON *of_lasting(void)
     return schema;
 }
 
-/* Exactly one action, and beside it only the keys that it takes. */
+/* Returns the schema for exactly one action, with only the keys that it
+ * takes. */
 static cJSON *of_one_action(void)
 {
     struct sim_keys keys;
@@ -348,7 +350,8 @@ static cJSON *of_distribution(cJSON *definitions, const struct sim_key *key)
                          object_with("pattern", cJSON_CreateString("[1-9]")));
 }
 
-/* Without its words; NULL if it has nothing else. */
+/* Returns the schema of a key without its words, or NULL if it has only
+ * words. */
 static cJSON *of_form(cJSON *definitions, const struct sim_key *key, bool open)
 {
     const struct sim_key_type *type = key->type;

@@ -24,7 +24,7 @@ struct table {
     size_t count, capacity;
 };
 
-/* Valid until the next one is added. */
+/* Returns a new entry, which is valid until the next one is added. */
 static struct entry *add_entry(struct table *table)
 {
     table->entries = sim_grow(table->entries, &table->capacity,
@@ -37,7 +37,7 @@ static struct entry *add_entry(struct table *table)
     return entry;
 }
 
-/* The type of its value, or of the items of its list. */
+/* Returns the type of its value, or of the items of its list. */
 static const struct sim_key_type *object_of(const struct sim_key *key)
 {
     return key->type->form == SIM_FORM_LIST ? key->type->item : key->type;
@@ -57,7 +57,8 @@ static void put_names(struct sim_text *text, const struct sim_keys *keys)
     }
 }
 
-/* As code, with a space after each comma and colon. Deletes `value`. */
+/* Appends the value as code, with a space after each comma and colon, and
+ * deletes it. */
 static void put_json(struct sim_text *text, cJSON *value)
 {
     char *json = cJSON_PrintUnformatted(value);
@@ -149,8 +150,8 @@ static struct entry *add_key(struct table *table, const struct sim_key *key,
     return entry;
 }
 
-/* Comments are explained once for all objects, and actions have tables of
- * their own. */
+/* Returns false for comments, which are explained once for all objects, and for
+ * actions, which have tables of their own. */
 static bool is_listed(const struct sim_key *key)
 {
     struct sim_keys of_actions;
@@ -158,7 +159,7 @@ static bool is_listed(const struct sim_key *key)
     return key != &sim_key_comment && !sim_keys_hold(&of_actions, key);
 }
 
-/* The keys in the value of `parent`, but for those that `shown` has. */
+/* Adds the keys in the value of `parent`, except those that `shown` has. */
 static void add_nested(struct table *table, const struct sim_key *parent,
                        const struct sim_keys *shown)
 {
@@ -204,7 +205,8 @@ static void add_words(struct table *table, const struct sim_key_type *type)
     }
 }
 
-/* Each key beside `variant` follows the last variant that takes it. */
+/* Adds the keys beside `variant`. Each follows the last variant that takes
+ * it. */
 static void add_beside(struct table *table, const struct sim_key_type *type,
                        const struct sim_key *variant)
 {
@@ -266,7 +268,7 @@ static void add_variants(struct table *table, const struct sim_key_type *type,
 
 /* --- printing ------------------------------------------------------------- */
 
-/* Words without a meaning are a plain list. */
+/* Prints a table, or a plain list for words without a meaning. */
 static void print_markdown(const struct table *table, bool of_words, FILE *out)
 {
     static const char *const heads[] = {"key", "value", "meaning", "default"};
@@ -293,7 +295,7 @@ static void print_markdown(const struct table *table, bool of_words, FILE *out)
     grid_free(grid);
 }
 
-/* "The meaning. [the value; default: 7]" */
+/* Returns a line such as "The meaning. [the value; default: 7]". */
 static char *line_of(const struct entry *entry)
 {
     struct sim_text text = {0};

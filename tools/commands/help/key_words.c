@@ -56,7 +56,7 @@ static cJSON *share(uint64_t ppm)
                                       : with_unit(ppm, "ppm");
 }
 
-/* NULL if a number does not stand for a value of the type. */
+/* Returns the value that a number stands for in this type, or NULL. */
 static cJSON *written(const struct sim_key_type *type, uint64_t number)
 {
     struct sim_word words[SIM_MAX_KEYS];
@@ -137,7 +137,7 @@ cJSON *key_default(const struct sim_key *key, const struct sim_key_type *owner)
 
 /* --- texts ---------------------------------------------------------------- */
 
-/* What stands between backticks; returns what follows them. */
+/* Appends what stands between backticks, and returns what follows them. */
 static const char *put_code(struct sim_text *text, const char *code)
 {
     size_t size = strcspn(code, "`");

@@ -8,14 +8,15 @@
 #include "sim/base/text.h"
 #include "sim/scenario/keys.h"
 
-/* What the manual calls a value of this form. */
+/* Returns what the manual calls a value of this form. */
 const char *key_form_name(enum sim_form form);
 
-/* The default as a scenario would write it, to be deleted; NULL if there is no
- * such value. `owner` is the type of the object that has the key. */
+/* Returns the default as a scenario would write it, to be deleted, or NULL if
+ * there is no such value. `owner` is the type of the object that has the
+ * key. */
 cJSON *key_default(const struct sim_key *key, const struct sim_key_type *owner);
 
-/* "64KiB", or a number if there is no such unit; to be deleted. */
+/* Returns "64KiB", or a number if no unit fits, to be deleted. */
 cJSON *key_size(uint64_t bytes);
 
 /* Appends a row's text without its Markdown: a link becomes its words, and a

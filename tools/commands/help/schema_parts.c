@@ -9,7 +9,8 @@
 #include "sim/configuration.h"
 #include "sim/random/distribution.h"
 
-/* The JSON below has ' in place of ", so that it can be read. */
+/* Parses JSON that has ' in place of ", which makes the texts below
+ * readable. */
 static cJSON *parse(const char *json)
 {
     char *text = sim_strdup(json);
@@ -117,7 +118,7 @@ cJSON *schema_of_choice(void)
 
 /* clang-format off */
 static const struct across {
-    const char *path; /* of a key with this type, */
+    const char *path; /* the path of a key with this type, */
     bool of_items;    /* or with a list of it */
     const char *schema;
 } across[] = {

@@ -8,16 +8,18 @@
 
 #include "sim/scenario/keys.h"
 
-/* Of a form that is neither made of others nor described by its row alone. */
+/* Returns the schema of a form that is neither made of others nor described by
+ * its row alone. */
 cJSON *schema_of_form(enum sim_form form);
 
-/* Of a "one_of"; the "items" of its list are missing. */
+/* Returns the schema of a "one_of", without the "items" of its list. */
 cJSON *schema_of_choice(void);
 
-/* What else holds for an object or a list of this type; NULL: nothing. */
+/* Returns what else holds for an object or a list of this type, or NULL. */
 cJSON *schema_across_keys(const struct sim_key_type *type);
 
-/* Whether the reader knows this key of the type only in order to refuse it. */
+/* Returns whether the reader knows this key of the type only in order to refuse
+ * it. */
 bool schema_leaves_out(const struct sim_key_type *type, const char *name);
 
 #endif

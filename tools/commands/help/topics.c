@@ -1,6 +1,6 @@
 #include "tools/commands/help/topics.h"
 
-/* Each stands beside its code, and is known nowhere else. */
+/* Each page is defined beside its code, and is known nowhere else. */
 extern const struct help_topic help_build_go, help_check, help_check_history,
     help_compare, help_explain, help_help, help_hunt, help_measure, help_merge,
     help_nodes, help_properties, help_protocol, help_replay, help_rules,

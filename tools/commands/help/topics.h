@@ -9,10 +9,10 @@
 /* raftsim as a whole, with the options that stand in place of a command. */
 extern const struct help_topic help_overview;
 
-/* All others, in the order of the overview; NULL ends them. */
+/* All other pages, in the order of the overview. NULL ends them. */
 extern const struct help_topic *const help_topics[];
 
-/* Says on stderr that there is no such command, or no such page, and which is
+/* Prints to stderr that there is no such command, or no such page, and which is
  * the nearest. */
 void help_refuse(const char *name, bool commands_only);
 

@@ -11,7 +11,7 @@
 #include "tools/commands/history/number.h"
 #include "tools/commands/history/verdict.h"
 
-/* Longer texts have no names in 32 bits. */
+/* Positions in a longer text do not fit into 32 bits. */
 #define MAX_BYTES ((size_t)UINT32_MAX)
 
 /* Prints the text at once, and frees it. */
@@ -26,10 +26,9 @@ static void print(struct sim_text *text)
 
 struct announcer {
     struct sim_linearizability_listener base;
-    char *name; /* of the file, fit to be printed */
+    char *name; /* the file's, safe to print */
 };
 
-/* `base` is the first member of the struct that is meant. */
 static void announce(struct sim_linearizability_listener *base)
 {
     struct sim_text text = {0};
@@ -77,8 +76,8 @@ static enum exit_code check(const char *path, struct verdict_options options,
     return code;
 }
 
-/* One value in JSON or EDN. The shell takes quotes away, so any other word is a
- * string. */
+/* Reads one value in JSON or EDN. The shell takes quotes away, so any other
+ * word is a string. */
 static bool read_initial(const struct option_row *row, const char *text,
                          void *field)
 {

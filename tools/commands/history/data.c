@@ -54,7 +54,7 @@ static bool refuse(struct data_reader *reader, const char *at,
 
 /* --- where a value ends --------------------------------------------------- */
 
-/* The quote that ends the string which begins at `at`; NULL: none. */
+/* Returns the quote that ends the string which begins at `at`, or NULL. */
 static const char *string_end(const char *at, const char *end)
 {
     for (at++; at < end && *at != '"'; at++) {
@@ -68,7 +68,8 @@ static bool closes(char closing, char opening)
     return closing == (opening == '(' ? ')' : opening == '[' ? ']' : '}');
 }
 
-/* Goes behind the bracket that closes the one at `reader->at`. */
+/* Moves past the bracket that closes the one at `reader->at`. Returns false at
+ * a problem. */
 static bool skip_brackets(struct data_reader *reader)
 {
     char open[DATA_MAX_DEPTH];
@@ -149,7 +150,7 @@ static bool next_brackets(struct data_reader *reader, struct data_value *value)
     return true;
 }
 
-/* Goes behind tags, to the value that they belong to, and behind the mark of a
+/* Moves past tags, to the value that they belong to, and past the mark of a
  * value to leave out, which is counted. `##Inf` and `#{` begin values. */
 static bool skip_tags(struct data_reader *reader, size_t *left_out,
                       struct data_value *value)
@@ -281,7 +282,7 @@ static int hex_digit(char letter)
     return found != NULL ? (int)(found - digits) : -1;
 }
 
-/* The four digits behind `\u`; UINT32_MAX if they are not there. */
+/* Returns the four digits after `\u`, or UINT32_MAX if they are not there. */
 static uint32_t read_code(const char *at, const char *end)
 {
     uint32_t code = 0;
@@ -298,7 +299,8 @@ static uint32_t read_code(const char *at, const char *end)
     return code;
 }
 
-/* Behind `\u`: a character, which may be a pair of them. */
+/* Decodes the character after `\u`, which may be a surrogate pair. Returns
+ * false if it is malformed. */
 static bool unescape_code(const char **at, const char *end, char *to,
                           size_t *size)
 {

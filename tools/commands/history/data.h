@@ -3,7 +3,7 @@
  * JSON is EDN but for two things: `null` is `nil`, and a colon separates a key
  * from its value. So one reader serves both. It finds where a value ends and
  * what kind it is, and copies nothing: what is inside a list or a map is read
- * when somebody asks for it. That is what makes files of a million operations
+ * on demand. That is what makes files of a million operations
  * cheap. Comments, commas and what follows `#_` are passed over.
  */
 #ifndef TOOLS_HISTORY_DATA_H
@@ -40,34 +40,35 @@ struct data_value {
                                            : 40),                              \
         (value).begin
 
-/* A place in a text. */
+/* A position in a text. */
 struct data_reader {
     const char *at, *end;
     const char *problem; /* what is wrong at `at`; NULL: nothing so far */
 };
 
-/* Whether it can stand between values: white space, or a comma. */
+/* Returns whether it can stand between values: white space, or a comma. */
 bool data_is_space(char letter);
 
 /* Reads the next value. False at the end, or at a problem. */
 bool data_next(struct data_reader *reader, struct data_value *value);
 
-/* The same for a key and its value. */
+/* Does the same for a key and its value. */
 bool data_next_pair(struct data_reader *reader, struct data_value *key,
                     struct data_value *value);
 
 /* Reads what is inside a list or a map. */
 struct data_reader data_inside(const struct data_value *value);
 
-/* Reads a list of exactly `count` values; false if it is not one. */
+/* Reads a list of exactly `count` values. Returns false if it is not one. */
 bool data_items(const struct data_value *value, struct data_value *items,
                 size_t count);
 
-/* The end of the line that `at` is in: its line feed or carriage return, or the
- * text's end. */
+/* Returns the end of the line that `at` is in: its line feed or carriage
+ * return, or the text's end. */
 const char *data_line_end(const char *at, const char *end);
 
-/* Whether it is this word, keyword or string, in lower or upper case. */
+/* Returns whether it is this word, keyword or string, in lower or upper
+ * case. */
 bool data_is(const struct data_value *value, const char *word);
 
 /* Copies a string's content to `to`, without its escapes: no more bytes than it

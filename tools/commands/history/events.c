@@ -38,8 +38,8 @@ bool events_is_fault(const struct event *event)
             (data_is(&event->type, "info") && event->function.begin != NULL));
 }
 
-/* A client waits for an operation if its name has a note: the number of that.
- */
+/* Returns the note on a client's name, which holds the number of the operation
+ * that it waits for. */
 static uint32_t *open_of(struct operations *operations, uint64_t client)
 {
     return sim_intern_note(operations->names.table, client);
@@ -77,7 +77,8 @@ static bool begin(struct operations *operations, const struct event *event,
     return true;
 }
 
-/* Whether all that the event says of its operation fits the invocation. */
+/* Returns whether all that the event says of its operation fits the
+ * invocation. */
 static bool is_about(struct operations *operations, const struct event *event,
                      const struct sim_history_request *request)
 {

@@ -1,5 +1,5 @@
 /* Operations from events, in the words of Jepsen: a client invokes something,
- * and later it is ok, or it failed, or nobody knows (info).
+ * and later it is ok, or it failed, or its result is unknown (info).
  *
  *   invoke  an operation of the client begins
  *   ok      it has happened. As in Knossos, the value of this event counts,
@@ -25,18 +25,20 @@ struct event {
 
 enum event_type events_type(const struct data_value *word);
 
-/* Whether the event's process has a number, as Jepsen's clients do. */
+/* Returns whether the event's process has a number, as Jepsen's clients do. */
 bool events_is_numbered(const struct event *event);
 
-/* Whether it is one of the nemesis, which has a name and does nothing to a
- * register. A client may have a name as well. */
+/* Returns whether it is an event of the nemesis, which has a name and does
+ * nothing to a register. A client may have a name as well. */
 bool events_is_fault(const struct event *event);
 
-/* Takes the next event. False if it makes no sense; the reason is noted. */
+/* Takes the next event. Returns false if it makes no sense; the reason is
+ * noted. */
 bool events_add(struct operations *operations, const struct event *event);
 
-/* When all events are there: gives the operations their values, and their keys
- * if these are part of the values. (tuples.c) */
+/* Gives the operations their values, and their keys if these are part of the
+ * values, once all events are there. Returns false if the history is refused
+ * (tuples.c). */
 bool tuples_read(struct operations *operations);
 
 #endif

@@ -1,6 +1,6 @@
 #include "tools/commands/history/fields.h"
 
-/* Who has a use for a field. */
+/* The formats that use a field. */
 enum { EVENTS = 1, LINES = 2, TRACE = 4 };
 
 static const struct {
@@ -27,7 +27,7 @@ static const struct {
     [FIELD_TIME_US] = {"time_us", 7, TRACE},
 };
 
-/* FIELD_COUNT: none. */
+/* Returns the field of this name, or FIELD_COUNT. */
 static enum field field_of(const struct data_value *name)
 {
     ptrdiff_t size = name->end - name->begin;

@@ -4,7 +4,7 @@
 
 #include "tools/commands/history/operations.h"
 
-/* Those of all formats. */
+/* The fields of all formats. */
 enum field {
     FIELD_KEY,
     FIELD_VALUE,
@@ -29,7 +29,7 @@ enum field {
 struct fields {
     struct data_value map;
     struct data_value of[FIELD_COUNT];
-    size_t n_all; /* with those that no format has */
+    size_t n_all; /* including those that no format has */
     bool is_json; /* the first name is a string */
 };
 

@@ -55,8 +55,8 @@ static bool has(const struct fields *fields, enum field field)
     return fields->of[field].begin != NULL;
 }
 
-/* By the field that only one format has; a map that lacks it is still that
- * format's, which then says what is missing. */
+/* Returns the format, going by a field that only one format has. A map that
+ * lacks it still goes to that format, which then reports what is missing. */
 static enum format format_of(const struct fields *fields)
 {
     bool is_event = has(fields, FIELD_PROCESS) || has(fields, FIELD_F);
@@ -150,7 +150,7 @@ static bool take_next(struct operations *operations, struct data_reader *reader)
         notes_skip(&operations->notes, SKIP_COMMENT, at);
         return true;
     }
-    /* What stands between a tag and its map would be lost without a word. */
+    /* What stands between a tag and its map would be lost silently. */
     bool is_whole =
         value.tag == NULL ||
         (value.tag == at &&
@@ -159,7 +159,7 @@ static bool take_next(struct operations *operations, struct data_reader *reader)
                                               : refuse_other(operations, at);
 }
 
-/* They may also be in a list, or in several. */
+/* Takes the maps, which may also be in one list or in several. */
 static bool take_maps(struct operations *operations, struct data_reader reader)
 {
     const char *open[DATA_MAX_DEPTH];
@@ -184,8 +184,8 @@ static bool take_maps(struct operations *operations, struct data_reader reader)
 
 /* --- which format --------------------------------------------------------- */
 
-/* Whether a line begins with a map, perhaps behind brackets or a tag. A line of
- * a log may begin with brackets as well. */
+/* Returns whether a line begins with a map, perhaps behind brackets or a tag. A
+ * line of a log may begin with brackets as well. */
 static bool begins_with_map(const char *at, const char *end)
 {
     while (at < end && (data_is_space(*at) || *at == '(' || *at == '[')) {
@@ -200,7 +200,8 @@ static bool begins_with_map(const char *at, const char *end)
     return at < end && *at == '{';
 }
 
-/* Whether the first thing that is not a comment or a bracket is a map. */
+/* Returns whether the first thing that is not a comment or a bracket is a
+ * map. */
 static bool has_maps(const char *at, const char *end)
 {
     for (at = skip_space(at, end); at < end; at = skip_space(at, end)) {
@@ -215,8 +216,8 @@ static bool has_maps(const char *at, const char *end)
     return false;
 }
 
-/* Whether the second or third line begins with a map: then the first is a title
- * or the like, in a file that has no events of a log. */
+/* Returns whether the second or third line begins with a map: then the first is
+ * a title or the like, in a file that has no events of a log. */
 static bool has_title(const char *at, const char *end)
 {
     for (int i = 0; i < 2; i++) {
@@ -228,7 +229,7 @@ static bool has_title(const char *at, const char *end)
     return false;
 }
 
-/* Files are not unpacked here. */
+/* Returns the name of the tool that compressed the file, or NULL. */
 static const char *packer_of(const char *text, const char *end)
 {
     static const struct {

@@ -4,11 +4,11 @@
 
 #include "tools/commands/history/fields.h"
 
-/* Reads the operations' whole text, whatever its format. False if that is not
- * possible; the reason is noted. */
+/* Reads the operations' whole text, whatever its format. Returns false if that
+ * is not possible; the reason is noted. */
 bool formats_read(struct operations *operations);
 
-/* Whether a line that begins here is a comment in some language. */
+/* Returns whether a line that begins here is a comment in some language. */
 bool formats_is_comment(const char *at, const char *end);
 
 /* --- one format each ------------------------------------------------------ */
@@ -17,17 +17,20 @@ bool formats_is_comment(const char *at, const char *end);
  * whatever the logger puts there. */
 bool log_read(struct operations *operations, const char *begin);
 
-/* The others are maps, in EDN or JSON. Each of these takes one. */
+/* The other formats consist of maps in EDN or JSON. Each function below takes
+ * one, and returns false if it is refused. */
 
-/* An event in the words of Jepsen: {:type :invoke, :process 0, :f :read}. */
+/* Reads an event in the words of Jepsen: {:type :invoke, :process 0, :f
+ * :read}. */
 bool event_take(struct operations *operations, const struct fields *fields);
 
-/* A record of a trace of raftsim: {"record": "call", "operation": 7, ...}. Most
- * can be skipped for their first field, without reading the others. */
+/* Reads a record of a trace of raftsim: {"record": "call", "operation": 7,
+ * ...}. Most can be skipped for their first field, without reading the
+ * others. */
 bool record_take(struct operations *operations, const struct fields *fields);
 bool record_skip(struct operations *operations, const struct data_value *map);
 
-/* A whole operation with its times: {"client": 1, "kind": "read",
+/* Reads a whole operation with its times: {"client": 1, "kind": "read",
  * "start": 5.25, "end": 5.5, ...}. The order is that of the times, once all are
  * there. */
 bool span_take(struct operations *operations, const struct fields *fields);

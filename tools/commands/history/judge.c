@@ -1,16 +1,16 @@
-/* From the text of a history to its verdict. */
+/* Checks the text of a history, and gives its verdict. */
 #include <stdlib.h>
 
 #include "tools/commands/history/formats.h"
 #include "tools/commands/history/settle.h"
 #include "tools/commands/history/verdict.h"
 
-/* How far a search goes if nobody says it: some steps for each operation are
- * usual, and a million take a second or two. */
+/* The default limit of the search. A few steps for each operation are usual,
+ * and a million take a second or two. */
 #define STEPS UINT64_C(1000000)
 #define STEPS_AN_OPERATION UINT64_C(10)
 
-/* Any order fits operations without results: that is no verdict. */
+/* Returns whether any operation has a result. Without one, any order fits. */
 static bool has_results(struct operations *operations)
 {
     if (operations->count == 0) {

@@ -31,8 +31,8 @@ static bool contains(const char *at, const char *end, const char *text)
 struct line {
     const char *begin, *end; /* without blanks in front */
     struct event event;
-    const char *event_begin; /* behind the logger's words */
-    struct data_reader rest; /* behind the function */
+    const char *event_begin; /* after the logger's words */
+    struct data_reader rest; /* after the function */
 };
 
 /* Reads the word or the string that stands before `at`. */
@@ -52,7 +52,7 @@ static bool read_client(struct line *line, const char *at)
     return data_next(&reader, &line->event.client) && reader.at == reader.end;
 }
 
-/* Whether the line has an event whose type is at `at`. One that is damaged
+/* Returns whether the line has an event whose type is at `at`. A malformed one
  * counts, so that it is refused; a message that mentions `:ok` does not. */
 static bool has_event_at(struct line *line, const char *at)
 {
@@ -142,7 +142,7 @@ static bool ends_run(const struct line *line)
            contains(line->begin, line->end, "Linearizable prefix was");
 }
 
-/* `*run_end`: the line with which the run was over; NULL: it is not. */
+/* Takes one line. `*run_end` is the line that ended the run, or NULL so far. */
 static bool take_line(struct operations *operations, struct line *line,
                       const char **run_end)
 {
@@ -177,7 +177,8 @@ static bool take_line(struct operations *operations, struct line *line,
                                      (size_t)(*run_end - operations->text)));
 }
 
-/* A terminal's colours end with such a sequence. */
+/* Returns the end of the line without the sequence that resets a terminal's
+ * colours. */
 static const char *without_colour(const char *begin, const char *end)
 {
     const char *at = end > begin && end[-1] == 'm' ? end - 1 : begin;

@@ -20,7 +20,7 @@ void names_free(struct names *names)
 
 /* --- bytes ---------------------------------------------------------------- */
 
-/* Where so many more bytes can be written. */
+/* Returns where `size` more bytes can be written. */
 static char *room(struct names *names, size_t size)
 {
     names->bytes =
@@ -48,7 +48,7 @@ static void refuse(struct names *names, const char *at, const char *problem)
     }
 }
 
-/* Of what the file has in these places. */
+/* Checks that the file has valid text between these positions. */
 static void check_text(struct names *names, const char *begin, const char *end)
 {
     for (const char *at = begin; at < end; at++) {
@@ -91,7 +91,7 @@ static void quote(struct names *names, size_t start)
     names->size += more;
 }
 
-/* Python writes the last three. */
+/* Returns whether JSON has this word. Python writes the last three. */
 static bool is_json_word(const struct data_value *word)
 {
     return word->kind == DATA_WORD &&
@@ -170,7 +170,7 @@ struct level {
     struct data_value pending; /* in JSON, the value of the key that was read */
 };
 
-/* Puts all of a value, or its opening bracket: then it returns true. */
+/* Puts all of a value, or else its opening bracket and returns true. */
 static bool open_value(struct names *names, const struct data_value *value)
 {
     if (value->tag != NULL) {
@@ -268,7 +268,7 @@ static void put_edn(struct names *names, struct data_value value)
 
 /* --- names ---------------------------------------------------------------- */
 
-/* As a string, or as anything else. */
+/* Puts a value as a string, or as anything else (see names.h). */
 static void put_whole(struct names *names, const struct data_value *value)
 {
     bool is_word = value->kind == DATA_WORD || value->kind == DATA_KEYWORD;

@@ -1,6 +1,6 @@
 /* Keys, values and clients as numbers: the same number if they are equal.
  *
- * Equal is what EDN or JSON says: the order within maps and sets does not
+ * EDN or JSON defines equality: the order within maps and sets does not
  * count, nor the spelling of numbers and strings, nor whether a list has round
  * or square brackets; 7, "7", :a, "a", nil, "" and [] all differ.
  *
@@ -27,9 +27,9 @@ struct names {
     struct sim_intern *table;
     bool is_json;  /* what is named next is in JSON, not in EDN */
     bool is_loose; /* a number or a word is the string of its letters */
-    char *bytes;   /* of the name that is being made */
+    char *bytes;   /* the name that is being made */
     size_t size, capacity;
-    size_t *starts; /* of the items of the sets and maps that are open in it */
+    size_t *starts; /* where the items of its open sets and maps begin */
     size_t n_starts, starts_capacity;
     const char *problem; /* why the last value has no name; at `problem_at` */
     const char *problem_at;
@@ -38,13 +38,14 @@ struct names {
 struct names names_new(void);
 void names_free(struct names *names);
 
-/* The number of a value; 0 also if there is a problem. */
+/* Returns the number of a value; 0 also if there is a problem. */
 uint64_t names_add(struct names *names, const struct data_value *value);
 
-/* The number of some bytes, which are not the table's own. */
+/* Returns the number of some bytes, which are not the table's own. */
 uint64_t names_add_bytes(struct names *names, const void *bytes, size_t size);
 
-/* The number of a list of one value, or of a text with a value's letters. */
+/* Returns the number of a list of one value, or of a text with a value's
+ * letters. */
 uint64_t names_as_item(struct names *names, uint64_t name);
 uint64_t names_as_text(struct names *names, uint64_t name);
 

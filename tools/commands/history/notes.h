@@ -1,4 +1,4 @@
-/* What has to be said beside a verdict: all of a file that was not judged. */
+/* The notes beside a verdict: all parts of a file that were not checked. */
 #ifndef TOOLS_HISTORY_NOTES_H
 #define TOOLS_HISTORY_NOTES_H
 
@@ -12,17 +12,17 @@ enum skip {
     SKIP_INFO,     /* an info event of a client that waits for nothing */
     SKIP_LOG_LINE, /* a line of a log that has no event */
     SKIP_ANALYSIS, /* an event that is repeated after the run */
-    SKIP_RECORD,   /* of a trace: neither a call nor an answer */
+    SKIP_RECORD,   /* a trace's record that is neither a call nor an answer */
     SKIP_COUNT
 };
 
-/* So many fields that mean nothing here are named. */
+/* This many ignored fields are named. */
 #define NOTES_MOST_IGNORED 16u
 
 /* More than there are kinds of remarks; each is made once at most. */
 #define NOTES_MOST_REMARKS 8u
 
-/* All zero: nothing to say. Places are in the file's text. */
+/* All zero: nothing to say. Positions are in the file's text. */
 struct notes {
     struct skipped {
         size_t count;
@@ -38,13 +38,14 @@ struct notes {
 
 void notes_skip(struct notes *notes, enum skip reason, const char *at);
 
-/* A field of this name is not looked at. */
+/* Notes that a field of this name is ignored. */
 void notes_ignore(struct notes *notes, const struct data_value *name);
 
-/* A new remark, to be written by the caller. */
+/* Returns a new remark, which the caller writes. */
 struct sim_text *notes_remark(struct notes *notes);
 
-/* The reason for programs, and what `count` of them are called for people. */
+/* Return the reason for programs, and what `count` of them are called for
+ * people. */
 const char *notes_reason(enum skip reason);
 const char *notes_words(enum skip reason, size_t count);
 

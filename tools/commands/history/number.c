@@ -32,7 +32,7 @@ static const char *skip_sign(const char *at, const char *end, bool *is_negative)
     return at < end && (*at == '-' || *at == '+') ? at + 1 : at;
 }
 
-/* Returns where the exponent behind an 'e' ends; NULL: it is none. */
+/* Returns where the exponent after an 'e' ends, or NULL if there is none. */
 static const char *read_exponent(const char *at, const char *end,
                                  int64_t *exponent)
 {
@@ -88,7 +88,7 @@ static size_t put_digits(struct number *number, char *to)
     return n;
 }
 
-/* Moves the point into `n` digits, or says where it is. */
+/* Moves the point into `n` digits, or appends an exponent. Returns the size. */
 static size_t place_point(char *to, size_t n, int64_t exponent, bool is_exact)
 {
     int64_t n_whole = (int64_t)n + exponent;

@@ -4,7 +4,7 @@
 
 #include "tools/commands/history/data.h"
 
-/* A spelling is at most so much longer than the word that it is made from. */
+/* A spelling is at most this much longer than the word that it is made from. */
 #define NUMBER_MORE_BYTES 64u
 
 /* Writes the spelling of a word to `to`, and returns its size; 0 if the word is

@@ -7,10 +7,9 @@
 #include "sim/base/memory.h"
 #include "sim/base/utf8.h"
 
-/* To find a line's number, no more than so many bytes are gone through. */
+/* Finding a line's number scans at most this many bytes. */
 #define BLOCK_BYTES ((size_t)1024)
 
-/* `base` is the first member of the struct that is meant. */
 static const uint8_t *bytes_of(const struct sim_history_contents *contents,
                                uint64_t value, uint32_t *size)
 {
@@ -24,7 +23,7 @@ bool format_is_jepsen(enum format format)
            format == FORMAT_LOG;
 }
 
-/* A line ends with a line feed, or with a carriage return without one. */
+/* Counts line feeds, and carriage returns without one. */
 static uint32_t count_line_ends(const char *text, size_t size)
 {
     uint32_t n = 0;
@@ -176,7 +175,7 @@ size_t operations_line(const struct operations *operations, size_t at)
            count_line_ends(operations->text + at - in_block, in_block);
 }
 
-/* --- for the judge -------------------------------------------------------- */
+/* --- for the checker ------------------------------------------------------ */
 
 #define NO_MOMENT UINT32_MAX
 

@@ -1,6 +1,6 @@
-/* A history of clients, as a file tells it: operations, from whatever format.
+/* A history of clients, as a file has it: operations, from whatever format.
  *
- * Readers of formats add operations here; the judge in sim/history/ gets them
+ * Readers of formats add operations here; the checker in sim/history/ gets them
  * from here. A reader has three choices for each map or line: it becomes part
  * of an operation, it is skipped with notes_skip(), or the file is refused with
  * operations_refuse().
@@ -18,7 +18,7 @@ enum format {
     FORMAT_EDN,   /* Jepsen's events */
     FORMAT_JSON,  /* the same */
     FORMAT_LOG,   /* the same, in lines of a log */
-    FORMAT_TRACE, /* of raftsim */
+    FORMAT_TRACE, /* a trace of raftsim */
 };
 
 /* A time as a decimal number, in whatever unit. */
@@ -38,8 +38,8 @@ struct operation {
     struct sim_history_request request;
     struct sim_history_result result; /* RETURNED */
     enum sim_history_outcome outcome;
-    uint64_t began, ended;     /* places among all beginnings and ends, from 0;
-                                  `ended` of RETURNED only */
+    uint64_t began, ended; /* positions among all beginnings and ends, from 0;
+                              `ended` only if RETURNED */
     size_t began_at, ended_at; /* where the file says so */
 };
 
@@ -47,7 +47,7 @@ struct operations {
     struct sim_history_contents contents;
     const char *text; /* the file's, `size` bytes and a NUL: not owned */
     size_t size;
-    uint32_t *lines_before; /* by block of the text */
+    uint32_t *lines_before; /* for each block of the text */
     enum format format;
     struct names names;
     struct notes notes;
@@ -58,9 +58,9 @@ struct operations {
     bool has_keys;      /* the operations have a field for it */
     bool has_gets;      /* a read is called "get" */
 
-    struct operation_time *times; /* FORMAT_LINES: two of each operation */
+    struct operation_time *times; /* FORMAT_LINES: two for each operation */
     size_t times_capacity;
-    struct operation_values *values; /* Jepsen's formats: of each operation */
+    struct operation_values *values; /* Jepsen's formats: for each operation */
     size_t values_capacity;
 
     const char *problem; /* what cannot be read, or NULL; at `problem_at` */
@@ -70,7 +70,8 @@ struct operations {
 
 bool format_is_jepsen(enum format format);
 
-/* Of a text that outlives them, and is shorter than 4 GiB. */
+/* Returns an empty set for a text that outlives it and is shorter than 4
+ * GiB. */
 struct operations operations_new(const char *text, size_t size);
 void operations_free(struct operations *operations);
 
@@ -80,15 +81,17 @@ bool operations_refuse(struct operations *operations, const char *at,
                        const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 
-/* The number of a value in the text; 0 for nothing, and if it is refused. */
+/* Returns the number of a value in the text; 0 for nothing, and if it is
+ * refused. */
 uint64_t operations_name(struct operations *operations,
                          const struct data_value *value);
 
-/* Sets what a word such as "read" or "cas" asks for; false if it is unknown. */
+/* Sets what a word such as "read" or "cas" asks for. Returns false if the word
+ * is unknown. */
 bool operations_knows(const struct data_value *word,
                       struct sim_history_request *request);
 
-/* The same, and refuses an unknown one. */
+/* Does the same, and refuses an unknown word. */
 bool operations_kind(struct operations *operations,
                      const struct data_value *word,
                      struct sim_history_request *request);
@@ -99,19 +102,20 @@ bool operations_key(struct operations *operations, const char *at,
                     const struct data_value *key,
                     struct sim_history_request *request);
 
-/* Adds an operation and gives its number. */
+/* Adds an operation, and returns its number. */
 uint32_t operations_add(struct operations *operations,
                         const struct operation *operation);
 
-/* How many operations came to this. */
+/* Returns how many operations have this outcome. */
 size_t operations_count(const struct operations *operations,
                         enum sim_history_outcome outcome);
 
-/* The line that a place in the text is in, from 1. */
+/* Returns the line of a position in the text, from 1. */
 size_t operations_line(const struct operations *operations, size_t at);
 
-/* The history for the judge, to be freed before these. `*numbers`, to be freed,
- * becomes the number here of each operation there. */
+/* Returns the history for the checker, which has to be freed before the
+ * operations. `*numbers`, to be freed, maps each operation there to its number
+ * here. */
 struct sim_history *operations_history(const struct operations *operations,
                                        uint32_t **numbers);
 

@@ -5,18 +5,18 @@
 #include "tools/commands/history/value.h"
 #include "tools/commands/history/verdict.h"
 
-/* More are no explanation. */
+/* A longer list would not explain anything. */
 #define MOST_VALUES 4u
 #define MOST_OPERATIONS 64u
 
-/* An operation of the window. */
+/* Returns an operation of the window. */
 static const struct operation *in_window(const struct verdict *verdict,
                                          size_t i)
 {
     return verdict_get(verdict, verdict->found.window[i]);
 }
 
-/* The operation that ended last: up to there, an order exists. */
+/* Returns the operation that ended last: up to there, an order exists. */
 static const struct operation *last_of(const struct verdict *verdict)
 {
     const struct operation *last = in_window(verdict, 0);
@@ -27,7 +27,7 @@ static const struct operation *last_of(const struct verdict *verdict)
     return last;
 }
 
-/* Whether it says which value it met; then that is in `*value`. */
+/* Returns whether the operation shows which value it met, and sets `*value`. */
 static bool tells_value(const struct operation *operation, uint64_t *value)
 {
     switch (operation->request.kind) {
@@ -46,7 +46,7 @@ static bool tells_value(const struct operation *operation, uint64_t *value)
 
 /* --- values that grow ----------------------------------------------------- */
 
-/* The bytes of a value, of which nothing has none. */
+/* The bytes of a value. The absent value has none. */
 struct bytes {
     const uint8_t *at;
     uint32_t size;
@@ -62,7 +62,7 @@ static struct bytes bytes_of(const struct verdict *verdict, uint64_t value)
     return bytes;
 }
 
-/* Whether the value has the part, which are whole items if it is a list. */
+/* Returns whether the value contains the part; in a list, as whole items. */
 static bool contains(struct bytes value, struct bytes part)
 {
     for (uint32_t i = 0; i + part.size <= value.size; i++) {
@@ -88,7 +88,8 @@ static bool is_appended_to(const struct operations *operations, uint64_t key)
     return false;
 }
 
-/* Something had been appended before the last read, and is not there. */
+/* Describes an append that came before the last read and is missing from it.
+ * Returns false if there is none. */
 static bool add_missing(struct sim_text *text, const struct verdict *verdict,
                         const struct operation *last)
 {
@@ -107,7 +108,8 @@ static bool add_missing(struct sim_text *text, const struct verdict *verdict,
     return false;
 }
 
-/* Where two values begin to differ; in lists, with which item. */
+/* Returns where two values begin to differ; in lists, where that item
+ * begins. */
 static uint32_t common_size(struct bytes a, struct bytes b)
 {
     uint32_t size = 0;
@@ -123,7 +125,7 @@ static uint32_t common_size(struct bytes a, struct bytes b)
     return is_list && !is_between && size > 0 ? size - 1 : size;
 }
 
-/* How a value goes on from there: the next item of a list, or all that is left
+/* Appends how a value goes on from there: the next item of a list, or the rest
  * of a string. */
 static void add_rest(struct sim_text *text, const struct verdict *verdict,
                      struct bytes value, uint32_t from)
@@ -138,7 +140,8 @@ static void add_rest(struct sim_text *text, const struct verdict *verdict,
     value_add_bytes(text, &verdict->operations, at, size);
 }
 
-/* Two reads that cannot both be right: what grows begins with what it was. */
+/* Describes two reads that cannot both be right, because a value that only
+ * grows begins with what it was. */
 static void add_fork(struct sim_text *text, const struct verdict *verdict,
                      const struct operation *last)
 {
@@ -166,7 +169,8 @@ static void add_fork(struct sim_text *text, const struct verdict *verdict,
     }
 }
 
-/* What was put may have ended what was there: then these say nothing. */
+/* Describes a missing append or a fork, unless a put may have replaced the
+ * value. */
 static void add_growth(struct sim_text *text, const struct verdict *verdict,
                        const struct operation *last)
 {
@@ -184,8 +188,8 @@ static void add_growth(struct sim_text *text, const struct verdict *verdict,
 
 /* --- values that are put -------------------------------------------------- */
 
-/* Whether the operation met a value, which is then in `*value`, that was not
- * there at first and that no client had begun to put. */
+/* Returns whether the operation met a value, which is then in `*value`, that
+ * was not there at first and that no client had begun to put. */
 static bool met_unwritten(const struct verdict *verdict,
                           const struct operation *operation, uint64_t *value)
 {
@@ -243,7 +247,7 @@ void verdict_add_reason(struct sim_text *text, const struct verdict *verdict)
     }
 }
 
-/* --- what may be meant otherwise ------------------------------------------ */
+/* --- hints at a misread history ------------------------------------------- */
 
 void verdict_hint(struct verdict *verdict)
 {

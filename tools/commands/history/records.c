@@ -3,7 +3,7 @@
  */
 #include "tools/commands/history/formats.h"
 
-/* An operation of this number is open if its name has a note. */
+/* Returns the note on an operation's number, which is set while it is open. */
 static uint32_t *open_of(struct operations *operations, uint64_t number)
 {
     return sim_intern_note(operations->names.table, number);

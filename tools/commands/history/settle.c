@@ -38,7 +38,7 @@ uint64_t settle_name(struct operations *operations,
     return name;
 }
 
-/* The name of the number that is written so, or the same one. */
+/* Returns the name of the number that is written so, or the same one. */
 static uint64_t as_number(struct operations *operations, uint64_t name)
 {
     uint32_t size;
@@ -58,7 +58,7 @@ static uint64_t as_number(struct operations *operations, uint64_t name)
 
 /* --- values that are the same --------------------------------------------- */
 
-/* What each name stands for; to be freed. */
+/* Returns what each name stands for, to be freed. */
 static uint64_t *find_meanings(struct operations *operations, bool has_appends)
 {
     static const uint8_t empty_list[] = {NAMES_OTHER, '[', ']'};
@@ -115,7 +115,7 @@ static uint8_t shape_of(const struct operations *operations, uint64_t value)
     return HAS_LISTS;
 }
 
-/* Whether it is in EDN, and begins with these two letters there. */
+/* Returns whether the value is in EDN, and begins with these two characters. */
 static bool opens_with(const struct operations *operations, uint64_t value,
                        const char *letters)
 {
@@ -127,8 +127,9 @@ static bool opens_with(const struct operations *operations, uint64_t value,
            memcmp(bytes + 1, letters, 2) == 0;
 }
 
-/* A list that is appended adds its items, unless the key holds lists of lists.
- * `value` is as the file has it, `meaning` is what that stands for. */
+/* Returns the value as it is appended. A list adds its items, unless the key
+ * holds lists of lists. `value` is as in the file, and `meaning` is what that
+ * stands for. */
 static uint64_t as_appended(struct operations *operations, uint8_t shape,
                             uint64_t value, uint64_t meaning)
 {
@@ -179,7 +180,7 @@ static bool settle_appends(struct operations *operations,
     return operations->problem == NULL;
 }
 
-/* --- all of it ------------------------------------------------------------ */
+/* --- the whole history ---------------------------------------------------- */
 
 bool settle(struct operations *operations, const struct data_value *initial)
 {

@@ -11,12 +11,13 @@
 
 #include "tools/commands/history/operations.h"
 
-/* As operations_name(), for what JSON Lines reads, writes or expects. */
+/* Does what operations_name() does, for a value in JSON Lines. */
 uint64_t settle_name(struct operations *operations,
                      const struct data_value *value);
 
-/* To be called when all operations are there. Each key has the value `initial`
- * at first, which is not in the file. False if the history is refused. */
+/* Settles the values once all operations are there. Each key starts with
+ * `initial`, which is not in the file. Returns false if the history is
+ * refused. */
 bool settle(struct operations *operations, const struct data_value *initial);
 
 #endif

@@ -1,7 +1,7 @@
 /* Operations with their times, in any order: what several clients wrote down
  * can simply be put together. Only the order of the times counts, not their
- * unit. Of two that are equal, nothing is known: then a beginning comes before
- * an end. */
+ * unit. Equal times have no known order, so a beginning then comes before an
+ * end. */
 #include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
@@ -50,7 +50,7 @@ static bool read_decimal(const struct data_value *value,
     return decimal->n_digits > 0;
 }
 
-/* A number such as 1703361234.5, 1703361234500000000 or 1e-05. */
+/* Reads a number such as 1703361234.5, 1703361234500000000 or 1e-05. */
 static bool read_time(const struct data_value *value,
                       struct operation_time *time)
 {
@@ -84,7 +84,7 @@ static int compare_times(const struct operation_time *a,
 
 /* --- one operation -------------------------------------------------------- */
 
-/* Whether the field is there and is not null. */
+/* Returns whether the field is there and is not null. */
 static bool has(const struct fields *fields, enum field field)
 {
     return fields->of[field].kind != DATA_NOTHING;
@@ -117,8 +117,8 @@ static bool read_times(struct operations *operations,
     return true;
 }
 
-/* A read or a write that "did not succeed" may have been refused, or may have
- * timed out: only the user knows which. */
+/* Refuses a read or a write that "did not succeed". It may have been rejected
+ * or have timed out, and only the user knows which. */
 static bool check_plain(struct operations *operations,
                         const struct fields *fields, bool has_ended)
 {
@@ -136,7 +136,7 @@ static bool check_plain(struct operations *operations,
                DATA_SHOWN(fields->of[FIELD_SUCCEEDED]));
 }
 
-/* An operation without an end is not checked, so its result would be lost. */
+/* Refuses a result without an end, because such an operation is not checked. */
 static bool check_unended(struct operations *operations,
                           const struct fields *fields,
                           enum sim_history_kind kind)

@@ -8,7 +8,7 @@
 
 #include "tools/commands/history/events.h"
 
-/* Whether the value is a tuple, which is then in `tuple`. */
+/* Returns whether the value is a tuple, which is then in `tuple`. */
 static bool is_tuple(const struct operation *operation,
                      const struct data_value *value, struct data_value *tuple)
 {
@@ -92,7 +92,7 @@ static bool has_tuples(struct operations *operations)
 
 /* --- values --------------------------------------------------------------- */
 
-/* Leaves the values of an operation without its key. */
+/* Splits the key off the values of an operation. */
 static bool take_key(struct operations *operations, struct operation *operation,
                      struct operation_values *values)
 {
@@ -111,7 +111,7 @@ static bool take_key(struct operations *operations, struct operation *operation,
                              line_of(operations, operation));
 }
 
-/* Whether it begins as [[:r 1 nil] [:w 2 5]] does. */
+/* Returns whether it begins as [[:r 1 nil] [:w 2 5]] does. */
 static bool is_transaction(const struct data_value *value)
 {
     struct data_reader inside = data_inside(value);
@@ -123,7 +123,8 @@ static bool is_transaction(const struct data_value *value)
             data_is(&step[0], "append"));
 }
 
-/* Sets what a write or a compare-and-set puts; false if the value says none. */
+/* Sets what a write or a compare-and-set puts. Returns false if the value does
+ * not say that. */
 static bool read_change(struct operations *operations,
                         const struct data_value *value,
                         struct sim_history_request *request)
@@ -141,7 +142,8 @@ static bool read_change(struct operations *operations,
     return true;
 }
 
-/* Whether the invocation asked for another change than the operation has. */
+/* Returns whether the invocation asked for another change than the operation
+ * has. */
 static bool is_other(struct operations *operations,
                      const struct operation *operation,
                      const struct operation_values *values)

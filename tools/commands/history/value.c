@@ -6,7 +6,7 @@
 
 #include "sim/base/utf8.h"
 
-/* Of a longer value, the middle is left out. */
+/* A longer value loses its middle. */
 #define SHOWN_BYTES 64u
 
 static bool is_plain(const uint8_t *bytes, uint32_t size)
@@ -20,7 +20,7 @@ static bool is_plain(const uint8_t *bytes, uint32_t size)
     return true;
 }
 
-/* A byte that is not UTF-8 is shown as its letter of Latin-1. */
+/* Appends the bytes with escapes. One that is not UTF-8 is taken as Latin-1. */
 static void add_escaped(struct sim_text *text, const uint8_t *bytes,
                         size_t size, bool is_in_quotes)
 {
@@ -49,7 +49,7 @@ void value_add_quoted(struct sim_text *text, const void *bytes, size_t size)
     sim_text_put(text, "\"");
 }
 
-/* Of anything but a list with items. */
+/* Appends any value except a list with items. */
 static void add_item(struct sim_text *text, const struct operations *operations,
                      const uint8_t *bytes, uint32_t size)
 {

@@ -7,7 +7,7 @@
 #include "tools/commands/history/fields.h"
 #include "tools/commands/history/value.h"
 
-/* Of more operations, the middle is left out. */
+/* A longer list of operations loses its middle. */
 #define SHOWN_OPERATIONS 40u
 
 /* --- an operation in words ------------------------------------------------ */
@@ -62,7 +62,8 @@ void verdict_add_action(struct sim_text *text,
     }
 }
 
-/* A whole number of `per_second`, in seconds. */
+/* Appends a whole number of `per_second` as seconds. Returns whether it
+ * could. */
 static bool add_seconds(struct sim_text *text, const struct data_value *value,
                         uint64_t per_second)
 {
@@ -81,7 +82,7 @@ static bool add_seconds(struct sim_text *text, const struct data_value *value,
     return true;
 }
 
-/* The time that the file tells at that place, if it does. */
+/* Appends the time that the file has there. Returns false if it has none. */
 static bool add_time(struct sim_text *text, const struct operations *operations,
                      size_t at, enum field of_span)
 {
@@ -103,7 +104,7 @@ static bool add_time(struct sim_text *text, const struct operations *operations,
                : add_seconds(text, &fields.of[FIELD_TIME], 1000000000);
 }
 
-/* When it was, and in which lines. */
+/* Appends when the operation took place, and in which lines. */
 static void add_place(struct sim_text *text,
                       const struct operations *operations,
                       const struct operation *operation)
@@ -175,7 +176,7 @@ static void add_contradiction(struct sim_text *text,
                        "reached --max-steps.\n");
 }
 
-/* "5 operations on 1 key; 2 with unknown result, 1 failed". */
+/* Appends "5 operations on 1 key; 2 with unknown result, 1 failed". */
 static void add_counts(struct sim_text *text, const struct verdict *verdict)
 {
     const struct operations *operations = &verdict->operations;

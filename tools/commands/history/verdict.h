@@ -1,4 +1,4 @@
-/* What became of a history, and how people and programs are told. */
+/* The verdict on a history, and its output for people and programs. */
 #ifndef TOOLS_HISTORY_VERDICT_H
 #define TOOLS_HISTORY_VERDICT_H
 
@@ -15,7 +15,7 @@ struct verdict_options {
 struct verdict {
     struct operations operations; /* with the problem, if it is refused */
     bool is_read;                 /* to its end, so that the notes are whole */
-    struct sim_history *history;  /* NULL if it was not judged */
+    struct sim_history *history;  /* NULL if it was not checked */
     struct sim_linearizability found;
     struct sim_linearizability_proof proof; /* if it is not linearizable */
     uint32_t *numbers; /* the operation of each number in the history */
@@ -24,18 +24,18 @@ struct verdict {
 
 /* --- judge.c -------------------------------------------------------------- */
 
-/* Reads and judges `size` bytes, behind which is a NUL. They outlive the
- * verdict, which does not move. */
+/* Reads and checks `size` bytes, which a NUL follows. They have to outlive the
+ * verdict, which must not be moved. */
 void verdict_judge(struct verdict *verdict, const char *text, size_t size,
                    const struct verdict_options *options);
 void verdict_free(struct verdict *verdict);
 
-/* The operation of a number in the history. */
+/* Returns the operation of a number in the history. */
 const struct operation *verdict_get(const struct verdict *verdict, uint32_t id);
 
-/* --- reason.c: of a history that is not linearizable ---------------------- */
+/* --- reason.c: for a history that is not linearizable --------------------- */
 
-/* Adds why no order fits, behind a colon, if that can be said in short. */
+/* Adds why no order fits, after a colon, if that can be said briefly. */
 void verdict_add_reason(struct sim_text *text, const struct verdict *verdict);
 
 /* Makes remarks on what the user may have meant otherwise. */

@@ -14,7 +14,8 @@ static void put_string(struct sim_json_writer *json, const char *name,
     free(text.bytes);
 }
 
-/* What is not a string is given by its letters, a keyword without its colon. */
+/* Writes an item as a string: other values by their text, a keyword without its
+ * colon. */
 static void put_item(struct sim_json_writer *json, const char *name,
                      const uint8_t *bytes, uint32_t size)
 {
@@ -25,7 +26,7 @@ static void put_item(struct sim_json_writer *json, const char *name,
     put_string(json, name, bytes + skipped, size - skipped);
 }
 
-/* A string, a list of strings, or null. */
+/* Writes a string, a list of strings, or null. */
 static void put_value(struct sim_json_writer *json, const char *name,
                       const struct operations *operations, uint64_t value)
 {

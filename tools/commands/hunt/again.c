@@ -1,4 +1,4 @@
-/* The run that gave a mutant away, again: without its nemeses, and by the
+/* Repeats the run that found a mutant: without its nemeses, and on the
  * control. */
 #include "tools/commands/hunt/internal.h"
 

@@ -128,7 +128,7 @@ static const struct option_row options[] = {
     {0},
 };
 
-/* Whether the number in this field is not its option's default. */
+/* Returns whether the number in this field is not its option's default. */
 static bool is_changed(const struct command *command, const uint64_t *field)
 {
     const struct option_row *row = options;
@@ -140,7 +140,8 @@ static bool is_changed(const struct command *command, const uint64_t *field)
     return *field != preset;
 }
 
-/* Each kind of mutants has options that the other cannot obey. */
+/* Returns an error for options that only the other kind of mutants takes, or
+ * NULL. */
 static const char *problem_of_kind(const struct command *command)
 {
     const struct hunt_options *hunt = &command->hunt;
@@ -166,7 +167,7 @@ static const char *problem_of_kind(const struct command *command)
     return NULL;
 }
 
-/* Why the command line cannot be done; NULL if it can. */
+/* Returns why the command line is not valid, or NULL. */
 static const char *problem_of(const struct command_line *line)
 {
     const struct command *command = line->values;
@@ -207,7 +208,7 @@ static void add_swarms(struct arguments *paths)
     arguments_free(&names);
 }
 
-/* The paths of the general scenarios; to be freed. */
+/* Returns the paths of the general scenarios, to be freed. */
 static struct arguments find_scenarios(const struct command *command)
 {
     const struct arguments *given = &command->scenarios;
@@ -227,7 +228,7 @@ static struct arguments find_scenarios(const struct command *command)
     return paths;
 }
 
-/* So many starts have to find a mutant: once at least. */
+/* Returns how many starts have to find a mutant, which is at least one. */
 static uint32_t enough_starts(const struct command *command)
 {
     uint64_t enough = (command->starts * command->share_ppm + 999999) / 1000000;
@@ -265,7 +266,7 @@ static void print_results(const struct command *command,
     }
 }
 
-/* The file can be made again, and compared: nothing in it tells when. */
+/* Writes the page without a date, so that a new one can be compared. */
 static bool write_page(const struct command *command,
                        const struct results *results, char **words)
 {
@@ -303,7 +304,8 @@ static bool write_json(const char *path, const struct mechanical *hunt)
     return good;
 }
 
-/* Prints and writes the results. `is_good`: they are as they should be. */
+/* Prints and writes the results, and returns the exit code. `is_good` says that
+ * they are as they should be. */
 static enum exit_code finish(const struct command_line *line,
                              const struct results *results, bool is_good)
 {
@@ -326,7 +328,8 @@ static enum exit_code finish(const struct command_line *line,
     return is_good ? EXIT_AS_EXPECTED : EXIT_UNEXPECTED;
 }
 
-/* A hunt may take hours, so that its table has a place to go is seen before. */
+/* Returns whether the file can be written, before a hunt that may take
+ * hours. */
 static bool can_write(const char *option, const char *path)
 {
     return path == NULL || (output_may_replace(option, path, FILE_HUNT) &&

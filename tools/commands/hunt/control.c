@@ -3,7 +3,7 @@
 
 #include <inttypes.h>
 
-/* As much as the longest hunt. */
+/* Returns whether the control has run as much as the longest hunt. */
 static bool did_enough(const struct hunt *hunt,
                        const struct hunt_control *control)
 {

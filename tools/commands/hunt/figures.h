@@ -10,23 +10,25 @@
 
 enum hunt_figure { FIGURE_RUNS, FIGURE_STEPS, FIGURE_TIME };
 
-/* Whether the start found its mutant, and the control does not fail there. */
+/* Returns whether the start found its mutant, and the control does not fail
+ * there. */
 bool hunt__is_found(const struct hunt_start *start);
 
-/* How many finds do not count, because the control fails in the same way. */
+/* Returns how many finds do not count, because the control fails in the same
+ * way. */
 uint32_t hunt__count_shared(const struct hunt *hunt);
 
-/* Of a mutant's starts that are over, their finds checked. An escape is more
- * than any number. */
+/* Computes a figure over the finished starts of a mutant, whose finds were
+ * checked. An escape counts as more than any number. */
 void hunt__measure(const struct hunt *hunt, size_t mutant,
                    enum hunt_figure figure, uint64_t *median, uint64_t *worst);
 
-/* The one in the middle, or the upper of two; sorts them. */
+/* Returns the median, or the upper of two, and sorts the numbers. */
 uint64_t hunt__median_of(uint64_t *numbers, size_t count);
 
 struct sim_words hunt__words(uint64_t number, enum hunt_figure figure);
 
-/* The mutants and the nemeses (table.c). */
+/* Prints the tables of the mutants and the nemeses (table.c). */
 void hunt__print_tables(const struct hunt *hunt, bool markdown, FILE *out);
 
 #endif

@@ -7,7 +7,8 @@
 
 #include "sim/base/memory.h"
 
-/* The scenario with this path, read if it is new. False if it is not good. */
+/* Finds the scenario with this path, and reads it if it is new. Returns false
+ * if it is not valid. */
 static bool place_scenario(struct hunt *hunt, const char *path, uint32_t *place)
 {
     for (*place = 0; *place < hunt->n_scenarios; ++*place) {
@@ -20,12 +21,12 @@ static bool place_scenario(struct hunt *hunt, const char *path, uint32_t *place)
                                path);
 }
 
-/* The ground with these scenarios, in this order. */
+/* Finds or adds the ground with these scenarios, in this order. */
 static bool place_ground(struct hunt *hunt, const char *const *paths,
                          size_t count, uint32_t *place)
 {
     struct hunt_ground *new = &hunt->grounds[hunt->n_grounds];
-    free(new->scenarios); /* of a ground that was there already */
+    free(new->scenarios); /* that ground was there already */
     free(new->paths);
     new->paths = sim_calloc(count, sizeof *new->paths);
     new->scenarios = sim_calloc(count, sizeof *new->scenarios);

@@ -1,4 +1,5 @@
-/* How a hunt goes on: what its workers report, and what follows from it. */
+/* Runs a hunt: takes what its workers report, and starts what follows from
+ * it. */
 #include "tools/commands/hunt/internal.h"
 
 #include <inttypes.h>
@@ -19,7 +20,7 @@ struct hunt_control *hunt__control_at(const struct hunt *hunt, uint32_t ground,
     return &hunt->controls[ground * hunt->options.starts + start];
 }
 
-/* --- what is told meanwhile ----------------------------------------------- */
+/* --- progress ------------------------------------------------------------- */
 
 void hunt__tell_mutant(struct hunter *hunter, uint32_t mutant)
 {
@@ -73,8 +74,8 @@ static struct job *start_job(struct hunter *hunter, uint32_t mutant,
                            hunt->options.budget_us);
 }
 
-/* Starts are begun one by one, so that what comes of a find, its check first,
- * need not wait until all starts are over. */
+/* Returns the job of the next start. They begin one by one, so that the check
+ * and the ablations of a find need not wait until all starts are over. */
 static struct job *next_start(struct driver *self)
 {
     struct hunter *hunter = (struct hunter *)self;
@@ -89,7 +90,8 @@ static struct job *next_start(struct driver *self)
     return NULL;
 }
 
-/* Where once is enough: the mutant's next start, or none. */
+/* Goes on to the mutant's next start, if one find is enough and none was
+ * made. */
 static void go_on_once(const struct task *task, enum hunt_state state)
 {
     struct hunter *hunter = task->hunter;
@@ -119,7 +121,7 @@ static void end_start(const struct task *task, enum hunt_state state)
     hunt__begin_control(hunter, task->ground, task->start);
 }
 
-/* Its budget has ended, and not while it was about to be silent for long. */
+/* Returns whether its budget has ended, other than during a long silence. */
 static bool is_out_of_budget(const struct hunt_start *at,
                              const struct outcome *outcome)
 {
@@ -151,7 +153,7 @@ static void take_run(struct task *task, const struct outcome *outcome)
     }
 }
 
-/* --- the life of a hunt --------------------------------------------------- */
+/* --- running and freeing -------------------------------------------------- */
 
 bool hunt_init(struct hunt *hunt, const struct hunt_options *options,
                const struct corpus *corpus)

@@ -11,8 +11,8 @@
 struct hunter {
     struct driver driver;
     struct hunt *hunt;
-    size_t next, n_first; /* of the starts that wait for no other: the next to
-                             be begun, and how many there are */
+    size_t next, n_first; /* among the starts that wait for no other: the next
+                             to begin, and their count */
     uint32_t n_found, n_escaped; /* starts; found ones were checked */
     uint32_t n_tasks, n_done;
 };
@@ -34,13 +34,13 @@ struct task {
 struct hunt_control *hunt__control_at(const struct hunt *hunt, uint32_t ground,
                                       uint32_t start);
 
-/* Elsewhere than on a terminal: a line for a mutant once its starts are over,
- * and its finds checked. */
+/* Prints a line for a mutant once its starts are over and its finds checked,
+ * unless there is a terminal. */
 void hunt__tell_mutant(struct hunter *hunter, uint32_t mutant);
 
 /* --- the same run again (again.c) ----------------------------------------- */
 
-/* The check and the ablations of a start that has found its mutant. */
+/* Starts the check and the ablations of a start that has found its mutant. */
 void hunt__examine(const struct task *found);
 
 /* --- the control (control.c) ---------------------------------------------- */
@@ -51,25 +51,26 @@ void hunt__begin_control(struct hunter *hunter, uint32_t ground,
 
 /* --- jobs (jobs.c) -------------------------------------------------------- */
 
-/* The job of a copy of `task`, which frees itself at its end: all seeds of the
- * start through the scenarios of the ground, for `cpu_us` (0: without end), ...
- */
+/* Returns the job of a copy of `task`, which frees itself at its end. It runs
+ * all seeds of the start through the scenarios of the ground, for `cpu_us` (0:
+ * without end). */
 struct job *hunt__seeds_job(const struct task *task, const char *program,
                             uint64_t cpu_us);
 
-/* ... or the run that gave the mutant away. */
+/* Does the same for the one run that found the mutant. */
 struct job *hunt__single_job(const struct task *task, const char *program);
 
-/* What a run ended in, in a word (hunt.h); empty if it was as expected. */
+/* Writes writes a word for how a run ended (hunt.h), or "" if it was as
+ * expected. */
 void hunt__name(const struct outcome *outcome, char what[FAILURE_WHAT_SIZE]);
 
-/* Whether the worker has left without an error, and without a run. */
+/* Returns whether the worker has left without an error, and without a run. */
 bool hunt__has_left(const struct outcome *outcome);
 
 /* --- grounds (grounds.c) -------------------------------------------------- */
 
-/* Gives each mutant its ground, and reads their scenarios. False, after saying
- * so on stderr, if one is not good. To be freed in any case. */
+/* Gives each mutant its ground, and reads their scenarios. Returns false, after
+ * printing why, if one is not valid. The caller frees them in any case. */
 bool hunt__place_mutants(struct hunt *hunt);
 void hunt__free_grounds(struct hunt *hunt);
 
@@ -78,7 +79,7 @@ void hunt__free_grounds(struct hunt *hunt);
 bool hunt__read_scenario(struct hunt_scenario *scenario,
                          const struct run_request *request, const char *path);
 
-/* Which of its nemeses there were in the run that gave a mutant away. */
+/* Finds which of its nemeses were drawn in the run that found a mutant. */
 void hunt__draw(const struct hunt_scenario *scenario,
                 const struct hunt_start *at, bool *drawn);
 void hunt__free_scenario(struct hunt_scenario *scenario);

@@ -12,14 +12,15 @@
 #include "tools/cli/wall_clock.h"
 #include "tools/commands/hunt/internal.h"
 
-/* A mutant hangs if a run takes so many times the longest of the control, and
+/* A mutant hangs if a run takes this many times the longest of the control, and
  * at least that long. */
 #define HANG_FACTOR 20u
 #define HANG_LEAST_US UINT64_C(5000000)
 
 /* --- building ------------------------------------------------------------- */
 
-/* The script is in the checkout that this command was built from. */
+/* Returns the command for the script, which is in the checkout that this
+ * command was built from. */
 static struct arguments builder_words(const struct mechanical_options *options)
 {
     struct arguments words = {0};
@@ -45,7 +46,8 @@ static struct arguments builder_words(const struct mechanical_options *options)
     return words;
 }
 
-/* What the script prints; NULL if it failed, which stderr then says. */
+/* Returns what the script prints, or NULL if it failed and said why on
+ * stderr. */
 static cJSON *call_builder(const struct arguments *words)
 {
     const struct child_options options = {
@@ -84,7 +86,7 @@ static void init_mutant(struct mechanical_mutant *mutant,
     }
 }
 
-/* Before the minutes that building takes. */
+/* Checks the scenarios before the minutes that building takes. */
 static bool can_read_scenarios(const struct mechanical_options *options)
 {
     bool good = true;

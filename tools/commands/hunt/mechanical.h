@@ -14,10 +14,10 @@
 
 struct mechanical_options {
     const char *build; /* the folder for the shared objects */
-    uint64_t count;    /* of the draw; 0: there is none, but `only` */
-    uint64_t seed;     /* of the draw */
+    uint64_t count;    /* how many are drawn; 0: only those of `only` */
+    uint64_t seed;     /* for the draw */
     const char *only;  /* names, with commas between; NULL: all of the draw */
-    uint64_t runs;     /* of each mutant, at most */
+    uint64_t runs;     /* the most for each mutant */
     const char *executable; /* what the workers run */
     const char *const *scenarios;
     uint32_t n_scenarios, workers;
@@ -38,7 +38,7 @@ struct mechanical_mutant {
     struct job job;
     struct mechanical *hunt;
     const cJSON *change; /* as build.py describes it; NULL: the control */
-    char *path;          /* of the shared object */
+    char *path;          /* the shared object's */
     enum mechanical_result result;
     char found_by[FAILURE_CHECK_SIZE];
     uint64_t n_changed; /* runs that passed with another hash */
@@ -54,22 +54,22 @@ struct mechanical {
     uint64_t possible; /* mutants that there are to draw from */
     struct mechanical_mutant control, *mutants;
     size_t n_mutants, n_begun, n_ended;
-    char (*hashes)[RUN_HASH_SIZE]; /* of the control's runs */
-    uint64_t heard_us, longest_us; /* of those, by the wall clock */
+    char (*hashes)[RUN_HASH_SIZE]; /* those of the control's runs */
+    uint64_t heard_us, longest_us; /* wall-clock times of those runs */
     enum driver_end end;
 };
 
-/* Draws and builds the mutants. False after saying why not on stderr. To be
- * freed in any case. */
+/* Draws and builds the mutants. Returns false after printing why not. The
+ * caller frees the hunt in any case. */
 bool mechanical_init(struct mechanical *hunt,
                      const struct mechanical_options *options);
 
-/* No mutant is run unless the control passes. */
+/* Runs the control and then, if that passes, the mutants. */
 void mechanical_run(struct mechanical *hunt);
 
 void mechanical_print(const struct mechanical *hunt, bool markdown, FILE *out);
 
-/* One line, to be freed. */
+/* Returns the results as one line of JSON, to be freed. */
 char *mechanical_json(const struct mechanical *hunt);
 
 void mechanical_free(struct mechanical *hunt);

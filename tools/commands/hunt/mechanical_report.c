@@ -1,4 +1,4 @@
-/* What came of a hunt of mechanical mutants, for people and as JSON. */
+/* The results of a hunt of mechanical mutants, for people and as JSON. */
 #include "tools/commands/hunt/mechanical.h"
 
 #include <inttypes.h>
@@ -7,7 +7,7 @@
 
 #include "tools/cli/grid.h"
 
-/* Of the code in a row of the table. */
+/* The width of the code in a row of the table. */
 #define CODE_WIDTH 44
 
 static const struct {
@@ -30,7 +30,7 @@ static size_t count(const struct mechanical *hunt, size_t result)
     return n;
 }
 
-/* That repeats the mutant's run; to be freed. */
+/* Returns the command that repeats the mutant's run, to be freed. */
 static char *command_of(const struct mechanical_mutant *mutant)
 {
     struct run_request request =

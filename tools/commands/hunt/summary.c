@@ -1,4 +1,4 @@
-/* What came of a hunt as a whole. */
+/* The summary of a hunt. */
 #include "tools/commands/hunt/figures.h"
 
 #include <inttypes.h>
@@ -50,7 +50,7 @@ static void print_control(const struct hunt *hunt, FILE *out)
     }
 }
 
-/* Of those that a hunt has to find. */
+/* Prints the result for the mutants that a hunt has to find. */
 static void print_found(const struct hunt *hunt, uint32_t enough, FILE *out)
 {
     const struct corpus *corpus = hunt->corpus;
@@ -76,7 +76,7 @@ static void print_found(const struct hunt *hunt, uint32_t enough, FILE *out)
     fputs(".\n", out);
 }
 
-/* Of those that it is expected to miss. */
+/* Prints the result for the mutants that it is expected to miss. */
 static void print_escapes(const struct hunt *hunt, const char *gap, FILE *out)
 {
     for (size_t m = 0; m < hunt->corpus->count; m++) {
@@ -91,7 +91,8 @@ static void print_escapes(const struct hunt *hunt, const char *gap, FILE *out)
     }
 }
 
-/* The scenarios that a mutant's own header names, and all such mutants. */
+/* Prints the scenarios that a mutant's own header names, and all such
+ * mutants. */
 static void print_ground(const struct hunt *hunt, uint32_t place,
                          const char *gap, FILE *out)
 {
@@ -115,7 +116,7 @@ static void print_ground(const struct hunt *hunt, uint32_t place,
     }
 }
 
-/* The median over the mutants of the median over the starts. */
+/* Prints the median over the mutants of the median over the starts. */
 static void print_medians(const struct hunt *hunt, FILE *out)
 {
     uint64_t *medians = sim_calloc(hunt->corpus->count, sizeof *medians);

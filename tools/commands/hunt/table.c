@@ -1,4 +1,4 @@
-/* What came of a hunt, mutant by mutant and nemesis by nemesis. */
+/* The tables of a hunt, mutant by mutant and nemesis by nemesis. */
 #include "tools/commands/hunt/figures.h"
 
 #include <inttypes.h>
@@ -10,7 +10,7 @@
 
 /* --- the mutants ---------------------------------------------------------- */
 
-/* What ended the hunts, and whether the most frequent was expected. */
+/* Appends what ended the hunts, and whether the most frequent was expected. */
 static void add_catchers(const struct hunt *hunt, size_t mutant,
                          struct grid *grid)
 {
@@ -29,7 +29,8 @@ static void add_catchers(const struct hunt *hunt, size_t mutant,
     grid_add(grid, "%s", corpus_expects(known, cell) ? "" : known->expected);
 }
 
-/* Each action once a start, however many nemeses of its kind were needed. */
+/* Counts each action once a start, however many nemeses of its kind it
+ * needed. */
 static void add_needs_of(const struct hunt *hunt,
                          const struct hunt_start *start, struct tally *tally)
 {

@@ -52,7 +52,7 @@ cJSON *axes_settings(const struct axes *axes, size_t row)
     return object;
 }
 
-/* Whether two places of an axis differ in this column, and in none before. */
+/* Returns whether two positions of an axis differ first in this column. */
 static bool tells_apart(const struct axes_column *column, size_t a, size_t b)
 {
     bool tells =
@@ -79,7 +79,8 @@ void axes_find_telling(struct axes *axes)
 
 /* --- the options ---------------------------------------------------------- */
 
-/* For a key that takes one whole number, 3..7 is each of them. */
+/* Expands 3..7 to each number, for a key that takes one whole number. Returns
+ * whether it did. */
 static bool add_numbers(struct axes_column *column, const char *value)
 {
     const char *dots = strstr(value, "..");

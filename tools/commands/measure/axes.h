@@ -8,7 +8,7 @@
 
 #include "tools/cli/options.h"
 
-/* More rows than this are read by no person, and fit in no page. */
+/* A person would not read more rows than this, and a page has no room. */
 #define AXES_MAX_ROWS 1000u
 
 struct axes_column {
@@ -27,20 +27,21 @@ struct axes {
 /* The types of --vary and --with, whose field is the same struct axes. */
 extern const struct option_type axes_vary, axes_with;
 
-/* A column without settings; valid until the next one is added. */
+/* Returns a new column without settings, valid until the next one is added. */
 struct axes_column *axes_add(struct axes *axes, const char *key, bool follows);
 
-/* Of the grid, or any number above AXES_MAX_ROWS if it has more. */
+/* Returns the rows of the grid, or any number above AXES_MAX_ROWS if it has
+ * more. */
 size_t axes_count_rows(const struct axes *axes);
 
-/* The setting of a column in a row of the grid; the first axis changes least
- * often. */
+/* Returns the setting of a column in a row of the grid; the first axis changes
+ * least often. */
 const char *axes_setting(const struct axes *axes, size_t row, size_t column);
 
-/* The part of it behind the key. */
+/* Returns the part of that setting after the key. */
 const char *axes_value(const struct axes *axes, size_t row, size_t column);
 
-/* The settings of a row as an object of JSON, to be deleted. */
+/* Returns the settings of a row as an object of JSON, to be deleted. */
 cJSON *axes_settings(const struct axes *axes, size_t row);
 
 /* Marks the columns that it takes to tell the rows apart, and the first of each

@@ -12,7 +12,7 @@
 #include "tools/failure/artifact.h"
 #include "tools/run/settings.h"
 
-/* It is the head of several columns. */
+/* The name heads several columns. */
 #define MAX_NAME 16u
 
 /* In thousandths, figures stay exact. */
@@ -47,7 +47,8 @@ cJSON *beside_read(const char *operand)
 
 /* --- its rows as an axis -------------------------------------------------- */
 
-/* Rows that differ only in their node have the same settings. */
+/* Returns whether an earlier row has the same settings, as rows that differ
+ * only in their node do. */
 static bool is_repeated(const cJSON *rows, const cJSON *row)
 {
     const cJSON *settings = json_member(row, "settings");
@@ -120,7 +121,7 @@ static const cJSON *find_row(const cJSON *rows, const struct axes *axes,
                              const struct row *row)
 {
     cJSON *own = axes_settings(axes, row->place);
-    const cJSON *found[2] = {NULL, NULL}; /* of any node, and of the same */
+    const cJSON *found[2] = {NULL, NULL}; /* for any node, and for the same */
     size_t counts[2] = {0, 0};
     for (const cJSON *other = rows->child; other != NULL; other = other->next) {
         bool is_same_node =

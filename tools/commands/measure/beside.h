@@ -15,16 +15,16 @@
 
 #include "tools/commands/measure/measure.h"
 
-/* The file that the operand names (tools/cli/shipped.h), to be deleted. NULL,
- * after saying why on stderr, if it is not of this form. */
+/* Returns the file that the operand names (tools/cli/shipped.h), to be deleted,
+ * or NULL, after printing why, if it is not of this form. */
 cJSON *beside_read(const char *operand);
 
-/* Makes one axis of its rows. False, after saying why on stderr, if they are
+/* Makes one axis of its rows. Returns false, after printing why, if they are
  * not rows of one. */
 bool beside_take_axis(const cJSON *file, const char *operand,
                       struct axes *axes);
 
-/* Gives the rows their figures. False, after saying so on stderr, if none gets
+/* Gives the rows their figures. Returns false, after printing why, if none gets
  * any. */
 bool beside_fill(const cJSON *file, const char *operand,
                  struct measurement *measurement);

@@ -173,7 +173,7 @@ static void add_option(struct sim_text *line, const char *name,
     quoting_add(line, value);
 }
 
-/* With what decides the figures, and so without -j and the outputs. */
+/* Returns the command with what decides the figures: without -j and outputs. */
 static char *command_of(const struct command *command)
 {
     const struct measurement *measurement = &command->measurement;

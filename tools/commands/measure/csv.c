@@ -9,9 +9,9 @@
 /* A spreadsheet rounds numbers with more digits. */
 #define EXACT_DIGITS 15u
 
-/* Whether a spreadsheet would take the text for a formula, or change it into a
- * date, a time or another number. A whole number and a percentage show as they
- * are written. */
+/* Returns whether a spreadsheet would take the text for a formula, or change it
+ * into a date, a time or another number. A whole number and a percentage show
+ * as they are written. */
 static bool needs_mark(const char *text)
 {
     size_t digits = strspn(text, "0123456789");
@@ -27,7 +27,7 @@ static bool needs_mark(const char *text)
            strpbrk(text, "0123456789") != NULL;
 }
 
-/* Each cell has its comma behind it, until the line ends. */
+/* Appends a cell and its comma. The last comma goes when the line ends. */
 static void add_text(struct sim_text *csv, const char *text)
 {
     bool is_quoted = strpbrk(text, ",;\"\t\r\n") != NULL;

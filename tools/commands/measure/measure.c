@@ -1,4 +1,4 @@
-/* How a measurement goes on: a plan with an item for each row. */
+/* Runs a measurement as a plan with an item for each row. */
 #define _POSIX_C_SOURCE 200809L
 
 #include "tools/commands/measure/measure.h"
@@ -11,12 +11,12 @@
 #include "tools/cli/input.h"
 #include "tools/failure/artifact.h"
 
-/* Of more runs than this, neighbours are one group (statistics.h). */
+/* With more runs than this, neighbours form one group (statistics.h). */
 #define MAX_GROUPS 1000u
 
 /* --- before the first run ------------------------------------------------- */
 
-/* What is varied comes last, so that it wins. */
+/* Applies the settings. Those that are varied come last, so that they win. */
 static void set_up(const struct measurement *measurement, struct row *row)
 {
     const struct arguments *common = &measurement->request.set;
@@ -89,9 +89,11 @@ enum exit_code measure_prepare(struct measurement *measurement)
     return EXIT_AS_EXPECTED;
 }
 
-/* --- what came of a run --------------------------------------------------- */
+/* --- outcomes ------------------------------------------------------------- */
 
-/* The same seed may fail with two nodes, and the names of files do not tell. */
+/* Returns the folder for a row's failures. Each node has its own, because the
+ * same seed may fail with two, and the names of files do not tell them
+ * apart. */
 static char *folder_of(const struct measurement *measurement,
                        const struct row *row)
 {
@@ -166,9 +168,9 @@ static void take_samples(struct row *row, struct origin origin,
     }
 }
 
-/* A run that has not recovered may be the worst, however short its wait was.
- * The same is not said of latencies, of which nearly each run leaves some open.
- */
+/* Computes a row's figures. A run that has not recovered may be the worst,
+ * however short its wait was. That does not apply to latencies, because nearly
+ * every run leaves some open. */
 static void summarize(struct row *row)
 {
     for (size_t i = 0; i < QUANTITY_COUNT; i++) {
@@ -187,7 +189,7 @@ struct measurer {
     struct measurement *measurement;
 };
 
-/* The runs of a row come in the order of their seeds. */
+/* Takes a batch. The runs of a row come in the order of their seeds. */
 static void take_batch(struct plan *self, const struct plan_batch *batch,
                        struct driver *driver)
 {
@@ -214,7 +216,7 @@ static void take_batch(struct plan *self, const struct plan_batch *batch,
     }
 }
 
-/* --- the whole ------------------------------------------------------------ */
+/* --- running and clearing ------------------------------------------------- */
 
 static void look_for_changes(struct measurement *measurement)
 {

@@ -37,9 +37,9 @@ struct row_failure {
 };
 
 struct row {
-    size_t place;               /* in the grid of the axes */
+    size_t place;               /* its position in the grid of the axes */
     struct run_request request; /* owns its `set` */
-    char *text;                 /* of the scenario, as it is run */
+    char *text;                 /* the scenario, as it is run */
     uint64_t n_runs, n_failed;
     uint64_t n_unrecovered; /* runs that ended in a wait after a fault */
     uint32_t lacks;         /* SIM_FEATURE_... that the scenario would use */
@@ -62,68 +62,68 @@ struct measurement {
     const char *operand;  /* and the scenario */
     char *command;        /* that makes these figures again */
 
-    char *path, *description; /* of the scenario */
+    char *path, *description; /* the scenario's */
     char *beside_name;        /* NULL: no other figures stand beside */
     char *beside_source;      /* where they are from; or NULL */
-    struct row *rows;         /* by the grid, then by the node */
+    struct row *rows;         /* ordered by the grid, then by the node */
     size_t n_rows;
     enum driver_end end;
 };
 
-/* Makes the rows, loads their nodes and reads their scenarios. Anything but
- * EXIT_AS_EXPECTED was explained on stderr. To be cleared in any case. */
+/* Makes the rows, loads their nodes and reads their scenarios. Returns
+ * EXIT_AS_EXPECTED, or another code after printing why. The caller clears the
+ * measurement in any case. */
 enum exit_code measure_prepare(struct measurement *measurement);
 
-/* Progress is on stderr. */
 void measure_run(struct measurement *measurement);
 
-/* The worst of all runs. */
+/* Returns the worst exit code of all runs. */
 enum exit_code measure_code(const struct measurement *measurement);
 
 void measure_clear(struct measurement *measurement);
 
 /* --- words that the outputs share (words.c) ------------------------------- */
 
-/* For people, to three digits or more: "287", "35.1", ">58,000"; "-". */
+/* Returns a figure with three digits or more: "287", "35.1", ">58,000", "-". */
 struct sim_words measure_rounded(struct figure figure);
 
-/* The interval of a median: "281..295". */
+/* Returns the interval of a median: "281..295". */
 struct sim_words measure_interval(const struct figure *figures);
 
-/* All digits of a value: "287.125". */
+/* Returns all digits of a value: "287.125". */
 struct sim_words measure_exact(uint64_t value);
 
-/* The command that shows a run of the row, to be freed. */
+/* Returns the command that shows a run of the row, to be freed. */
 char *measure_view_command(const struct measurement *measurement,
                            const struct row *row, uint64_t seed);
 
-/* The one that reproduces a failure, to be freed. */
+/* Returns the command that reproduces a failure, to be freed. */
 char *measure_run_command(const struct measurement *measurement,
                           const struct row *row, uint64_t seed);
 
-/* What tells the row from the others, to be freed: "300ms, 5, etcd". */
+/* Returns what tells the row from the others, to be freed: "300ms, 5, etcd". */
 char *measure_label(const struct measurement *measurement,
                     const struct row *row);
 
-/* The keys that such a label has the values of, to be freed. */
+/* Returns the keys that such a label has the values of, to be freed. */
 char *measure_label_title(const struct measurement *measurement);
 
 /* Returns the words for all its implementations
  * (tools/report/implementation.h), to be freed. */
 char *measure_implementations(const struct measurement *measurement);
 
-/* A sentence on what the node at this place of `nodes` does not have, although
- * the scenario would use it; to be freed. NULL if there is nothing. */
+/* Returns a sentence, to be freed, on the features that this one of `nodes`
+ * lacks and the scenario would use, or NULL if there are none. */
 char *measure_lacks(const struct measurement *measurement, size_t node);
 
-/* Whether any row has samples of it; whether any has a figure beside its own.
- */
+/* Return whether any row has samples of it, and whether any has a figure beside
+ * its own. */
 bool measure_has(const struct measurement *measurement, size_t quantity);
 bool measure_has_beside(const struct measurement *measurement, size_t quantity,
                         enum statistic statistic);
 
-/* The quantity that decides which run of the row is the worst: the first that
- * has samples. QUANTITY_COUNT if none has. */
+/* Returns the quantity that decides which run of the row is the worst: the
+ * first that has samples, or QUANTITY_COUNT. */
 size_t measure_lead(const struct row *row);
 
 /* --- the outputs; texts are to be freed ----------------------------------- */

@@ -20,7 +20,7 @@ static void put(struct page *page, const char *markup)
     sim_text_put(&page->html, markup);
 }
 
-/* Whatever a user or a node wrote goes through here, between two tags. */
+/* Escapes what a user or a node wrote, and puts it between two tags. */
 static void put_text(struct page *page, const char *before, const char *text,
                      const char *after)
 {
@@ -59,7 +59,7 @@ static void put_label(struct page *page, const struct row *row)
               measure_label(page->measurement, row), "</span>");
 }
 
-/* Its colour, and which curve is its own. */
+/* Opens a tag with the row's colour, and with which curve is its own. */
 static void open_row(struct page *page, const char *tag, const struct row *row)
 {
     size_t place = (size_t)(row - page->measurement->rows);
@@ -115,7 +115,7 @@ static void put_head(struct page *page)
 
 /* --- the overview --------------------------------------------------------- */
 
-/* With the one that stands beside it. */
+/* Appends a figure, with the one that stands beside it. */
 static void put_figures(struct page *page, const struct row *row,
                         size_t quantity, enum statistic statistic)
 {
@@ -136,7 +136,8 @@ static void put_beside_name(struct page *page, size_t quantity,
     }
 }
 
-/* The median of a rare event is 0 in every row. */
+/* Returns the median, or the mean for a rare event, whose median is always
+ * 0. */
 static enum statistic typical_of(size_t quantity)
 {
     return quantity == QUANTITY_NEEDLESS ? STATISTIC_MEAN : STATISTIC_MEDIAN;
@@ -230,8 +231,8 @@ static void widen(size_t *width, const char *text)
     *width = strlen(text) > *width ? strlen(text) : *width;
 }
 
-/* Each row is a grid of its own, so they are told how many letters the longest
- * label, interval and figure of all have. */
+/* Opens the rows with the widths of the longest label, interval and figure,
+ * because each row is a grid of its own. */
 static void open_rows(struct page *page, size_t quantity)
 {
     size_t widths[3] = {0, 0, 0};

@@ -5,7 +5,7 @@
 /* Both sides of each SVG, in its own units. */
 #define SIDE 1000
 
-/* Marks stay so far from its left and right edge. */
+/* Marks stay this far from its left and right edge. */
 #define MARGIN 12
 
 /* The width of a bar of a histogram. */
@@ -49,7 +49,7 @@ static void add_tick(struct plot_axis *axis, uint64_t value)
     }
 }
 
-/* Powers of ten come first, because they get labels first. */
+/* Adds ticks. Powers of ten come first, so that they get labels first. */
 static void add_logarithmic_ticks(struct plot_axis *axis)
 {
     static const uint64_t factors[] = {1, 5, 2};
@@ -60,7 +60,7 @@ static void add_logarithmic_ticks(struct plot_axis *axis)
     }
 }
 
-/* Each fourth comes first, then each second. Counts have whole steps. */
+/* Adds ticks: each fourth first, then each second. Counts have whole steps. */
 static void add_linear_ticks(struct plot_axis *axis)
 {
     uint64_t step = axis->quantity == QUANTITY_NEEDLESS ? 1000 : 1;
@@ -134,7 +134,7 @@ struct plot_axis plot_axis_of(const struct measurement *measurement,
     return axis;
 }
 
-/* A label has room for about seven letters. */
+/* Returns a label, which has room for about seven characters. */
 static struct sim_words label_of(const struct plot_axis *axis, uint64_t value)
 {
     bool is_time = axis->quantity < SIM_SAMPLED_COUNT;
@@ -181,7 +181,8 @@ static int y_of(double share)
     return SIDE - (int)(share * SIDE + 0.5);
 }
 
-/* It ends below the top if samples are censored beyond the last that ended. */
+/* Appends a curve. It ends below the top if samples are censored beyond the
+ * last that ended. */
 static void add_curve(struct sim_text *html, const struct plot_axis *axis,
                       size_t place)
 {
@@ -222,7 +223,8 @@ void plot_add_curves(struct sim_text *html, const struct plot_axis *axis)
     sim_text_put(html, "</svg>");
 }
 
-/* Those of a few whole numbers are wider, or marks would hide them. */
+/* Appends a bar. Those of a few whole numbers are wider, or marks would hide
+ * them. */
 static void add_bar(struct sim_text *html, const struct plot_axis *axis, int x,
                     double share_of_tallest)
 {

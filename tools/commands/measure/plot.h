@@ -8,7 +8,7 @@
 
 #define PLOT_MAX_TICKS 64u
 
-/* So many rows have a colour of their own. */
+/* This many rows have a colour of their own. */
 #define PLOT_COLOURS 12u
 
 struct plot_tick {
@@ -30,13 +30,13 @@ struct plot_axis {
 struct plot_axis plot_axis_of(const struct measurement *measurement,
                               size_t quantity);
 
-/* The labels of the axis. */
+/* Appends the labels of the axis. */
 void plot_add_labels(struct sim_text *html, const struct plot_axis *axis);
 
-/* A curve for each row: the share of its samples up to each value. */
+/* Appends a curve for each row: the share of its samples up to each value. */
 void plot_add_curves(struct sim_text *html, const struct plot_axis *axis);
 
-/* The histogram of one row, with its figures as marks. */
+/* Appends the histogram of one row, with its figures as marks. */
 void plot_add_histogram(struct sim_text *html, const struct plot_axis *axis,
                         const struct row *row);
 

@@ -6,7 +6,7 @@
 #include "tools/cli/terminal.h"
 #include "tools/commands/measure/measure.h"
 
-/* Of all rows together, so many kinds of failures are told. */
+/* This many kinds of failures are printed, for all rows together. */
 #define MAX_FAILURES 10u
 
 static const struct column {
@@ -21,7 +21,6 @@ static const struct column {
 
 #define N_COLUMNS (sizeof columns / sizeof *columns)
 
-/* Takes over the line. */
 static void print_plain(char *line, FILE *out)
 {
     terminal_make_plain(line, TERMINAL_ONE_LINE);
@@ -191,7 +190,7 @@ static void print_notes(const struct measurement *measurement, FILE *out)
     }
 }
 
-/* Of the row with the worst figure in the first quantity that any has. */
+/* Prints the worst run of the worst row, in the first quantity that any has. */
 static void print_worst(const struct measurement *measurement, FILE *out)
 {
     const struct row *worst = &measurement->rows[0];
@@ -233,7 +232,8 @@ static void print_failure(const struct measurement *measurement,
     free(label);
 }
 
-/* The graver ones come first. */
+/* Prints the unmet expectations, or else the graver failures. Returns the count
+ * so far. */
 static size_t print_failures(const struct measurement *measurement,
                              bool of_expectations, size_t told, FILE *out)
 {

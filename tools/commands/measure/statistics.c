@@ -5,10 +5,10 @@
 
 #include "sim/base/memory.h"
 
-/* Of the normal distribution, for 5% on both sides together. */
+/* The quantile of the normal distribution for 5% on both sides together. */
 #define Z 1.96
 
-/* Of one sample: what sums of weights may be off by. */
+/* The rounding error that sums of weights may have, in samples. */
 #define SLACK 1e-6
 
 #define FIRST_SLOTS 64u
@@ -17,8 +17,8 @@
 struct pile_point {
     uint64_t key; /* twice the value, and 1 if censored: their order */
     uint64_t count;
-    uint64_t seed;   /* of the first */
-    uint32_t latest; /* of its entries, from 1 */
+    uint64_t seed;   /* the first sample's */
+    uint32_t latest; /* its latest entry, from 1 */
 };
 
 /* Those of them in one group. */
@@ -91,11 +91,11 @@ struct group {
 struct walk {
     const struct pile *pile;
     double all, left; /* samples */
-    double weight;    /* of each that is left; 1 until one is censored */
+    double weight;    /* for each that is left; 1 until one is censored */
     double reached;   /* the weight of those that have ended */
     double greenwood; /* the sum in Greenwood's formula */
     struct group *groups;
-    double limit; /* of the squared sum of scores, over their squares */
+    double limit; /* for the squared sum of scores, over their squares */
 };
 
 static struct walk begin_walk(const struct pile *pile)
@@ -138,10 +138,10 @@ static void pass(struct walk *walk, const struct pile_point *point)
     }
 }
 
-/* Whether the share that has ended is surely below a half (-1), or above (1).
- * How many of a group's samples have ended is told by its influence on that
- * share (the infinitesimal jackknife); without censoring that is their count.
- */
+/* Returns whether the share that has ended is surely below a half (-1), or
+ * above (1). How many of a group's samples have ended follows from its
+ * influence on that share (the infinitesimal jackknife); without censoring that
+ * is their count. */
 static int test(const struct walk *walk)
 {
     double sum = walk->reached - walk->all / 2;
@@ -176,7 +176,7 @@ static void reach(struct figure *figure, bool is_reached, uint64_t value)
     }
 }
 
-/* After the samples of this value, which have ended. */
+/* Updates the figures after the samples of this value, which have ended. */
 static void note_figures(const struct walk *walk, uint64_t value,
                          struct figure *figures)
 {
@@ -191,7 +191,7 @@ static void note_figures(const struct walk *walk, uint64_t value,
     }
 }
 
-/* The point at a place of the way from the best to the worst. */
+/* Returns the point at a position in the order from the best to the worst. */
 static const struct pile_point *point_at(const struct pile *pile, size_t place)
 {
     return &pile->points[pile->lower_is_worse ? pile->n_points - 1 - place

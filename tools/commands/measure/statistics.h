@@ -10,7 +10,7 @@
  * The interval of the median holds the values that a sign test does not reject
  * at 5%. It assumes no distribution, and that only runs are independent: each
  * run gives one score, its samples up to the value less half of all its
- * samples, and the sum of the scores is held against the root of the sum of
+ * samples, and the sum of the scores is compared with the root of the sum of
  * their squares (normal approximation, with a correction for continuity). With
  * one sample a run, this is the usual interval between two order statistics, or
  * one rank wider. It takes six runs.
@@ -52,7 +52,7 @@ struct summary {
     uint64_t n_samples, n_censored;
     struct figure figures[STATISTIC_COUNT];
     uint64_t worst_seed;
-    struct mass *masses; /* rising; owned */
+    struct mass *masses; /* in ascending order; owned */
     size_t n_masses;
     double beyond; /* the share that is above the worst sample */
 };
@@ -60,7 +60,7 @@ struct summary {
 struct pile_point;
 struct pile_entry;
 
-/* Samples as they come. All zero but for the first field: none yet. */
+/* The samples so far. All zero except the first field: none yet. */
 struct pile {
     bool lower_is_worse; /* then none may be censored */
     struct pile_point *points;
@@ -82,7 +82,7 @@ struct origin {
 void pile_add(struct pile *pile, struct origin origin, uint64_t value,
               uint64_t count, bool is_censored);
 
-/* Leaves the pile empty. */
+/* Returns the summary, and leaves the set empty. */
 struct summary pile_summarize(struct pile *pile);
 
 #endif

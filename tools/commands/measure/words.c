@@ -65,7 +65,7 @@ struct sim_words measure_exact(uint64_t value)
     return words;
 }
 
-/* A lower bound is rounded down, so that it stays one. */
+/* Rounds a lower bound down, so that it stays one. */
 struct sim_words measure_rounded(struct figure figure)
 {
     const char *sign = figure.kind == FIGURE_ABOVE ? ">" : "";
@@ -123,7 +123,7 @@ char *measure_run_command(const struct measurement *measurement,
     return command_for(measurement, row, seed, "run");
 }
 
-/* Of the keys if `row` is NULL. */
+/* Returns the label of a row, or that of the keys if `row` is NULL. */
 static char *label_of(const struct measurement *measurement,
                       const struct row *row)
 {

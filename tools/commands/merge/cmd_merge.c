@@ -19,7 +19,8 @@ static const struct option_row options[] = {
     {0},
 };
 
-/* Something missing is not known to be as expected. */
+/* Prints and writes the merged report, and returns the exit code. A missing
+ * seed is not known to be as expected. */
 static enum exit_code tell(const struct sweep_report *all, const char *program,
                            const struct report_files *files, uint64_t max_alike)
 {
@@ -62,7 +63,7 @@ struct reports {
     const struct command_line *line;
     int next;
     const char *path;
-    char *text; /* NULL: it could not be read, which was said */
+    char *text; /* NULL: it could not be read, as stderr says */
     size_t size;
     bool is_test; /* the first one is a report of 'raftsim test' */
 };
@@ -99,7 +100,7 @@ static bool read_next(struct reports *reports)
     return true;
 }
 
-/* All of them, or nothing: a report that was left out would not be missed. */
+/* Merges all reports or none, because a missing one would go unnoticed. */
 static enum exit_code merge_sweeps(const struct command *command,
                                    struct reports *reports)
 {

@@ -17,7 +17,7 @@
 #include "tools/report/report.h"
 #include "tools/run/request.h"
 
-/* How many of the steps that led to a violation are told. */
+/* How many of the steps that led to a violation are printed. */
 #define STORY_STEPS 20u
 
 struct replaying {
@@ -77,7 +77,6 @@ static void tell(const struct replaying *replaying, const char *path,
     }
 }
 
-/* A file that is good. */
 static enum exit_code replay_artifact(struct replaying *replaying,
                                       struct artifact *artifact,
                                       const char *path)

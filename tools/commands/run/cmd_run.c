@@ -41,7 +41,7 @@ static const struct option_row options[] = {
     {0},
 };
 
-/* Why the options do not mean anything together; NULL if they do. */
+/* Returns why the options conflict, or NULL. */
 static const char *conflict(const struct run *run)
 {
     const struct run_request *request = &run->request;
@@ -80,14 +80,15 @@ static const char *conflict(const struct run *run)
     return NULL;
 }
 
-/* Whether they can be done with so many files. If not, that was said. */
+/* Returns whether the options allow this many files, and prints why if not. */
 static bool check_files(const struct run *run, int n_files)
 {
     const struct run_request *request = &run->request;
     struct seeds seeds;
     if (request->seeds.from_input &&
         (n_files > 0 || !request->json || request->trace != NULL)) {
-        return seeds_parse("seeds", "-", &seeds); /* for people, it is none */
+        return seeds_parse("seeds", "-",
+                           &seeds); /* only a worker may give "-" */
     }
     if (n_files == 0 && !request->seeds.from_input) {
         return options_complain(
@@ -103,7 +104,7 @@ static bool check_files(const struct run *run, int n_files)
 
 /* --- the runs ------------------------------------------------------------- */
 
-/* A file that could not be run, which was said. */
+/* Notes for the closing list a file that could not be run. */
 static void note_bad_file(struct run *run, const char *path,
                           const char *problem)
 {
@@ -164,7 +165,6 @@ static enum exit_code run_file(struct run *run, const char *const *files, int i)
     return code;
 }
 
-/* Each file once. */
 static enum exit_code run_files(struct run *run, const char *const *files,
                                 int count)
 {
@@ -190,7 +190,7 @@ static enum exit_code run_files(struct run *run, const char *const *files,
     return code;
 }
 
-/* The scenarios, at least one, are told in the order given. */
+/* Runs the scenarios, at least one, and reports them in the order given. */
 static enum exit_code go(struct run *run, const char *const *files, int count)
 {
     struct runner_options *runner = &run->runner;
@@ -211,7 +211,7 @@ static enum exit_code go(struct run *run, const char *const *files, int count)
         static char room[LINE_ROOM]; /* until the very end */
         setvbuf(stdout, room, _IOFBF, sizeof room);
     }
-    /* Of many, the first failures are enough. */
+    /* With many seeds, the first failures are enough. */
     run->ending =
         ending_new(run->many ? GITHUB_MAX_ANNOTATIONS : (size_t)count);
     run->state = child_share(sizeof *run->state);

@@ -16,11 +16,11 @@
 /* What has to be known when a node has ended the process of the runs. It is in
  * memory that this process shares with that one. */
 struct run_state {
-    const char *path; /* of the present run */
+    const char *path; /* the scenario of the present run */
     const struct input_text *text;
     uint64_t seed;
     char draws[DRAWS_SIZE];
-    uint64_t done, good; /* runs before it, of many */
+    uint64_t done, good; /* the runs before it, with many seeds */
     bool failed; /* the trace, or standard output, could not be written */
 };
 
@@ -28,16 +28,16 @@ struct run {
     const char *program;
     struct run_request request; /* its draws are those of the present run */
     enum sim_trace_format trace_format;
-    bool many; /* seeds: a line for each that fails is all that is told */
+    bool many;           /* --seeds: only a line for each failure is printed */
     struct guide *guide; /* learns from the present run; NULL: none does */
     FILE *trace;         /* opened with the first run */
-    struct remark_counts *counts; /* of many: gets the remarks of each run of
-                                     the present file */
+    struct remark_counts *counts; /* with `many`: gets the remarks of each run
+                                     of the present file */
     struct alike alike;
     struct ending *ending;
     struct run_state *state;
-    struct progress_bar bar; /* of many together, or of each */
-    char *first_repeat;  /* of many: repeats the first that failed; or NULL */
+    struct progress_bar bar; /* for many runs together, or for each */
+    char *first_repeat;  /* with `many`: repeats the first failure; or NULL */
     char *first_explain; /* explains it; NULL: it cannot be explained */
     bool repeat_reads_stream;
     struct sim_text origins; /* the notes of the files, for the totals */
@@ -46,12 +46,12 @@ struct run {
 
 /* --- run_scenario.c ------------------------------------------------------- */
 
-/* Opens the trace if one is wanted and none is open, once a scenario is known
- * to be good; false if that failed. Nothing but a trace is overwritten. */
+/* Opens the trace, if one is wanted and none is open, once a scenario is known
+ * to be valid. It overwrites only a trace. Returns false if that fails. */
 bool run_open_trace(struct run *run);
 
-/* After the last run, whose worst result was `code`: closes the trace, and
- * returns what to exit with. */
+/* Closes the trace after the last run. Returns the exit code, given that the
+ * worst result was `code`. */
 enum exit_code run_finish(struct run *run, enum exit_code code);
 
 /* Returns the note of origin.h for the scenario at `path`. */
@@ -64,11 +64,11 @@ void run_keep_origin(struct run *run, const char *path,
                      const struct sim_scenario *scenario);
 void run_print_origins(const struct run *run);
 
-/* Whether little more than the verdict of each run is printed. */
+/* Returns whether little more than the verdict of each run is printed. */
 bool run_is_brief(const struct run *run);
 
-/* Runs a scenario that is ready to run, and tells of it. `seed` is the one that
- * it was parsed with, from `text`. */
+/* Runs and reports a scenario, which was parsed from `text` with `seed`.
+ * Returns its exit code. */
 enum exit_code run_scenario(struct run *run, const char *path,
                             const struct input_text *text,
                             const struct sim_scenario *scenario, uint64_t seed);
@@ -79,23 +79,23 @@ enum exit_code run_scenario(struct run *run, const char *path,
 void run_note(struct run *run, const char *path, const struct input_text *text,
               uint64_t seed);
 
-/* Does work that makes runs, in a process of its own if a node might end it.
- * False if one did: then the run that was noted last is one more failure, which
- * was saved, printed and noted for the end. A run has to be noted before. */
+/* Does work that makes runs, in a child process if a node might end it. Returns
+ * false if one did. The run that was noted last, which there has to be, is then
+ * saved, printed and listed as one more failure. */
 bool run_apart(struct run *run, struct died_work *work, enum exit_code *code);
 
 /* --- run_seeds.c, run_batches.c ------------------------------------------- */
 
-/* Of many: a line for a run that was not as expected, nothing for others. */
+/* Prints a line for a run among many, unless it was as expected. */
 void run_tell_short(struct run *run, const struct report *report);
 
 /* Runs all files with the first seed, then all with the next, until the last
  * seed or, if that is wanted, the first failure. */
 enum exit_code run_seeds(struct run *run, const char *const *files, int count);
 
-/* The worker of a sweep: runs what standard input asks for until it ends, each
- * time as run_seeds() would in a process of its own. A request is "A..B FILE"
- * with a zero byte at its end. */
+/* Works for a sweep: runs what standard input asks for until it ends, each time
+ * as run_seeds() would in a process of its own. A request is "A..B FILE" with a
+ * zero byte at its end. */
 enum exit_code run_batches(const struct run *run);
 
 #endif

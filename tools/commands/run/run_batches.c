@@ -1,4 +1,4 @@
-/* Batch after batch in one process. */
+/* Runs batch after batch in one process. */
 #define _POSIX_C_SOURCE 200809L
 
 #include <stdio.h>
@@ -7,8 +7,8 @@
 
 #include "tools/commands/run/run.h"
 
-/* "A..B FILE", or "A..B/N FILE" with the N of --double-check. Changes the
- * request. */
+/* Runs "A..B FILE", or "A..B/N FILE" with the N of --double-check. It modifies
+ * the request. */
 static enum exit_code run_batch(const struct run *options, char *request)
 {
     struct run run = *options;

@@ -17,7 +17,7 @@
 #include "tools/load/program.h"
 #include "tools/report/origin.h"
 
-/* How many of the steps that led to a violation are told. */
+/* How many of the steps that led to a violation are printed. */
 #define STORY_STEPS 20u
 
 /* --- the trace ------------------------------------------------------------ */
@@ -96,7 +96,7 @@ void run_print_origins(const struct run *run)
 
 /* --- the run -------------------------------------------------------------- */
 
-/* `surplus`: there were enough of its kind. */
+/* Prints the report. `surplus` says that there were enough of its kind. */
 static void tell(struct run *run, const struct report *report, bool surplus)
 {
     bool good = report_exit_code(report) == EXIT_AS_EXPECTED;
@@ -125,7 +125,7 @@ static void tell(struct run *run, const struct report *report, bool surplus)
     }
 }
 
-/* Whether there were enough failures of its kind without this one. */
+/* Returns whether there were enough failures of its kind without this one. */
 static bool is_surplus(struct run *run, const char *path,
                        const struct report *report)
 {
@@ -140,7 +140,6 @@ static bool is_surplus(struct run *run, const char *path,
            (count > run->request.max_alike || alike_is_enough(path, &failure));
 }
 
-/* For the end. */
 static void note_failure(struct run *run, const struct report *report)
 {
     char problem[REPORT_PROBLEM_SIZE];
@@ -153,7 +152,7 @@ static void note_failure(struct run *run, const struct report *report)
                problem, report->repeat);
 }
 
-/* A failure leaves its file before anybody is told of it. */
+/* Saves a failure, before it is printed. Returns its path, or NULL. */
 static char *keep(struct run *run, const char *path,
                   const struct input_text *text, const struct report *report)
 {
@@ -173,8 +172,8 @@ static char *keep(struct run *run, const char *path,
     return kept;
 }
 
-/* With the commands that repeat the run: from the file that keeps it, if its
- * scenario came from a stream and cannot be read again. */
+/* Prints the report with the commands that repeat the run. They use the saved
+ * file if the scenario came from a stream and cannot be read again. */
 static void tell_with_commands(struct run *run, struct report *report,
                                bool surplus)
 {
@@ -207,7 +206,7 @@ static void tell_with_commands(struct run *run, struct report *report,
     free(repeat);
 }
 
-/* Once, or twice if its seed is one of those. */
+/* Makes the run, twice if its seed is double-checked. */
 static void make_run(const struct run *run, struct report *report,
                      struct progress_bar *bar, struct runner_outcome *outcome,
                      struct sim_difference *difference)
@@ -240,9 +239,9 @@ bool run_is_brief(const struct run *run)
     return run->request.json ? run->request.brief : run->many;
 }
 
-/* Runs a failure again, to see that it repeats, and for its last steps, which
- * are to be freed, and its obstacles. A stall of programs can take a minute, so
- * a brief report has only its beginning checked. */
+/* Runs a failure again, to see that it repeats and to find its obstacles.
+ * Returns its last steps, to be freed. A stall of programs can take a minute,
+ * so a brief report has only its beginning checked. */
 static char *look_again(const struct run *run, struct report *report,
                         struct runner_outcome *outcome)
 {

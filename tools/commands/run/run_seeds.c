@@ -12,10 +12,10 @@ struct tour {
     struct run *run;
     const char *const *files;
     struct input_text *texts;         /* read once: one may be standard input */
-    struct sim_scenario_text **taken; /* apart, the same; NULL: no JSON */
+    struct sim_scenario_text **taken; /* the same, parsed; NULL: not JSON */
     int n_files;
-    struct remark_counts *counts; /* by file */
-    struct guide **guides;        /* by file */
+    struct remark_counts *counts; /* for each file */
+    struct guide **guides;        /* for each file */
     struct seeds seeds;
     uint64_t twice;
 };
@@ -54,7 +54,8 @@ static void show_progress(struct tour *tour)
                       known ? (last + 1) * files : 0, text);
 }
 
-/* Notes the run of file `i` with this seed. NULL if the file is not valid. */
+/* Notes the run of file `i` with this seed, and returns its scenario, or NULL
+ * if the file is not valid. */
 static struct sim_scenario *begin_run(struct tour *tour, int i, uint64_t seed)
 {
     struct run *run = tour->run;
@@ -65,8 +66,8 @@ static struct sim_scenario *begin_run(struct tour *tour, int i, uint64_t seed)
     return scenario;
 }
 
-/* What a run learns from does not depend on where the seeds begin: those that
- * it needs before them are run as well, and nothing is told of them. */
+/* Silently runs the earlier seeds that a guided run learns from, so that it
+ * does not depend on where the seeds begin. */
 static void learn(struct tour *tour)
 {
     struct run *run = tour->run;
@@ -78,7 +79,7 @@ static void learn(struct tour *tour)
                                                  run->runner.simulation};
             struct runner_outcome outcome;
             if (scenario == NULL) {
-                return; /* who runs the first seed says why */
+                return; /* the run of the first seed says why */
             }
             options.simulation.seed = seed;
             runner_run(scenario, &options, NULL, &outcome);
@@ -132,7 +133,7 @@ static bool goes_on(const struct run *run, enum exit_code code)
     return false;
 }
 
-/* The worst of them. */
+/* Runs all seeds, and returns the worst exit code. */
 static enum exit_code run_all(struct tour *tour)
 {
     enum exit_code worst = EXIT_AS_EXPECTED;
@@ -153,7 +154,7 @@ static enum exit_code run_all(struct tour *tour)
     }
 }
 
-/* Of a file: they take turns. */
+/* Returns how many runs file `i` has had. The files take turns. */
 static uint64_t runs_of(const struct tour *tour, int i)
 {
     uint64_t n_files = (uint64_t)tour->n_files;
@@ -161,7 +162,7 @@ static uint64_t runs_of(const struct tour *tour, int i)
     return done / n_files + ((uint64_t)i < done % n_files);
 }
 
-/* How many parts of the files tested nothing; told in a line each. */
+/* Prints a line for each part that tested nothing, and returns their count. */
 static uint64_t print_idle(const struct tour *tour, FILE *out)
 {
     uint64_t idle = 0;
@@ -181,7 +182,7 @@ static uint64_t print_idle(const struct tour *tour, FILE *out)
     return idle;
 }
 
-/* The verdict, and what to do next. */
+/* Prints the verdict, and what to do next. */
 static void print_total(const struct tour *tour)
 {
     const struct run *run = tour->run;
@@ -215,8 +216,8 @@ static void print_total(const struct tour *tour)
     }
 }
 
-/* What tested nothing is told in any case, before the totals, which end the
- * output of a good run; it is a failure if that is wanted. */
+/* Prints what tested nothing, and then the totals, which end the output of a
+ * good run. Returns the exit code, which --strict may raise. */
 static enum exit_code print_end(const struct tour *tour, enum exit_code code)
 {
     const struct run *run = tour->run;
@@ -264,8 +265,8 @@ static enum exit_code go(struct died_work *self)
     return print_end(tour, code);
 }
 
-/* What was learnt and counted of the runs goes with their process, so a death
- * ends them. */
+/* Prints the end after a death. That ends the runs, because what was learnt and
+ * counted is lost with their process. */
 static void print_end_by_death(const struct run *run)
 {
     const struct run_state *state = run->state;

@@ -29,7 +29,7 @@ struct shrinking {
     struct run_request request;
     const struct command_line *line;
     const char *output; /* NULL: standard output */
-    uint64_t seed;      /* of the failure */
+    uint64_t seed;      /* the failure's */
     uint64_t limit_us;
     const char *control;      /* as typed; NULL: the usual one */
     const char *file;         /* where the failure came from */
@@ -75,7 +75,7 @@ static void end_line(const struct shrinking *shrinking)
         implementation_substituted(shrinking->shrink.trials.node_type), stderr);
 }
 
-/* A failure that can be shrunk; false after saying why not. */
+/* Returns whether the failure can be shrunk, and prints why if not. */
 static bool can_shrink(struct shrinking *shrinking, const char *path,
                        const struct failure *failure)
 {
@@ -100,9 +100,9 @@ static void begin_with(struct shrinking *shrinking, const char *expanded,
     shrink_expectations(shrink->best.scenario, &shrink->trials.wanted);
 }
 
-/* Whose Raft: as typed, or else `node`, which the file at `path` names. The
- * library that is built in is the usual control for another one; for itself
- * there is none. */
+/* Loads the node that was typed, or else `node`, which the file at `path`
+ * names. The built-in library is the default control for any other node, and
+ * has none itself. */
 static enum exit_code choose_node(struct shrinking *shrinking, const char *node,
                                   const char *path)
 {
@@ -120,7 +120,7 @@ static enum exit_code choose_node(struct shrinking *shrinking, const char *node,
     return code;
 }
 
-/* Why the failure was not seen (again). */
+/* Prints why the failure was not seen, and returns the exit code. */
 static enum exit_code tell_not_seen(const struct shrinking *shrinking,
                                     const char *path)
 {
@@ -166,7 +166,7 @@ static enum exit_code tell_not_seen(const struct shrinking *shrinking,
     return EXIT_UNEXPECTED;
 }
 
-/* The failure of a scenario's seed. */
+/* Runs a scenario's seed to find the failure that is to be shrunk. */
 static enum exit_code find_failure(struct shrinking *shrinking,
                                    const char *path, const char *text,
                                    size_t size)
@@ -254,7 +254,7 @@ static bool to_stdout(const struct shrinking *shrinking)
     return shrinking->output == NULL || strcmp(shrinking->output, "-") == 0;
 }
 
-/* Shrinking may take minutes: better said before than after. */
+/* Checks the output file before shrinking, which may take minutes. */
 static bool check_output(const struct shrinking *shrinking, const char *path)
 {
     if (to_stdout(shrinking)) {

@@ -18,7 +18,7 @@
 #include "tools/load/node.h"
 #include "tools/process/child.h"
 
-/* No control takes longer, in time of a processor. */
+/* The limit on a control's processor time. */
 #define CPU_LIMIT_US UINT64_C(18000000)
 
 static bool is_node(const char *word)
@@ -72,7 +72,7 @@ static enum control_answer answer_of(const struct child_end *end)
     return end->code == EXIT_AS_EXPECTED ? CONTROL_PASSES : CONTROL_UNUSABLE;
 }
 
-/* Its standard error is shown only to say why nothing was run. */
+/* Runs the control. Its standard error is shown only to say why nothing ran. */
 static enum control_answer ask(const struct trials *trials, char *const *argv,
                                FILE *input, bool shows_errors)
 {
@@ -110,7 +110,7 @@ enum control_answer control_run(const struct control *control, const char *text,
         fprintf(stderr, "raftsim: cannot write a temporary file: %s\n",
                 strerror(errno));
     } else {
-        /* Once more to hear why, if it did not run. */
+        /* If it did not run, run it once more to show why. */
         for (int i = 0; i < 2 && answer == CONTROL_UNUSABLE; i++) {
             answer = ask(trials, (char *const *)argv, input, i > 0);
         }

@@ -22,15 +22,15 @@ enum control_answer {
 /* All zero: there is none. */
 struct control {
     char *command;    /* a path, or a name to be looked up; owned */
-    const char *node; /* that it runs; NULL: its own. Not owned */
+    const char *node; /* the node that it runs; NULL: its own. Not owned */
 };
 
-/* The control that `word` names: "builtin", the name of an adapter, or a path
- * that ends in ".so" is a node for this command, which was started as
+/* Returns the control that `word` names: "builtin", the name of an adapter, or
+ * a path that ends in ".so" is a node for this command, which was started as
  * `program`; anything else is a command. */
 struct control control_of(const char *word, const char *program);
 
-/* How messages call it: the node, or else the command. */
+/* Returns its name for messages: the node, or else the command. */
 const char *control_name(const struct control *control);
 
 /* Runs the scenario `text` with the seeds from `first` to `last`. */

@@ -63,8 +63,8 @@ static void collect(struct edits *edits, const struct place *above)
     }
 }
 
-/* A copy of `item` with the chosen edits, of which `*next` is the first that
- * has not been passed. NULL if nothing is left of it. */
+/* Returns a copy of `item` with the chosen edits, or NULL if nothing is left of
+ * it. `*next` is the first edit that has not been passed. */
 static cJSON *copy(const struct edits *edits, const bool *chosen, size_t *next,
                    const cJSON *item, unsigned depth)
 {
@@ -98,7 +98,6 @@ static cJSON *apply(const struct shrink_changes *self, const bool *chosen)
     return copy(edits, chosen, &next, edits->scenario, 0);
 }
 
-/* Takes over `scenario`. */
 static struct edits edits_new(const struct shrink *shrink, cJSON *scenario,
                               edit_rule *rule, uint64_t parameter)
 {

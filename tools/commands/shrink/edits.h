@@ -9,7 +9,7 @@
 #include "tools/commands/shrink/shrink.h"
 #include "tools/commands/shrink/tree.h"
 
-/* A value of the best. */
+/* A value in the best scenario. */
 struct place {
     const cJSON *item;
     struct sim_key key;  /* its row */
@@ -18,23 +18,23 @@ struct place {
     bool is_of_raft;     /* within "raft", at the top or beside an action */
 };
 
-/* Returns another value, or a JSON null to leave it out; then what is within it
- * is not looked at. NULL: nothing to try. */
+/* Returns another value, a JSON null to leave it out, or NULL if there is
+ * nothing to try. The values within one that is changed are not visited. */
 typedef cJSON *edit_rule(const struct shrink *shrink, const struct place *place,
                          uint64_t parameter);
 
 /* Makes as many of the rule's changes as possible. Lists and sections that
- * become empty go as well. True if any. */
+ * become empty go as well. Returns true if any. */
 bool edits_try(struct shrink *shrink, edit_rule *rule, uint64_t parameter,
                enum shrink_gain gain);
 
-/* The scenario, which is taken over, with some of the rule's changes: each has
- * this chance. */
+/* Returns the scenario, which is taken over, with some of the rule's changes:
+ * each has this chance. */
 cJSON *edits_draw(struct shrink *shrink, cJSON *scenario, edit_rule *rule,
                   uint64_t parameter, uint32_t ppm);
 
-/* The row of a member or an item of a valid value, whose row is `key`. Without
- * a `type` if the table does not go that deep. */
+/* Returns the row of a member or an item of a valid value, whose row is `key`.
+ * It has no `type` if the table does not go that deep. */
 struct sim_key edits_key_below(const struct sim_key *key, const cJSON *child);
 
 #endif

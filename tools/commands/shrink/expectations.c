@@ -30,8 +30,7 @@ static bool is_among(const char *key, const char *const *keys)
     return *keys != NULL;
 }
 
-/* Leaves the members that are missed, and those of `always`, which NULL ends.
- */
+/* Keeps the members that are missed, and those of `always`, which NULL ends. */
 static void keep_missed(cJSON *object, uint32_t window,
                         const struct failure *failure,
                         const char *const *always)

@@ -14,8 +14,8 @@ static bool names_node(const cJSON *value, const struct sim_key *key)
     return cJSON_IsNumber(value) && type->form == SIM_FORM_NODE;
 }
 
-/* Takes the nodes out of a value; false if nothing is left of it. A list and a
- * section can lose a part, anything else cannot. */
+/* Takes the nodes out of a value, and returns false if nothing is left of it.
+ * Only a list or a section can lose a part. */
 /* NOLINTNEXTLINE(misc-no-recursion): JSON is nested. */
 static bool keep(cJSON *value, const struct sim_key *key, unsigned depth,
                  struct range gone)

@@ -4,7 +4,7 @@
 
 #include "tools/commands/shrink/shrink.h"
 
-/* The number of nodes of a scenario that does not draw it. */
+/* Returns the number of nodes of a scenario that does not draw it. */
 unsigned shrink_nodes_of(const struct cJSON *scenario);
 
 /* Leaves out whatever names only nodes from `first` to `last`: steps, nemeses,
@@ -16,10 +16,10 @@ void shrink_remove_nodes(struct cJSON *scenario, unsigned first, unsigned last);
 void nodes_keep(const struct shrink *shrink, struct cJSON *scenario,
                 unsigned left);
 
-/* Only the first nodes, as few as possible; or else all but any one. */
+/* Keeps only the first nodes, as few as possible, or else all but any one. */
 bool nodes_cut(struct shrink *shrink, uint64_t unused);
 
-/* A node of a script that only has to be a member is down from the start. */
+/* Stops, from the start, the nodes of a script that only have to be members. */
 bool nodes_stop(struct shrink *shrink, uint64_t unused);
 
 #endif

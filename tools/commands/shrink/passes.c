@@ -10,7 +10,7 @@ struct pass {
     bool (*run)(struct shrink *shrink, uint64_t parameter);
     edit_rule *rule;
     uint64_t parameter;
-    enum shrink_gain gain; /* of the rule */
+    enum shrink_gain gain; /* for the rule */
     enum shrink_form from; /* it is not for earlier forms */
     bool repeats;          /* for as long as it changes something */
 };
@@ -22,7 +22,7 @@ static bool try_seeds(struct shrink *shrink, uint64_t unused)
            shrink_try_seeds(shrink, SHRINK_LIGHTER);
 }
 
-/* Leaves out the nemeses that never come. The others then have other luck. */
+/* Leaves out the nemeses that never strike, which changes the others' draws. */
 static bool drop_mutes(struct shrink *shrink, uint64_t unused)
 {
     cJSON *changed = shrink_copy(shrink);
@@ -92,7 +92,7 @@ static const struct pass polishing[] = {
     {.rule = values_tidy, .gain = SHRINK_NO_HEAVIER, .repeats = true},
 };
 
-/* True if the best is another one now. */
+/* Runs a pass, and returns whether it changed the best. */
 static bool run_pass(struct shrink *shrink, const struct pass *pass)
 {
     bool any = false;

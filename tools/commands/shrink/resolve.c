@@ -3,7 +3,8 @@
 #include "tools/commands/shrink/shrink.h"
 #include "tools/commands/shrink/tree.h"
 
-/* The alternative that was drawn; NULL if it is no choice. */
+/* Returns the alternative that was drawn, or NULL if the value is not a
+ * choice. */
 static cJSON *drawn(const cJSON *value)
 {
     const cJSON *list = get(value, "one_of");
@@ -34,7 +35,7 @@ static void resolve_below(cJSON *value)
     }
 }
 
-/* The "chance" of each is 0 or 1 by now. */
+/* Applies the "chance" of each nemesis, which is 0 or 1 by now. */
 static void settle_nemeses(cJSON *scenario)
 {
     cJSON *nemeses = get(scenario, "nemeses");
@@ -47,8 +48,8 @@ static void settle_nemeses(cJSON *scenario)
     }
 }
 
-/* Leases rest on check-quorum: where both are drawn, a scenario without the one
- * has none of the other. */
+/* Turns leases off without check-quorum, on which they rest, if both are
+ * drawn. */
 static void settle_leases(cJSON *scenario)
 {
     cJSON *raft = get(scenario, "raft");

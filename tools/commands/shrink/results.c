@@ -16,7 +16,8 @@
 /* Seeds with which the control has to pass a shorter wait. */
 #define SEEDS_OF_THE_CONTROL 12u
 
-/* For progress. Both are 0 if it is no stall, or its wait is short anyway. */
+/* The waits for progress. Both are 0 without a stall, or if its wait is
+ * short. */
 struct waits {
     uint64_t short_us, whole_us;
 };
@@ -40,7 +41,7 @@ static struct waits waits_of(const struct shrunk *shrunk)
                : (struct waits){0, 0};
 }
 
-/* Makes its run again, with this wait. */
+/* Makes its run again with this wait. Returns whether it still fails. */
 static bool run_again(struct shrink *shrink, struct shrunk *shrunk,
                       uint64_t wait_us)
 {
@@ -79,8 +80,8 @@ static void shorten_wait(struct shrink *shrink, struct shrunk *stall,
     cJSON_Delete(shorter.scenario);
 }
 
-/* A simpler cluster may take more steps while it stalls. Then it is waited for
- * so much less that the whole run is no longer than the failure's. */
+/* Shortens the wait so that the whole run is no longer than the failure's. A
+ * simpler cluster may take more steps while it stalls. */
 static void fit_wait(struct shrink *shrink, struct shrunk *stall)
 {
     const struct trial_result *run = &stall->run;

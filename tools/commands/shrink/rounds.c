@@ -16,17 +16,17 @@
 #define PATIENCE_IF_SMALL 128u
 
 /* A node that misuses memory need not die in this process as it did in its own.
- * Then so many seeds are tried for the same death. */
+ * Then this many seeds are tried for the same death. */
 #define SEEDS_OF_A_DEATH 16u
 
-/* So many runs are tried to be written down in the first round, and more with
+/* The first round tries to write down this many runs, and later ones more, with
  * the `patience`. */
 #define RUNS_TO_WRITE 4u
 
 /* --- a round -------------------------------------------------------------- */
 
-/* A script does not repeat every detail of a run, so some runs cannot be
- * written down. */
+/* Tries several runs, because a script does not repeat every detail of a run.
+ * Returns whether one could be written down. */
 static bool write_some_run(struct shrink *shrink, enum shrink_form form)
 {
     unsigned n = RUNS_TO_WRITE + shrink->patience / 16;
@@ -41,7 +41,7 @@ static bool write_some_run(struct shrink *shrink, enum shrink_form form)
     return false;
 }
 
-/* From the best as it came to a script. */
+/* Turns the best, as it came, into a script. */
 static void finish_round(struct shrink *shrink)
 {
     shrink_begin_stage(shrink, "leaving out steps");
@@ -77,8 +77,8 @@ static bool is_enough(const struct shrink *shrink, unsigned idle_rounds)
            (certain && (weight <= TINY || idle_rounds > 0));
 }
 
-/* A script that needs no seed is reduced as it is before any round loosens it,
- * and may not get more actions. True if that is enough. */
+/* Reduces a script that needs no seed as it is, before any round loosens it. It
+ * may not get more actions. Returns whether that is enough. */
 static bool reduce_script(struct shrink *shrink, const struct shrunk *script)
 {
     shrink_resume(shrink, script);
@@ -117,7 +117,8 @@ static void make_rounds(struct shrink *shrink)
 
 /* --- the beginning -------------------------------------------------------- */
 
-/* Makes the failure's run, or else a script of its recording. */
+/* Makes the failure's run, or else a script of its recording. Returns whether
+ * the failure shows. */
 static bool reproduce(struct shrink *shrink, struct sim_recording *recording,
                       uint64_t steps)
 {

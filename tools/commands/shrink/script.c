@@ -36,7 +36,7 @@ static void add_rule(cJSON *rules, const struct sim_track *track,
     cJSON_AddItemToArray(rules, rule);
 }
 
-/* A rule for each message that met no cut. */
+/* Returns a rule for each message that no partition stopped. */
 static cJSON *rules_of(const struct sim_recording *recording)
 {
     cJSON *rules = cJSON_CreateArray();
@@ -69,11 +69,11 @@ struct cJSON *script_log(const struct sim_recording *recording)
     return log;
 }
 
-/* --- the whole ------------------------------------------------------------ */
+/* --- the script ----------------------------------------------------------- */
 
-/* Where no node campaigns but by the script, nothing has to go on after it, and
- * nothing heals by itself. What went wrong only after the duration did so after
- * everything had healed. */
+/* Sets up a script in which no node campaigns by itself: nothing has to go on
+ * after it, and nothing heals by itself. What went wrong only after the
+ * duration did so after everything had healed. */
 static void expire_timers(cJSON *script, uint64_t end_us)
 {
     uint64_t duration_us = duration_of(script);
@@ -91,7 +91,7 @@ static void expire_timers(cJSON *script, uint64_t end_us)
     }
 }
 
-/* All alike and quick; or one of them slow. */
+/* Makes all disks alike and quick, or one of them slow. */
 static void set_disks(cJSON *script, const struct script_manner *manner)
 {
     if (!manner->even_disks) {
@@ -110,7 +110,7 @@ static void set_disks(cJSON *script, const struct script_manner *manner)
     }
 }
 
-/* The rules that it has stay, and first: they may reach beyond the log. */
+/* Adds rules after the existing ones, which may reach beyond the log. */
 static void set_messages(cJSON *network, const cJSON *rules)
 {
     const cJSON *rule;

@@ -8,11 +8,11 @@
 
 struct setting {
     const char *section, *key;
-    const char *values[2]; /* as JSON, the simplest first; NULL: no such */
+    const char *values[2]; /* as JSON, the simplest first; or NULL */
     bool needs_clients;    /* it means nothing without a workload */
 };
 
-/* Beside those that the table of keys tells. */
+/* The settings beside those that follow from the table of keys. */
 static const struct setting named[] = {
     {"workload", "clients", {"0", "1"}, false},
     {"workload", "keys", {"1"}, true},
@@ -21,7 +21,8 @@ static const struct setting named[] = {
     {"expect", "progress_within", {"\"never\""}, false},
 };
 
-/* Of a key of a section; without values if it is none of them. */
+/* Returns the setting for a key of a section, without values if it is not
+ * one. */
 static struct setting setting_of(const cJSON *scenario, const char *section,
                                  const struct sim_key *key)
 {
@@ -74,8 +75,8 @@ struct settings {
     struct setting items[SIM_MAX_KEYS];
 };
 
-/* Whether it has a value of that choice, and neither that nor a simpler one is
- * there already. */
+/* Returns whether it has a value of that choice, and neither that nor a simpler
+ * one is there already. */
 static bool is_open(const struct settings *settings,
                     const struct setting *setting)
 {

@@ -6,19 +6,19 @@
 #include "tools/commands/shrink/edits.h"
 
 /* Gives as many as possible their simplest value, or with a `choice` of 1 the
- * next simplest. True if any. */
+ * next simplest. Returns true if any. */
 bool settings_simplify(struct shrink *shrink, uint64_t choice);
 
-/* The scenario, which is taken over, with some at their simplest value: each
- * has this chance. */
+/* Returns the scenario, which is taken over, with some at their simplest value:
+ * each has this chance. */
 cJSON *settings_draw(struct shrink *shrink, cJSON *scenario, uint32_t ppm);
 
-/* Whether it is one of them. */
+/* Returns whether the value is one of these settings. */
 bool settings_have(const struct shrink *shrink, const struct place *place);
 
-/* Whether other timeouts, limits or features could stall correct nodes too,
- * with no control to notice: they were chosen for a world that is still slow or
- * lossy. */
+/* Returns whether other timeouts, limits or features could stall correct nodes
+ * too, with no control to notice: they were chosen for a world that is still
+ * slow or lossy. */
 bool settings_are_delicate(const struct shrink *shrink);
 
 #endif

@@ -15,18 +15,19 @@
 #define SHORT_RUN 2500u
 
 /* Where runs turn out cheaper than those of a large best, a change gets up to
- * so many times the `patience`. */
+ * this many times the `patience`. */
 #define MORE_IF_CHEAP 4u
 
-/* A variant gets the effort of so many runs of the best, in at most so many. */
+/* A variant gets the effort of this many runs of the best, and at most this
+ * many seeds. */
 #define RUNS_OF_A_VARIANT 2u
 #define SEEDS_OF_A_VARIANT 8u
 
-/* A stage may spend what so many changes do. */
+/* A stage may spend as much as this many changes. */
 #define CHANGES_OF_A_STAGE 150u
 
-/* Seeds that all have to fail where no chance is to be left: for each change,
- * and in the end. Of runs that are not short fewer, but at least the last. */
+/* How many seeds all have to fail where no chance is to be left: for each
+ * change, and in the end. Long runs get fewer, but at least FEWEST_SEEDS. */
 #define SEEDS_TO_TRUST 12u
 #define SEEDS_TO_BE_SURE 200u
 #define FEWEST_SEEDS 3u
@@ -87,7 +88,8 @@ void shrunk_assign(struct shrunk *to, const struct shrunk *from)
 
 /* --- effort --------------------------------------------------------------- */
 
-/* How many runs like the best's cost what so many short ones do. */
+/* Returns how many runs like the best's cost as much as `n_short` short
+ * ones. */
 static uint32_t afford(const struct shrink *shrink, uint64_t n_short,
                        uint64_t fewest)
 {
@@ -95,7 +97,7 @@ static uint32_t afford(const struct shrink *shrink, uint64_t n_short,
     return (uint32_t)most(n_short * SHORT_RUN / cost, fewest);
 }
 
-/* The same of runs that all have to fail. A death takes a process each time. */
+/* Does the same for runs that all have to fail. Each death takes a process. */
 static uint32_t afford_all(const struct shrink *shrink, uint64_t n_short,
                            uint64_t fewest)
 {
@@ -240,7 +242,8 @@ static bool take(struct shrink *shrink, const struct trial *trial,
     return good;
 }
 
-/* Takes over `scenario`, which is that of the trial. */
+/* Runs the trial, and takes over its `scenario`. Returns whether that became
+ * the best. */
 static bool try_trial(struct shrink *shrink, cJSON *scenario,
                       const struct trial *trial, enum shrink_form form,
                       enum shrink_gain gain)

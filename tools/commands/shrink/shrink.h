@@ -7,7 +7,7 @@
  *
  *   1. As it came. Several seeds are tried for each change, because what
  *      matters is that the failure can still happen.
- *   2. With its run written down: each fault that fell, and each command of a
+ *   2. With its run written down: each fault that struck, and each command of a
  *      client, is a step at its time, with its nodes.
  *   3. With the rest of chance written down as well: elections, and the fate of
  *      messages. Now every seed has to fail.
@@ -50,13 +50,13 @@ struct shrunk {
 struct shrink {
     struct trials trials;
     struct control control;           /* all zero: there is none */
-    enum control_answer control_said; /* of the failure as it was; only if it
-                                         passed that is it asked again */
+    enum control_answer control_said; /* about the original failure; it is asked
+                                         again only if it passed that */
     bool needs_control;        /* whatever does less fails in the same way, but
                                   for the control */
     struct trial_result first; /* the failure as it was: none may be larger */
-    uint64_t most_actions;     /* of a result */
-    uint64_t most_all_steps;   /* of a run on the way there */
+    uint64_t most_actions;     /* for a result */
+    uint64_t most_all_steps;   /* for a run on the way there */
     struct shrunk best;        /* what is being worked on */
     struct shrunk result;      /* the smallest of all rounds */
 
@@ -81,16 +81,16 @@ struct shrink {
 
 /* --- rounds.c ------------------------------------------------------------- */
 
-/* All of it: from the scenario of `best` and the seed of its run, to `result`.
- * `recording`, or NULL, has the decisions of the run, which had `steps`, for
- * the case that the seed does not show the failure any more. False if the
+/* Shrinks the scenario of `best`, with the seed of its run, into `result`.
+ * `recording`, or NULL, has the decisions of the run, which had `steps`, in
+ * case the seed does not show the failure any more. Returns false if the
  * failure does not show, or the control cannot be used. */
 bool shrink_all(struct shrink *shrink, struct sim_recording *recording,
                 uint64_t steps);
 
 /* --- shrink.c: one change at a time --------------------------------------- */
 
-/* What a change has to bring. */
+/* What a change has to gain. */
 enum shrink_gain {
     SHRINK_SIMPLER, /* nothing else, and the run may grow: another seed will
                        make up for it. Without chance, as the next */
@@ -99,110 +99,111 @@ enum shrink_gain {
     SHRINK_ROUNDER, /* it may cost a few steps */
 };
 
-/* Whether its faults and requests are all steps: it has no nemeses and no
- * workload. */
+/* Returns whether its faults and requests are all steps: it has no nemeses and
+ * no workload. */
 bool shrunk_is_script(const struct shrunk *shrunk);
 
-/* Steps and rules of a script; else what took effect in the run. */
+/* Returns the steps and rules of a script, or else the actions that took effect
+ * in the run. */
 uint64_t shrunk_actions(const struct shrunk *shrunk);
 
 uint64_t shrunk_weight(const struct shrunk *shrunk);
 
 bool shrunk_is_small(const struct shrunk *shrunk);
 
-/* Less is better. What needs its seed is of less use, but a small one is
- * better than any large one. */
+/* Returns a rank, where less is better. A scenario that needs its seed is of
+ * less use, but a small one is better than any large one. */
 uint64_t shrunk_rank(const struct shrunk *shrunk);
 
 /* Makes `to` a copy of `from`. */
 void shrunk_assign(struct shrunk *to, const struct shrunk *from);
 
-/* What one change may cost, by the `patience`. */
+/* Returns what one change may cost, by the `patience`. */
 uint64_t shrink_effort(const struct shrink *shrink);
 
 /* Gives the passes that follow their share of effort, by the `patience`. */
 void shrink_begin_stage(struct shrink *shrink, const char *stage);
 
-/* That share is spent, time is up, or an interrupt came. */
+/* Returns whether that share is spent, time is up, or an interrupt came. */
 bool shrink_is_over(const struct shrink *shrink);
 
-/* A copy of the best, to be changed. */
+/* Returns a copy of the best, to be changed. */
 struct cJSON *shrink_copy(const struct shrink *shrink);
 
-/* Tries a changed scenario (taken over), and makes it the best if it fails in
- * the same way. The seed of the best comes first, then others. */
+/* Takes over a changed scenario, and makes it the best if it fails in the same
+ * way, which it returns. It tries the seed of the best first, then others. */
 bool shrink_try(struct shrink *shrink, struct cJSON *changed,
                 enum shrink_gain gain);
 
-/* The same for the best in a later form, which may have more actions. */
+/* Does the same for the best in a later form, which may have more actions. */
 bool shrink_try_form(struct shrink *shrink, struct cJSON *changed,
                      enum shrink_form form);
 
-/* Tries so many scenarios (taken over) side by side, each with a few fresh
+/* Tries this many scenarios (taken over) side by side, each with a few fresh
  * seeds. The first that fails becomes the best if it is lighter. Not for
  * SHRINK_CERTAIN. */
 #define SHRINK_VARIANTS 8u
 bool shrink_try_variants(struct shrink *shrink,
                          struct cJSON *variants[SHRINK_VARIANTS]);
 
-/* Looks among fresh seeds for a lighter run of the best, or with
- * SHRINK_SIMPLER for any other. True if that gained much. */
+/* Looks among fresh seeds for a lighter run of the best, or with SHRINK_SIMPLER
+ * for any other. Returns true if that gained much. */
 bool shrink_try_seeds(struct shrink *shrink, enum shrink_gain gain);
 
-/* Whether this scenario, like the best, fails with each of many seeds; then a
- * copy is the best. */
+/* Returns whether this scenario, like the best, fails with each of many seeds.
+ * If so, a copy becomes the best. */
 bool shrink_is_sure(struct shrink *shrink, const struct cJSON *scenario);
 
 /* Changes that do not depend on each other. Derive from it to add context. */
 struct shrink_changes {
     size_t count;
-    /* The scenario with those that are `chosen`. To be freed. */
+    /* Returns the scenario with the changes that are `chosen`, to be freed. */
     struct cJSON *(*apply)(const struct shrink_changes *self,
                            const bool *chosen);
 };
 
 /* Makes as many of them as possible: all at once, or else halves, and so on.
- * True if any. */
+ * Returns true if any. */
 bool shrink_try_all(struct shrink *shrink, const struct shrink_changes *changes,
                     enum shrink_gain gain);
 
-/* The scenario with those of them that are drawn, each with this chance. */
+/* Returns the scenario with changes that are drawn, each with this chance. */
 struct cJSON *shrink_draw(struct shrink *shrink,
                           const struct shrink_changes *changes, uint32_t ppm);
 
-/* What the control says of this scenario with these seeds. */
+/* Returns what the control says of this scenario with these seeds. */
 enum control_answer shrink_ask_control(const struct shrink *shrink,
                                        const struct cJSON *scenario,
                                        uint64_t first_seed, uint64_t last_seed);
 
-/* Whether each change has to pass the control. */
+/* Returns whether each change has to pass the control. */
 bool shrink_is_controlled(const struct shrink *shrink);
 
 /* --- results.c ------------------------------------------------------------ */
 
-/* Goes on from one that was checked. A stall begins with the short wait again.
- */
+/* Resumes from a checked scenario. A stall begins with the short wait again. */
 void shrink_resume(struct shrink *shrink, const struct shrunk *from);
 
-/* Brings `checked` up to date. False if the best was undone instead. Unless it
- * is `needed`, a stall is not checked before the trials since the last check
- * have cost as much. */
+/* Brings `checked` up to date. Returns false if the best was undone instead.
+ * Unless it is `needed`, a stall is not checked before the trials since the
+ * last check have cost as much. */
 bool shrink_check(struct shrink *shrink, bool needed);
 
-/* The best, which is the failure as it came, becomes the result, and sets the
+/* Makes the best, which is the original failure, the result, and sets the
  * limits for later ones. */
 void shrink_begin_results(struct shrink *shrink);
 
-/* The best becomes the result if it is as good, and within those limits.
- * `is_sure`: of every seed. */
+/* Makes the best the result if it is as good, and within those limits.
+ * `is_sure` says that every seed fails. */
 void shrink_offer(struct shrink *shrink, bool is_sure);
 
-/* A stall that was seen to last is shown as well by the usual wait. */
+/* Gives a stall that was seen to last the usual wait, which shows it as
+ * well. */
 void shrink_wait_as_usual(struct shrink *shrink);
 
 /* --- passes.c ------------------------------------------------------------- */
 
-/* All passes, until none changes the best. */
+/* Runs all passes, until none changes the best. */
 void shrink_reduce(struct shrink *shrink);
 
 /* Rounds its times, and leaves out the settings that make no difference. */
@@ -210,31 +211,31 @@ void shrink_polish(struct shrink *shrink);
 
 /* --- resolve.c ------------------------------------------------------------ */
 
-/* The alternatives that were drawn take the place of each "one_of". */
+/* Replaces each "one_of" with the alternative that was drawn. */
 void shrink_resolve(struct cJSON *scenario);
 
 /* --- expectations.c ------------------------------------------------------- */
 
-/* Leaves out what the scenario expects but for what `failure` is about, and for
- * progress and promises: whatever does less may miss the rest. The places in
- * `failure` are then those of what is left. */
+/* Leaves out what the scenario expects, except for progress, promises and what
+ * `failure` is about, because a run that does less may miss the rest. It
+ * updates the positions in `failure`. */
 void shrink_expectations(struct cJSON *scenario, struct failure *failure);
 
 /* --- write.c -------------------------------------------------------------- */
 
 /* Writes the best's run down in this form. `recording`, or NULL, is followed in
- * place of the seed. False if no such script shows the failure. */
+ * place of the seed. Returns false if no such script shows the failure. */
 bool shrink_write_down(struct shrink *shrink, enum shrink_form form,
                        struct sim_recording *recording);
 
-/* The same for a script as it is. False if it needs its seed. */
+/* Does the same for a script as it is. Returns false if it needs its seed. */
 bool shrink_write_as_it_is(struct shrink *shrink);
 
-/* Elections as steps of the script, if that is less to read. */
+/* Writes elections as steps of the script, if that is less to read. */
 bool shrink_write_elections(struct shrink *shrink);
 
-/* Whether the best is a script that fails with each of many seeds, if need be
- * after saying what the nodes draw and what a crash leaves. */
+/* Returns whether the best is a script that fails with each of many seeds, if
+ * need be after fixing what the nodes draw and what a crash leaves. */
 bool shrink_make_sure(struct shrink *shrink);
 
 #endif

@@ -61,7 +61,7 @@ static bool try_duration(struct shrink *shrink, uint64_t us)
     return shrink_try(shrink, changed, SHRINK_SIMPLER);
 }
 
-/* The short ones come first, and together cost about as much as the last. */
+/* Short durations come first, and together cost about as much as the last. */
 bool times_cut(struct shrink *shrink, uint64_t unused)
 {
     static const uint64_t digits[] = {1, 2, 5};
@@ -94,8 +94,8 @@ uint64_t times_draw_end_us(struct shrink *shrink)
 struct gaps {
     struct shrink_changes base;
     cJSON *script;     /* as it was before any change; owned */
-    uint64_t *moments; /* rising, from 0 */
-    uint64_t *wanted;  /* by moment: the gap before it */
+    uint64_t *moments; /* ascending, from 0 */
+    uint64_t *wanted;  /* for each moment: the gap before it */
     size_t n_moments;
 };
 
@@ -167,7 +167,6 @@ static cJSON *apply(const struct shrink_changes *self, const bool *chosen)
 
 typedef uint64_t gap_rule(uint64_t gap_us, uint64_t parameter);
 
-/* Takes over `script`. */
 static struct gaps gaps_new(cJSON *script, gap_rule *want, uint64_t parameter)
 {
     struct gaps gaps = {.base.apply = apply, .script = script};

@@ -19,7 +19,7 @@ static inline void drop(cJSON *object, const char *key)
     cJSON_DeleteItemFromObjectCaseSensitive(object, key);
 }
 
-/* As the last member, instead of one that is there. Takes over `value`. */
+/* Takes over `value`, and puts it last, in place of a member with that key. */
 static inline void put(cJSON *object, const char *key, cJSON *value)
 {
     drop(object, key);
@@ -31,7 +31,7 @@ static inline void put_time(cJSON *object, const char *key, uint64_t us)
     put(object, key, cJSON_CreateString(sim_duration(us).text));
 }
 
-/* 0 if there is none. */
+/* Returns the duration at the key, or 0 if there is none. */
 static inline uint64_t time_of(const cJSON *object, const char *key)
 {
     uint64_t us = 0;
@@ -39,14 +39,14 @@ static inline uint64_t time_of(const cJSON *object, const char *key)
     return us;
 }
 
-/* The object of that key, which is made if there is none. */
+/* Returns the object at the key, which it makes if there is none. */
 static inline cJSON *section_of(cJSON *scenario, const char *key)
 {
     cJSON *there = get(scenario, key);
     return there != NULL ? there : cJSON_AddObjectToObject(scenario, key);
 }
 
-/* A section that has no other key goes with it. */
+/* Removes a setting, and its section if that has no other key. */
 static inline void drop_setting(cJSON *scenario, const char *section,
                                 const char *key)
 {
@@ -62,15 +62,16 @@ static inline uint64_t duration_of(const cJSON *scenario)
                                              : sim_key_find("duration")->usual;
 }
 
-/* Whether it has a workload, beside the clients of its script. */
+/* Returns whether it has a workload, beside the clients of its script. */
 static inline bool has_clients(const cJSON *scenario)
 {
     const cJSON *clients = get(get(scenario, "workload"), "clients");
     return clients == NULL || clients->valueint > 0;
 }
 
-/* A nemesis draws by its position in the list. So that the others keep their
- * luck, one that goes leaves behind one that never comes. */
+/* Returns a nemesis that never strikes. A nemesis draws by its position in the
+ * list, so this takes the place of a removed one, and the others keep their
+ * draws. */
 static inline cJSON *new_mute(void)
 {
     return cJSON_Parse(

@@ -18,11 +18,12 @@
 #include "tools/process/pool.h"
 #include "tools/run/runner.h"
 
-/* An action takes as long to read as so many steps of the run. */
+/* An action takes as long to read as this many steps of the run. */
 #define STEPS_OF_AN_ACTION 10u
 
-/* What else takes about the time of a step: a part of setting up a run, so many
- * bytes of messages, and so many of a scenario that is made and read. */
+/* Other work that takes about the time of a step: a part of setting up a run,
+ * this many bytes of messages, and this many of a scenario that is made and
+ * read. */
 #define COST_OF_A_RUN 100u
 #define BYTES_SENT_IN_A_STEP 512u
 #define BYTES_READ_IN_A_STEP 16u
@@ -32,10 +33,10 @@
 #define COST_OF_A_PROGRAM_STEP 20u
 
 /* Counting what a run did takes long. Where a death is looked for, it is done
- * after each of so many events, and then only now and then. */
+ * after each of the first so many events, and then only now and then. */
 #define COUNTED_EVENTS 256u
 
-/* Seeds are tried in parts, whatever the number of workers: at most so many,
+/* Seeds are tried in parts, whatever the number of workers: at most this many,
  * each of a cost that is worth a process. */
 #define MOST_PARTS 8u
 #define COST_OF_A_PART 10000u
@@ -69,7 +70,7 @@ void trials_run_child(const struct trials *trials, struct child *child,
     child_finish(child, CHILD_STOPPED);
 }
 
-/* NULL if it is not valid. */
+/* Returns the trial's scenario, or NULL if it is not valid. */
 static struct sim_scenario *parse(struct trials *trials,
                                   const struct trial *trial)
 {
@@ -99,7 +100,7 @@ static struct sim_options options_of(const struct trials *trials, uint64_t seed,
 
 /* --- the run that is to be shrunk ----------------------------------------- */
 
-/* In memory that is shared with its process. */
+/* The first run, in memory that is shared with its process. */
 struct first {
     struct child_work base;
     const struct sim_scenario *scenario;
@@ -199,8 +200,8 @@ static bool stands_still(const struct sim_result *end)
            check == SIM_CHECK_TIMER_NEVER_ADVANCES;
 }
 
-/* A stall begins with the wait that was in vain, or with the moment that did
- * not pass. */
+/* Finds where a stall begins: with the wait that was in vain, or with the
+ * moment at which time stood still. */
 static void find_stall(struct sim_simulation *simulation,
                        const struct times *times, struct trial_result *run)
 {
@@ -221,8 +222,8 @@ static void find_stall(struct sim_simulation *simulation,
     }
 }
 
-/* Whether it fails as wanted. A node may end the process in any event: if that
- * is looked for, `latest` is up to date before each. */
+/* Returns whether the run fails as wanted. A node may end the process in any
+ * event; if that is looked for, `latest` is up to date before each. */
 static bool run_one(struct part *part, uint64_t seed, uint64_t max_steps)
 {
     const struct trials *trials = part->trials;
@@ -265,7 +266,7 @@ static bool run_one(struct part *part, uint64_t seed, uint64_t max_steps)
            (failure.type != FAILURE_EXPECTATION || run->all_steps < max_steps);
 }
 
-/* Takes in the latest run. False if the part needs no more. */
+/* Takes in the latest run. Returns false if the part needs no more. */
 static bool take_run(struct part *part, bool fails)
 {
     const struct trial *trial = part->trial;
@@ -297,7 +298,7 @@ static int run_part(struct child_work *self)
 
 /* --- in the process that waits -------------------------------------------- */
 
-/* Part i is job i of the pool. */
+/* The workers of some parts. Part i is job i of the pool. */
 struct crowd {
     struct pool_client client;
     struct trials *trials;
@@ -315,8 +316,8 @@ static void stop_all(const struct crowd *crowd)
     }
 }
 
-/* Ends come in the order of the parts. Those after the one that decides count
- * for nothing: how far they came depends on the number of workers. */
+/* Takes the end of a part, in their order. Those after the one that decides do
+ * not count, because how far they came depends on the number of workers. */
 static void take_end(struct pool_client *self, uint32_t job,
                      const struct child_end *end)
 {
@@ -373,7 +374,8 @@ static uint32_t count_parts(const struct trials *trials,
     return n < 1 ? 1 : n > MOST_PARTS ? MOST_PARTS : (uint32_t)n;
 }
 
-/* The part that reached the goal, or NULL. `parts` are in shared memory. */
+/* Returns the part that reached the goal, or NULL. `parts` are in shared
+ * memory. */
 static const struct part *run_parts(struct trials *trials, struct part *parts,
                                     uint32_t n)
 {
@@ -396,8 +398,9 @@ static const struct part *run_parts(struct trials *trials, struct part *parts,
     return crowd.is_decided ? crowd.found : NULL;
 }
 
-/* The same. A node that misuses memory may fail only for what earlier runs left
- * in its process, so such a run counts only if it fails alone as well. */
+/* Does the same, and confirms the find. A node that misuses memory may fail
+ * only for what earlier runs left in its process, so the run has to fail alone
+ * too. */
 static const struct part *run_and_confirm(struct trials *trials,
                                           struct part *parts, uint32_t n)
 {
@@ -474,7 +477,7 @@ const struct trial *trials_run_any(struct trials *trials,
 
 /* --- a run that is recorded ----------------------------------------------- */
 
-/* In memory that is shared with its process. */
+/* A recorded run, in memory that is shared with its process. */
 struct recorded {
     struct child_work base;
     const struct sim_scenario *scenario;
@@ -523,7 +526,8 @@ static cJSON *read_log(FILE *log)
     return tree;
 }
 
-/* A node that dies at its start leaves no log. */
+/* Returns the log with the last acts. A node that dies at its start has no
+ * log. */
 static cJSON *with_last_acts(cJSON *log, const char *acts)
 {
     char *text = sim_format("[%s]", acts);

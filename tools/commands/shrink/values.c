@@ -24,15 +24,16 @@ static bool has_form(const struct place *place, enum sim_form form)
     return place->key.type->form == form;
 }
 
-/* Within a step or a nemesis, and so over with the duration. */
+/* Returns whether it is within a step or a nemesis, which end with the
+ * duration. */
 static bool is_of_action(const struct place *place)
 {
     return (is_in(place, "faults") || is_in(place, "nemeses")) &&
            place->depth > 2 && !place->is_of_raft;
 }
 
-/* Whether another value, or none, would change the question: what is expected,
- * logs that have to fit each other, what the nodes are promised. */
+/* Returns whether another value, or none, would change the question: what is
+ * expected, logs that have to fit each other, what the nodes are promised. */
 static bool is_given(const struct shrink *shrink, const struct place *place)
 {
     if (is_in(place, "expect")) {
@@ -54,7 +55,8 @@ cJSON *values_mute(const struct shrink *shrink, const struct place *place,
     return is_in(place, "nemeses") && place->depth == 2 ? new_mute() : NULL;
 }
 
-/* The only items of lists in "network" that have a rule's keys. */
+/* Returns whether it is a rule for a message. No other item of a list in
+ * "network" has a rule's keys. */
 static bool is_rule(const struct place *place)
 {
     return is_in(place, "network") && place->depth == 3 &&
@@ -73,7 +75,7 @@ cJSON *values_drop_action(const struct shrink *shrink,
     return is_action(place) ? cJSON_CreateNull() : NULL;
 }
 
-/* Whether it keeps chance out of the elections. */
+/* Returns whether it keeps chance out of the elections. */
 static bool pins_elections(const struct shrink *shrink,
                            const struct place *place)
 {
@@ -82,8 +84,8 @@ static bool pins_elections(const struct shrink *shrink,
             is_named(place, "random_seed"));
 }
 
-/* Whether the scenario would be invalid without it, or the run depend on the
- * step: nothing to try. */
+/* Returns whether the scenario would be invalid without it, or the run depend
+ * on the step: nothing to try. */
 static bool is_needed(const struct place *place)
 {
     const char *name = place->item->string;
@@ -98,8 +100,8 @@ static bool is_needed(const struct place *place)
     return place->key.required || has_form(place, SIM_FORM_TEXT);
 }
 
-/* A rule that names less is for more messages, and lasts beyond the duration.
- */
+/* Returns whether the key narrows a rule. Without it, the rule is for more
+ * messages, and lasts beyond the duration. */
 static bool narrows_rule(const struct place *place)
 {
     return is_in(place, "network") && place->depth == 4 &&
@@ -162,7 +164,7 @@ cJSON *values_lessen(const struct shrink *shrink, const struct place *place,
 }
 
 /* NOLINTBEGIN(misc-no-recursion): distributions are nested. */
-/* The duration after `*skipped` others in a distribution; NULL: none. */
+/* Returns the duration after `*skipped` others in a distribution, or NULL. */
 static const cJSON *find_duration(const cJSON *value, uint64_t *skipped)
 {
     if (cJSON_IsString(value)) {
@@ -176,7 +178,8 @@ static const cJSON *find_duration(const cJSON *value, uint64_t *skipped)
     return found;
 }
 
-/* Halves each duration in it, but for short ones. True if any. */
+/* Halves each duration in it, except short ones. Returns whether any
+ * changed. */
 static bool halve(cJSON *value)
 {
     uint64_t us = 0;
@@ -219,7 +222,8 @@ cJSON *values_certain(const struct shrink *shrink, const struct place *place,
                : NULL;
 }
 
-/* The moments of a script are times.c's. */
+/* Returns whether it is a time of a fault. times.c has the moments of a
+ * script. */
 static bool is_fault_time(const struct shrink *shrink,
                           const struct place *place)
 {

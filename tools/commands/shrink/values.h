@@ -5,33 +5,32 @@
 
 #include "tools/commands/shrink/edits.h"
 
-/* A nemesis never comes. */
+/* Makes a nemesis never strike. */
 edit_rule values_mute;
 
-/* A step of the script, or a rule for a message, is left out. */
+/* Leaves out a step of the script, or a rule for a message. */
 edit_rule values_drop_action;
 
-/* What stands at the depth `parameter` is left out: a section, a key, an item
+/* Leaves out what stands at the depth `parameter`: a section, a key, or an item
  * of a list. */
 edit_rule values_drop;
 
-/* A setting is left out that was there to keep things simple. */
+/* Leaves out a setting that was there to keep things simple. */
 edit_rule values_tidy;
 
-/* A count or a size becomes `parameter`; with 0, half of what it is. */
+/* Sets a count or a size to `parameter`, or with 0 to half of what it is. */
 edit_rule values_lessen;
 
-/* A distribution becomes the duration that stands in it at the position
- * `parameter`. */
+/* Replaces a distribution with its duration at the position `parameter`. */
 edit_rule values_fix;
 
-/* A chance within an action becomes 100%. */
+/* Sets a chance within an action to 100%. */
 edit_rule values_certain;
 
-/* A time within a nemesis, an action or a rule for a message is halved, */
+/* Halves a time within a nemesis, an action or a rule for a message. */
 edit_rule values_halve;
 
-/* or becomes the nearest multiple of `parameter` microseconds. */
+/* Rounds such a time to the nearest multiple of `parameter` microseconds. */
 edit_rule values_round;
 
 #endif

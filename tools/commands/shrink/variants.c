@@ -5,7 +5,7 @@
 #include "tools/commands/shrink/times.h"
 #include "tools/commands/shrink/values.h"
 
-/* The search is given up after the effort of so many changes. */
+/* The search is given up after the effort of this many changes. */
 #define CHANGES_IN_VAIN 40u
 
 #define PERCENT 10000u /* ppm */

@@ -11,7 +11,7 @@
 #include "tools/commands/shrink/shrink.h"
 
 /* Unless the best is small or without chance, tries variants until one is
- * lighter. True if one was. */
+ * lighter. Returns true if one was. */
 bool variants_try(struct shrink *shrink, uint64_t unused);
 
 #endif

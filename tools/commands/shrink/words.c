@@ -13,7 +13,7 @@
 
 /* --- steps ---------------------------------------------------------------- */
 
-/* "node 2", "nodes 1 and 3", or as it is written: "all". */
+/* Appends "node 2", "nodes 1 and 3", or a word as it is written: "all". */
 /* NOLINTNEXTLINE(misc-no-recursion): groups are lists of lists. */
 static void add_nodes(struct sim_text *words, const cJSON *nodes)
 {
@@ -88,7 +88,7 @@ static void add_operands(struct sim_text *words, enum sim_operands operands,
     }
 }
 
-/* What a disk does other than be slow; NULL: nothing. */
+/* Returns what a disk does other than be slow, or NULL. */
 static const char *disk_trouble(const cJSON *disk)
 {
     return cJSON_IsTrue(get(disk, "full"))     ? " is full"
@@ -111,7 +111,7 @@ static void add_step(struct sim_text *words, const cJSON *step)
     sim_text_put(words, trouble != NULL ? trouble : type->phrase.after);
 }
 
-/* "from node 1"; nothing for any. */
+/* Appends "from node 1", or nothing if the rule is for any node. */
 static void add_end(struct sim_text *words, const char *word,
                     const cJSON *nodes)
 {
@@ -140,7 +140,7 @@ static void add_rule(struct sim_text *words, const cJSON *rule)
                                                         : " arrives late");
 }
 
-/* One after the other, as far as anybody would read. */
+/* A description names at most this many steps. */
 #define MAX_TOLD 12
 
 static void add_script(struct sim_text *words, const cJSON *scenario)
@@ -167,7 +167,7 @@ static void add_script(struct sim_text *words, const cJSON *scenario)
     sim_text_put(words, told == 0 ? " no fault is needed." : ".");
 }
 
-/* --- the whole ------------------------------------------------------------ */
+/* --- the description ------------------------------------------------------ */
 
 static char *description(const struct shrink *shrink, const char *file,
                          unsigned long long seed)
@@ -210,7 +210,7 @@ static void put_in_order(cJSON *scenario)
     }
 }
 
-/* No other nemesis owes its luck to them. */
+/* Removes the muted nemeses at the end, on which no other's draws depend. */
 static void drop_last_mutes(cJSON *nemeses)
 {
     for (int i = cJSON_GetArraySize(nemeses) - 1;

@@ -7,7 +7,8 @@
 #include "tools/commands/shrink/shrink.h"
 #include "tools/commands/shrink/tree.h"
 
-/* So many are tried for "random_seed" in a script that nearly always fails. */
+/* This many are tried for "random_seed" in a script that nearly always
+ * fails. */
 #define SEEDS_OF_NODES 6u
 
 /* Those that are easiest to read come first. */
@@ -25,9 +26,9 @@ static const struct script_manner without_seed[] = {
     {.elections = SCRIPT_SEEDED, .rules = true},
 };
 
-/* A clock that jumps to an election may break the promise that a lease rests
- * on, in a way that no clock ever would. And nodes that wait for the script
- * make no progress by themselves. */
+/* Returns whether the script may expire timers. A clock that jumps to an
+ * election may break the promise that a lease rests on, as no real clock would.
+ * And nodes that wait for the script make no progress by themselves. */
 static bool may_expire(const struct shrink *shrink)
 {
     const cJSON *raft = get(shrink->best.scenario, "raft");
@@ -54,8 +55,8 @@ static cJSON *script_in(const struct shrink *shrink, const cJSON *log,
                      manner);
 }
 
-/* In this manner, with each way to say what the disks did and when nemeses
- * followed their events. */
+/* Tries this manner with each way to say what the disks did and when nemeses
+ * followed their events. Returns whether one shows the failure. */
 static bool try_manner(struct shrink *shrink, const cJSON *log,
                        struct script_manner manner, enum shrink_form form)
 {
@@ -117,8 +118,8 @@ bool shrink_write_elections(struct shrink *shrink)
     return done;
 }
 
-/* With the nodes' random numbers of this seed; and, unless it is NULL, with
- * this fate of unfinished writes. */
+/* Returns whether every seed fails with the nodes' random numbers of this seed
+ * and, unless it is NULL, with this fate of unfinished writes. */
 static bool is_sure_with(struct shrink *shrink, uint64_t seed,
                          const char *unfinished)
 {

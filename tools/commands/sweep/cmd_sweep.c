@@ -23,7 +23,7 @@ struct command {
     struct option_seeds seeds;
     struct option_number start;
     const char *corpus;  /* a directory; NULL: none */
-    const char *command; /* of the workers, as typed; NULL: this one */
+    const char *command; /* for the workers, as typed; NULL: this one */
     struct arguments scenarios;
     struct report_files files;
     const char *pages; /* a directory; NULL: none are made */
@@ -103,7 +103,7 @@ static bool complain(const char *problem)
     return options_complain("sweep", problem);
 }
 
-/* Which seeds they are: where --start-from says, instead of from 1. */
+/* Chooses the seeds, from --start-from if given. Returns false on an error. */
 static bool place_seeds(struct command *command)
 {
     struct sweep_options *sweep = &command->sweep;
@@ -139,7 +139,8 @@ static bool same_name(const char *a, const char *b)
     return a_size == b_size && memcmp(a_name, b_name, a_size) == 0;
 }
 
-/* Workers read them again and again, and failures are called by their names. */
+/* Refuses two scenarios with one name, because failures are named after
+ * them. */
 static bool check_scenarios(const struct sweep_options *sweep)
 {
     for (uint32_t i = 0; i < sweep->n_scenarios; i++) {
@@ -156,7 +157,7 @@ static bool check_scenarios(const struct sweep_options *sweep)
     return true;
 }
 
-/* False, after saying so on stderr, if the command line cannot be done. */
+/* Returns false, after printing why, if the command line is not valid. */
 static bool prepare(struct command *command, const struct command_line *line)
 {
     struct run_request *request = &command->sweep.request;
@@ -195,7 +196,7 @@ static bool can_explain(const struct failed_run *failure)
     return failure->id.type != FAILURE_NOT_REPEATABLE;
 }
 
-/* The command for the file of the first failure that it can work on. */
+/* Prints the command for the file of the first failure that it can work on. */
 static void print_command(const struct sweep *sweep, const char *word,
                           bool (*can)(const struct failed_run *failure),
                           FILE *out)
@@ -208,7 +209,7 @@ static void print_command(const struct sweep *sweep, const char *word,
     }
 }
 
-/* The next steps of whoever found something. */
+/* Prints what to do next with the failures. */
 static void print_next_steps(const struct sweep *sweep, FILE *out)
 {
     fprintf(out, "Failures are saved in %s.\n",
@@ -264,7 +265,7 @@ static enum exit_code judge_idle(const struct sweep *sweep, enum exit_code code)
     return sweep_judge_idle(&sweep->report, code, sweep->options.out);
 }
 
-/* False, after saying so on stderr, if a page could not be written. */
+/* Makes the pictures. Returns false, after printing why, if a page fails. */
 static bool draw_failures(struct sweep *sweep, const char *pages)
 {
     bool good = true;
@@ -324,7 +325,7 @@ static enum exit_code cmd_sweep(const struct command_line *line)
 {
     struct command *command = line->values;
     struct sweep_options *sweep = &command->sweep;
-    /* What is wrong with the node is better said here than by each worker. */
+    /* Load the node here, so that an error is not printed by each worker. */
     enum exit_code code =
         prepare(command, line)
             ? run_request_load(&sweep->request, NULL, NULL, line, &sweep->type)

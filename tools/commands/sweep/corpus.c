@@ -1,7 +1,7 @@
 /* The corpus of a sweep: failures that were kept, replayed before it begins.
  *
- * Each has a worker of its own, which may crash or hang as with a seed. What
- * became of them is told in the order of their names. */
+ * Each has a worker of its own, which may crash or hang as with a seed. Their
+ * results are printed in the order of their names. */
 #define _POSIX_C_SOURCE 200809L
 
 #include <errno.h>
@@ -46,7 +46,7 @@ static void add_name(struct sweep *sweep, const char *name)
         (struct sweep_old_failure){.name = sim_strdup(name), .path = path};
 }
 
-/* A directory that is not there is made with the first failure. */
+/* Lists the corpus, which may not exist yet. Returns false on an error. */
 static bool list(struct sweep *sweep)
 {
     const char *directory = sweep->options.request.failures;
@@ -65,7 +65,8 @@ static bool list(struct sweep *sweep)
     return true;
 }
 
-/* With a node of its own, a sweep replays all files on that one. */
+/* Returns whether the file may be replayed. A sweep with a node of its own
+ * replays all files on that one, and needs no consent. */
 static bool may_replay(const struct sweep_options *options, const char *path,
                        const char *node)
 {
@@ -199,7 +200,7 @@ static void take_replay(struct plan *self, const struct plan_batch *batch,
     sweep_corpus_add(&sweep->report.corpus, kept);
 }
 
-/* Every shard replays all of it, however long that takes. */
+/* Every shard replays the whole corpus, however long that takes. */
 enum driver_end sweep__replay_corpus(struct sweep *sweep)
 {
     const struct sweep_options *options = &sweep->options;

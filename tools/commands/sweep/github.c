@@ -1,7 +1,7 @@
 #define _POSIX_C_SOURCE 200809L
 
-/* What GitHub's runner is told, where it runs the command: annotations, which
- * are lines that it looks for, and a summary of the step, which is a file. */
+/* Reports a sweep to GitHub's runner: annotations, which are lines that it
+ * looks for, and a summary of the step, which is a file. */
 #include <errno.h>
 #include <inttypes.h>
 #include <stdlib.h>
@@ -11,7 +11,7 @@
 #include "tools/cli/github.h"
 #include "tools/commands/sweep/report.h"
 
-/* Of the summary. */
+/* The most rows of a table in the summary. */
 #define MAX_ROWS 100u
 
 /* The runner shows nothing of a larger summary. All commands of a step add to
@@ -35,7 +35,7 @@ static void annotate_kept(const struct sweep_kept *kept, FILE *out)
     free(text);
 }
 
-/* In a table a bar would end the cell. */
+/* Prints a cell with escapes, because a bar would end it. */
 static void print_cell(FILE *out, const char *text)
 {
     for (; *text != '\0'; text++) {
@@ -74,7 +74,7 @@ static void print_rows(const struct sweep_report *report, FILE *out)
     }
 }
 
-/* Of the corpus, what fails and what parted: somebody should look at it. */
+/* Prints the failures of the corpus that still fail or have diverged. */
 static void print_corpus(const struct sweep_report *report, FILE *out)
 {
     const struct sweep_corpus *corpus = &report->corpus;
@@ -110,7 +110,7 @@ static void print_diagram(const struct sweep_report *report, FILE *out)
     }
 }
 
-/* Its table tells how many rows it leaves out. */
+/* Prints the summary. Its table says how many rows it leaves out. */
 static void print_markdown(const struct sweep_report *report, bool tables,
                            FILE *out)
 {
@@ -128,7 +128,7 @@ static void print_markdown(const struct sweep_report *report, bool tables,
     }
 }
 
-/* False if there is no room for it; NULL is no file. */
+/* Adds the summary to the file. Returns false if there is no room for it. */
 static bool add_part(const struct sweep_report *report, bool tables, long room,
                      FILE *file)
 {
@@ -147,8 +147,8 @@ static bool add_part(const struct sweep_report *report, bool tables, long room,
     return fits;
 }
 
-/* The file may have been begun by the commands before. The summary is no reason
- * for a sweep to fail. */
+/* Appends to a file that earlier commands may have begun. An error here does
+ * not fail the sweep. */
 static void add_summary(const struct sweep_report *report, const char *path)
 {
     FILE *file = fopen(path, "a");

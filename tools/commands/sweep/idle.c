@@ -2,7 +2,7 @@
 #include "tools/commands/sweep/report.h"
 #include "tools/report/implementation.h"
 
-/* A shard may have no batch, and another have all. */
+/* Returns whether no seed was run. A single shard may have no batch. */
 static bool has_no_run(const struct sweep_report *report,
                        const struct sweep_scenario *scenario)
 {

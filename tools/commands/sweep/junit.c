@@ -17,7 +17,7 @@
     "a part of the scenario tested nothing, or not what it seems to "          \
     "(--strict)"
 
-/* One failure among those of a test case. */
+/* Appends one failure among those of a test case. */
 static void add_failure(struct sim_text *text, const struct failed_run *failure)
 {
     sim_text_add(text, "seed %" PRIu64 ": ", failure->seed);
@@ -36,7 +36,7 @@ static void add_failure(struct sim_text *text, const struct failed_run *failure)
     sim_text_put(text, "\n");
 }
 
-/* What tested nothing, a line each. */
+/* Appends what tested nothing, a line each. */
 static void add_remarks(struct sim_text *text,
                         const struct sweep_scenario *scenario)
 {
@@ -53,7 +53,7 @@ static void add_remarks(struct sim_text *text,
     free(lines);
 }
 
-/* All failures of a scenario. The message is of the first. */
+/* Appends all failures of a scenario. The message is that of the first. */
 static void add_failures(struct sim_text *text,
                          const struct sweep_scenario *scenario, bool idle)
 {

@@ -17,7 +17,7 @@
 #include "tools/report/report.h"
 #include "tools/run/batches.h"
 
-/* Some hundred million seeds. */
+/* Enough for some hundred million seeds. */
 #define MAX_BYTES ((size_t)1 << 30)
 
 static bool read_ranges(const cJSON *list, struct ranges *ranges)
@@ -40,7 +40,7 @@ static bool read_ranges(const cJSON *list, struct ranges *ranges)
     return true;
 }
 
-/* A string that need not be there; to be freed. */
+/* Returns a copy of a string that need not be there, to be freed. */
 static char *copy_text(const cJSON *object, const char *key)
 {
     return sim_strdup(json_text_or_empty(object, key));
@@ -49,15 +49,15 @@ static char *copy_text(const cJSON *object, const char *key)
 #define NAME_LETTERS "abcdefghijklmnopqrstuvwxyz_"
 #define HASH_DIGITS "0123456789abcdef"
 
-/* Whether it consists of these letters, and fits into so much room. */
+/* Returns whether it consists of these characters, and fits into `room`. */
 static bool is_word(const char *text, size_t room, const char *letters)
 {
     size_t size = strspn(text, letters);
     return size > 0 && size < room && text[size] == '\0';
 }
 
-/* A run, of which nothing is to be freed if it is not good; `fails`: something
- * went wrong in it. */
+/* Reads a run, in which something went wrong if `fails`. Returns false, with
+ * nothing to free, if it is malformed. */
 static bool read_run(struct failed_run *run, const cJSON *item, bool fails)
 {
     const char *what = json_text(item, "what");
@@ -124,7 +124,7 @@ static bool read_kept(struct sweep_corpus *corpus, const cJSON *item)
     return true;
 }
 
-/* A report need not have one. */
+/* Reads the corpus, which a report need not have. */
 static bool read_corpus(struct sweep_corpus *corpus, const cJSON *list)
 {
     const cJSON *item;
@@ -138,7 +138,7 @@ static bool read_corpus(struct sweep_corpus *corpus, const cJSON *list)
     return list == NULL || cJSON_IsArray(list);
 }
 
-/* Of batches of `size` seeds. */
+/* Reads the digests of batches of `size` seeds. */
 static bool read_digests(struct sweep_scenario *scenario, const cJSON *list,
                          uint32_t size)
 {
@@ -157,7 +157,7 @@ static bool read_digests(struct sweep_scenario *scenario, const cJSON *list,
     return cJSON_IsArray(list);
 }
 
-/* Older reports do not have them; a kind that is not known here is left out. */
+/* Reads the remarks, except those of unknown kinds. Older reports have none. */
 static bool read_remarks(struct sweep_scenario *scenario, const cJSON *list)
 {
     const cJSON *item;
@@ -209,7 +209,7 @@ static bool read_scenario(struct sweep_scenario *scenario, const cJSON *item,
            read_digests(scenario, json_member(item, "batches"), size);
 }
 
-/* A limit that is not there is none. */
+/* Reads a limit, and leaves it unchanged if it is not there. */
 static bool read_limit(const cJSON *limits, const char *key, uint64_t *limit)
 {
     const cJSON *item = json_member(limits, key);
@@ -251,7 +251,7 @@ static bool read_report(struct sweep_report *report, const cJSON *object)
     return report->n_scenarios > 0;
 }
 
-/* NULL if it is one that this command can read; else why not. */
+/* Reads the report. Returns NULL, or why this command cannot read it. */
 static const char *refuse(struct sweep_report *report, const cJSON *object)
 {
     const char *format = json_text(object, "format");
@@ -268,7 +268,7 @@ static const char *refuse(struct sweep_report *report, const cJSON *object)
     return read_report(report, object) ? NULL : "a damaged report";
 }
 
-/* Nothing may follow: two reports in one file are not one. */
+/* Returns the tree, or NULL if anything follows, such as a second report. */
 static cJSON *parse(const char *text, size_t size)
 {
     const char *end = NULL;
@@ -282,7 +282,7 @@ static cJSON *parse(const char *text, size_t size)
     return object;
 }
 
-/* Whether the text ends within a string, a list or an object. */
+/* Returns whether the text ends within a string, a list or an object. */
 static bool is_cut(const char *text, size_t size)
 {
     size_t depth = 0;

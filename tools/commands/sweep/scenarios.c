@@ -1,4 +1,5 @@
-/* The scenarios of a sweep: read when it begins, and looked at when it ends. */
+/* Reads the scenarios of a sweep when it begins, and compares them at its
+ * end. */
 #include <stdlib.h>
 #include <string.h>
 

@@ -49,7 +49,7 @@ static struct sim_scenario *parse(const struct run_request *request,
     return scenario;
 }
 
-/* The path, to be freed; NULL if that failed. */
+/* Returns the path of the saved file, to be freed, or NULL if that failed. */
 static char *save(struct sweep_streams *streams, const char *name,
                   const struct run_request *request)
 {

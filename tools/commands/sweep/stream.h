@@ -13,12 +13,12 @@
 
 /* All zero: nothing was saved. */
 struct sweep_streams {
-    struct arguments paths; /* of files that were not there before */
+    struct arguments paths; /* the files that were not there before */
     bool made_folder;
 };
 
-/* Puts the path of a saved file in the place of each stream. False, after
- * saying so on stderr, if a scenario is not valid or cannot be saved. */
+/* Puts the path of a saved file in the place of each stream. Returns false,
+ * after printing why, if a scenario is not valid or cannot be saved. */
 bool sweep_streams_save(struct sweep_streams *streams, struct arguments *files,
                         const struct run_request *request);
 

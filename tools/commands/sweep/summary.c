@@ -1,4 +1,4 @@
-/* What came of a sweep, for people. */
+/* The summary of a sweep, for people. */
 #include <inttypes.h>
 #include <stdlib.h>
 
@@ -9,17 +9,18 @@
 #include "tools/report/implementation.h"
 #include "tools/report/origin.h"
 
-/* Of many ranges, so many are told. */
+/* At most this many ranges are printed. */
 #define MAX_RANGES 4u
 
-/* Below, the bound would be no news. */
+/* With fewer runs, the bound would say nothing. */
 #define MIN_CLEAN 10u
 
-/* Fewer than three in so many, if none of them failed: the rule of three. The
- * exact bound, 1 - 0.05^(1/N), is a little less for every N. */
+/* The rule of three: if none of N runs failed, fewer than 3 in N do. The exact
+ * bound, 1 - 0.05^(1/N), is a little less for every N. */
 #define RULE_OF_THREE 3u
 
-/* "1 to 50, 76 and 3 ranges more", with so many of them; to be freed. */
+/* Returns at most `most` ranges, to be freed: "1 to 50, 76 and 3 ranges
+ * more". */
 static char *ranges_text(const struct ranges *ranges, size_t most)
 {
     struct sim_text text = {0};
@@ -56,8 +57,8 @@ static void print_lacks(uint32_t lacks, FILE *out)
     free(names.bytes);
 }
 
-/* Guided runs are no sample of what a seed may draw: from them nothing follows
- * about all seeds. */
+/* Prints a scenario's lines. Guided runs get no bound, because they are not a
+ * random sample of what a seed may draw. */
 static void print_scenario(const struct sweep_scenario *scenario, bool guided,
                            bool strict, FILE *out)
 {
@@ -86,7 +87,8 @@ static void print_scenario(const struct sweep_scenario *scenario, bool guided,
     free(seeds);
 }
 
-/* The failure that a sweep one seed at a time would have come to first. */
+/* Returns the failure that a sweep one seed at a time would have come to
+ * first. */
 static const struct failed_run *first_failure(const struct sweep_report *report)
 {
     const struct failed_run *first = NULL;
@@ -100,7 +102,7 @@ static const struct failed_run *first_failure(const struct sweep_report *report)
     return first;
 }
 
-/* Of many failures that are alike, how many were not listed. */
+/* Prints how many failures of each kind were not listed. */
 static void print_alike(const struct sweep_report *report,
                         const struct sweep_summary *summary,
                         struct alike *alike, FILE *out)
@@ -116,8 +118,7 @@ static void print_alike(const struct sweep_report *report,
                      summary->saved ? "listed or saved" : "listed", out);
 }
 
-/* A shrunk file is one run, so its command is 'run', as that of each failure.
- */
+/* Prints the notes of origin.h. A shrunk file is one run, so it gets 'run'. */
 static void print_origins(const struct sweep_report *report,
                           const char *program, FILE *out)
 {

@@ -1,4 +1,4 @@
-/* How a sweep goes on: what is saved, printed and reported of each batch. */
+/* Runs a sweep: saves, prints and reports the failures of each batch. */
 #define _POSIX_C_SOURCE 200809L
 
 #include "tools/commands/sweep/sweep.h"
@@ -52,7 +52,7 @@ static void save(struct sweeper *sweeper, size_t item,
     free((char *)text.bytes);
 }
 
-/* A worker saves its failures as soon as it finds them, but not its death. */
+/* Saves a death at once. A worker saves its other failures itself. */
 static void save_death(struct plan *self, size_t item,
                        const struct outcome *outcome)
 {
@@ -61,10 +61,10 @@ static void save_death(struct plan *self, size_t item,
     }
 }
 
-/* Whoever saved a failure did not know of all that come before it. So the files
- * beyond the limit are removed again here, in order, unless they were there
- * before the sweep. A death has its last steps by now. Returns the path of the
- * file, to be freed; NULL if there is none. */
+/* Removes the files beyond the limit, in order, unless they were there before
+ * the sweep: a worker does not know of all earlier failures when it saves one.
+ * A death has its last steps by now. Returns the path of the file, to be freed;
+ * NULL if there is none. */
 static char *settle_file(struct sweeper *sweeper, size_t item,
                          const struct outcome *outcome, bool is_surplus)
 {
@@ -90,7 +90,7 @@ static char *settle_file(struct sweeper *sweeper, size_t item,
 
 /* --- a batch -------------------------------------------------------------- */
 
-/* The command that repeats a run that failed; to be freed. */
+/* Returns the command that repeats a run that failed, to be freed. */
 static char *repeat_of(const struct sweep_options *options, const char *path,
                        const struct outcome *outcome)
 {
@@ -128,7 +128,8 @@ static void take_failure(struct sweeper *sweeper, size_t item,
     sweep_scenario_add(scenario, failure);
 }
 
-/* Of how all runs of a batch ended. Reports hold it: it never changes. */
+/* Returns a hash of how the batch's runs ended. Reports hold it, so never
+ * change it. */
 static struct sweep_digest digest_of(const struct plan_batch *batch)
 {
     struct sim_hash hash = {0};

@@ -17,16 +17,16 @@
 
 struct sweep_options {
     struct run_request request; /* with a node and a directory of failures */
-    const struct sim_node_type *type; /* of that node */
+    const struct sim_node_type *type; /* that node's */
     struct plan plan;    /* how it is run: all but the items and the callback */
     const char *program; /* as typed: for the commands that repeat a run */
     const char *const *scenarios; /* paths */
     uint32_t n_scenarios;
     struct seeds seeds;
     bool by_time;        /* seeds has no end of its own */
-    uint64_t stop_after; /* so many failures; 0: never */
+    uint64_t stop_after; /* this many failures; 0: never */
     bool corpus;         /* those that are there are replayed first */
-    FILE *out;           /* where failures are told */
+    FILE *out;           /* where failures are printed */
 };
 
 struct sweep_old_failure;
@@ -36,12 +36,13 @@ struct sweep {
     struct sweep_old_failure *corpus; /* what is to be replayed, by name */
     size_t n_corpus, corpus_capacity;
     struct sweep_report report;
-    struct input_text *texts; /* of the scenarios, when the sweep began */
+    struct input_text
+        *texts; /* the scenarios, as they were when the sweep began */
     enum driver_end end;
 };
 
-/* Reads the scenarios. False, after saying so on stderr, if one is not good. To
- * be freed in any case. */
+/* Reads the scenarios. Returns false, after printing why, if one is not valid.
+ * The caller frees the sweep in any case. */
 bool sweep_init(struct sweep *sweep, const struct sweep_options *options);
 
 /* Runs it to its end, or until it is interrupted: with a progress bar on a
@@ -65,11 +66,11 @@ void sweep_free(struct sweep *sweep);
 
 /* --- inside the sweep ----------------------------------------------------- */
 
-/* A file that changed meanwhile was swept in two versions: then the sweep is
- * given up, and says so (scenarios.c). */
+/* Gives up the sweep, and says so, if a file has changed meanwhile and so was
+ * swept in two versions (scenarios.c). */
 void sweep__look_for_changes(struct sweep *sweep);
 
-/* Reads the corpus, if there is one. False, after saying so on stderr, if it
+/* Reads the corpus, if there is one. Returns false, after printing why, if it
  * cannot be read, or if a file in it is not a saved failure (corpus.c). */
 bool sweep__read_corpus(struct sweep *sweep);
 

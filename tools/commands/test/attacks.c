@@ -74,7 +74,7 @@ static void set_text(cJSON *object, const char *key, const char *text)
     cJSON_AddStringToObject(object, key, text);
 }
 
-/* Returns NULL if the text is not valid. */
+/* Returns the scenario, or NULL if the text is not valid. */
 static struct sim_scenario *parse(const char *text, uint64_t seed)
 {
     struct sim_scenario_problems problems = {0};
@@ -84,7 +84,8 @@ static struct sim_scenario *parse(const char *text, uint64_t seed)
     return scenario;
 }
 
-/* Leases rest on the clocks, so a correct Raft need not survive their jumps. */
+/* Returns false for a clock's jump with leases, which a correct Raft need not
+ * survive. */
 static bool is_fair(const cJSON *step, const struct sim_scenario *base)
 {
     return !base->raft.lease_reads ||
@@ -92,7 +93,7 @@ static bool is_fair(const cJSON *step, const struct sim_scenario *base)
             json_member(step, "clock") == NULL);
 }
 
-/* Returns the text with this duration; NULL if it is not valid then. */
+/* Returns the text with this duration, or NULL if it is not valid then. */
 static char *print_if_valid(cJSON *tree, uint64_t seed, uint64_t duration_us)
 {
     set_text(tree, "duration", sim_duration(duration_us).text);

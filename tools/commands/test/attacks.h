@@ -22,9 +22,10 @@
 
 struct test_attack {
     const char *name;
-    uint32_t stage_nodes; /* the least that a staged one needs; 0: not staged */
-    uint32_t needs;       /* SIM_FEATURE_..., of a staged one */
-    /* Those that it is for. Without any, it is for every rule. */
+    uint32_t
+        stage_nodes; /* the fewest that a staged one needs; 0: not staged */
+    uint32_t needs;  /* SIM_FEATURE_... that a staged one needs */
+    /* The rules that it is for. Without any, it is for every rule. */
     const char *rules[TEST_MAX_ATTACKED_RULES];
 };
 
@@ -34,7 +35,7 @@ extern const size_t test_n_attacks;
 bool test_attack_is_for(const struct test_attack *attack, const char *rule);
 
 /* Returns the text of a scenario whose run with this seed is the same as that
- * of `base` up to the breach, and then suffers the attack; to be freed. Both
+ * of `base` up to the breach, and then suffers the attack, to be freed. Both
  * texts are valid scenarios. `rival` counts the nodes but the one of the
  * breach, from 0; a single node is its own rival. Returns NULL if there are not
  * so many, or if the attack does not fit into the scenario. */

@@ -120,7 +120,7 @@ static bool fits(const struct test *test, uint64_t place, const char *name)
     return good;
 }
 
-/* Whether --set fits each scenario that may be run. */
+/* Returns whether --set fits each scenario that may be run. */
 static bool fits_all(const struct test *test)
 {
     struct arguments swarms = shipped_swarms();
@@ -137,7 +137,7 @@ static bool fits_all(const struct test *test)
     return good;
 }
 
-/* False, after saying so on stderr, if the command line cannot be done. */
+/* Returns false, after printing why, if the command line is not valid. */
 static bool check(const struct test *test, const struct command_line *line)
 {
     if (line->n_operands > 0) {
@@ -153,7 +153,8 @@ static bool check(const struct test *test, const struct command_line *line)
            driver_can_afford(test->plan.n_workers);
 }
 
-/* The order of --allow does not matter. */
+/* Returns a hash of the options, in which the order of --allow does not
+ * matter. */
 static uint64_t hash_settings(const struct test *test)
 {
     const struct arguments *allow = &test->request.allow;
@@ -175,7 +176,8 @@ static uint64_t hash_settings(const struct test *test)
     return sum;
 }
 
-/* Those of features that it lacks have their topics. */
+/* Returns the properties that the node hides, except those of features that it
+ * lacks, which their topics report. */
 static uint32_t hidden_properties(const struct sim_node_type *type)
 {
     struct sim_node_type able = sim_node_type_complete(type);
@@ -222,9 +224,8 @@ static void begin(struct test *test)
         .has_lines = true};
 }
 
-/* Says on stderr what would let the floor fit into --time, if that has ended
- * it.
- */
+/* Prints to stderr what would let the floor fit into --time, if that has ended
+ * it. */
 static void advise_on_time(const struct test *test)
 {
     const struct test_verdict *verdict = &test->verdict;
@@ -269,7 +270,8 @@ static enum exit_code go(struct test *test)
                                    : EXIT_BAD_INPUT;
 }
 
-/* The first build of a kit can take longer than the whole test. */
+/* Returns whether a kit builds the node, which can take longer than the
+ * test. */
 static bool is_built(const char *node)
 {
     enum launch_kind kind =

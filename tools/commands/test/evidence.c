@@ -17,10 +17,10 @@
 #include "tools/jobs/subcommand.h"
 #include "tools/load/node.h"
 
-/* Files and pages are wanted even if the time is up: they get so much more. */
+/* Saved files and pages get this much more time, even if the time is up. */
 #define GRACE_US UINT64_C(2000000)
 
-/* For one cause, if there is more time than that or no limit. */
+/* The most time for shrinking one cause. */
 #define MAX_SHRINK_US UINT64_C(30000000)
 
 /* With less, shrinking is not begun. */
@@ -71,8 +71,9 @@ static void watch_saver(struct plan *self, struct driver *driver)
     }
 }
 
-/* A worker runs the example again and saves it. One that dies, hangs, is too
- * slow or does not fail again leaves no file: then what is known is saved. */
+/* Has a worker run the example again and save it. If that dies, hangs, is too
+ * slow or does not fail again, this saves what is known. Returns false if the
+ * file cannot be written. */
 static bool save(struct test *test, struct test_finding *finding)
 {
     struct test_example *example = &finding->example;
@@ -156,8 +157,9 @@ static char *ask(struct test *test, const char *const *words, const char *saved,
     return command.base.output.bytes;
 }
 
-/* Without a breach on the way to the failure, 'explain' names the first one of
- * the run, which may have nothing to do with it. */
+/* Returns the rule whose breach led to the failure, to be freed, or NULL.
+ * Without one, 'explain' names the run's first breach, which may be
+ * unrelated. */
 static char *rule_to_blame(const cJSON *explanation)
 {
     const char *rule =
@@ -184,7 +186,8 @@ static void explain(struct test *test, struct test_example *example)
     free(output);
 }
 
-/* Takes over `path`, which a command was to write, and its output. */
+/* Returns `path` if the command that was to write it has output. Frees the
+ * rest. */
 static char *if_written(char *path, char *output)
 {
     if (output == NULL) {
@@ -195,7 +198,7 @@ static char *if_written(char *path, char *output)
     return path;
 }
 
-/* Into a folder of its own, so that the saved failures can be a corpus. */
+/* Shrinks into a subfolder, so that the saved failures can be a corpus. */
 static void shrink(struct test *test, struct test_example *example,
                    uint64_t time_us)
 {
@@ -227,7 +230,7 @@ static void draw(struct test *test, struct test_example *example)
                              "drawing failures"));
 }
 
-/* --- all of it ------------------------------------------------------------ */
+/* --- all findings --------------------------------------------------------- */
 
 static bool is_saved_cause(const struct test *test,
                            const struct test_finding *finding)
@@ -243,7 +246,7 @@ static bool is_to_shrink(const struct test *test,
            failure_unshrinkable(&finding->id, false) == NULL;
 }
 
-/* What one does not use of its part of the time goes to the others. */
+/* Shrinks each cause. Time that one does not use goes to the others. */
 static void shrink_all(struct test *test)
 {
     struct test_verdict *verdict = &test->verdict;

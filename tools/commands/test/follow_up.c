@@ -13,19 +13,19 @@
 #include "tools/commands/test/stage.h"
 #include "tools/load/program.h"
 
-/* So many nodes get the part of the rival, at most. */
+/* At most this many nodes get the part of the rival. */
 #define MAX_RIVALS 4u
 
 #define STAGED_SEEDS 3u
 
-/* So many runs that broke a rule are attacked, each of another scenario. The
+/* This many runs that broke a rule are attacked, each of another scenario. The
  * runs of programs take too long for more than the first. */
 #define MAX_LEADS 8u
 
 /* A run that broke the rule. */
 struct lead {
     uint64_t place, seed;
-    char name[64]; /* of its scenario */
+    char name[64]; /* its scenario's */
     struct run_breach breach;
 };
 
@@ -69,7 +69,7 @@ static void add_lead(struct lead *leads, uint32_t *count, uint32_t room,
     }
 }
 
-/* Returns NULL if no run has broken this rule first. */
+/* Returns the finding of the runs that broke this rule first, or NULL. */
 static struct test_finding *finding_of(const struct test *test,
                                        const char *rule)
 {
@@ -143,7 +143,7 @@ static bool make_scratch(struct test *test)
 }
 
 /* Returns the path of a new file with this text, which lives as long as the
- * test; NULL, after saying so on stderr, if it cannot be written. */
+ * test; NULL, after printing why, if it cannot be written. */
 static const char *write_scratch(struct test *test, const char *name,
                                  const char *text)
 {
@@ -171,7 +171,7 @@ void test_end_follow_ups(struct test *test)
 }
 
 /* Returns the text of a scenario as the test runs it, to be freed; NULL after
- * saying why not on stderr. */
+ * printing why not. */
 static char *read_adapted(const struct test *test,
                           const struct test_source *source, bool with_set)
 {
@@ -245,7 +245,8 @@ static void add_staged(struct pursuit *pursuit)
     }
 }
 
-/* Nearly every attack breaks the rule again, which is no new finding. */
+/* Takes the outcome of an attack, and returns whether to go on. Nearly every
+ * attack breaks the rule again, which is not a new finding. */
 static bool take_attack(struct test_stage *self,
                         const struct test_source *source,
                         const struct outcome *outcome)

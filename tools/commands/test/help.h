@@ -1,4 +1,4 @@
-/* The page 'raftsim help test', but for its options. */
+/* The page 'raftsim help test', without its options. */
 #ifndef TOOLS_TEST_HELP_H
 #define TOOLS_TEST_HELP_H
 
@@ -7,7 +7,7 @@
 extern const struct help_section test_page[];
 
 /* Prints the table "floor" or "attacks" as Markdown. Returns false, after
- * saying so on stderr, for any other name. */
+ * printing why, for any other name. */
 bool test_print_table(const char *name, FILE *out);
 
 #endif

@@ -149,7 +149,8 @@ char *test_verdict_json(const struct test_verdict *verdict)
 
 /* --- reading -------------------------------------------------------------- */
 
-/* NULL if there is none. Each is printed on one line. */
+/* Returns a copy that is safe to print on one line, or NULL if there is
+ * none. */
 static char *copy_of(const cJSON *object, const char *name)
 {
     const char *text = json_text(object, name);
@@ -216,7 +217,7 @@ static uint32_t read_properties(const cJSON *list)
     return properties;
 }
 
-/* A report of an earlier release lacks the later topics. */
+/* Reads a topic. A report of an earlier release lacks the later ones. */
 static bool read_topic(struct test_verdict *verdict, const cJSON *item)
 {
     for (uint32_t topic = 0; topic < test_n_topics; topic++) {

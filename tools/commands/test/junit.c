@@ -7,7 +7,7 @@
 #include "tools/commands/test/verdict.h"
 #include "tools/report/junit.h"
 
-/* The causes of the topic's findings, as on the screen. */
+/* Appends the causes of the topic's findings, as on the screen. */
 static void add_causes(struct sim_text *text,
                        const struct test_verdict *verdict, uint32_t topic,
                        const char *program)
@@ -28,7 +28,7 @@ static void add_causes(struct sim_text *text,
     free(lines);
 }
 
-/* The worst one for which the topic fails; NULL if there is none. */
+/* Returns the worst finding for which the topic fails, or NULL. */
 static const struct test_finding *failure_in(const struct test_verdict *verdict,
                                              uint32_t topic)
 {

@@ -3,13 +3,14 @@
 #include "tools/load/program.h"
 #include "tools/run/adapt.h"
 
-/* In test/probe.json, so many leaders are elected, and at no other time is
+/* In test/probe.json, this many leaders are elected, and at no other time is
  * there none. An election takes about 6/5 of the shortest timeout there. */
 #define PROBE_ELECTIONS 3u
 #define PROBE_NODES 5u
 #define PROBE_SEEDS 2u
 
-/* It runs with the usual timeout, and with one that is so many times longer. */
+/* It runs with the usual timeout, and with one that is this many times
+ * longer. */
 #define PROBE_FACTOR 4u
 
 /* A Raft that cannot elect these leaders would go on for minutes. The limit is
@@ -18,12 +19,14 @@
 
 struct probe {
     struct test_stage stage;
-    /* With the usual and the longer timeout: the least that was measured,
-     * because split votes only add; 0: not known. */
+    /* The least timeout that was measured, for the usual and for the longer
+     * setting, or 0. Split votes only add time, so the least is the best
+     * estimate. */
     uint64_t timeout_us[2];
 };
 
-/* A failure here is left to the topics, which explain it better. */
+/* Takes a probe's outcome. A failure is left to the topics, which explain
+ * it. */
 static bool take_probe(struct test_stage *self,
                        const struct test_source *source,
                        const struct outcome *outcome)
@@ -39,7 +42,7 @@ static bool take_probe(struct test_stage *self,
     return outcome->failure == NULL;
 }
 
-/* To two digits, and whole milliseconds. */
+/* Rounds to two digits, and to whole milliseconds. */
 static uint64_t round_us(uint64_t us)
 {
     uint64_t unit = 1000;

@@ -34,7 +34,6 @@ static const struct {
     [TEST_UNSAFE] = {"UNSAFE", TERMINAL_BAD},
 };
 
-/* "1,200 runs" */
 static void add_count(struct sim_text *text, uint64_t count, const char *noun)
 {
     char number[REPORT_NUMBER_SIZE];
@@ -54,7 +53,6 @@ static void print_paragraph(struct sim_text *text, unsigned indent, FILE *out)
 
 /* --- causes --------------------------------------------------------------- */
 
-/* From 1. */
 static size_t number_of(const struct test_verdict *verdict,
                         const struct test_finding *cause)
 {
@@ -78,7 +76,7 @@ static const char *text_of_rule(const char *name)
     return "";
 }
 
-/* For the shrunk file if there is one; to be freed. */
+/* Returns the command, for the shrunk file if there is one, to be freed. */
 static char *command_for(const struct test_verdict *verdict,
                          const struct test_example *example,
                          const char *program, const char *command)
@@ -239,7 +237,7 @@ static uint64_t whole_floor(const struct test_verdict *verdict, uint32_t topic)
     return runs;
 }
 
-/* "50 runs: 12 with [1], 1 with [3]" */
+/* Appends "50 runs: 12 with [1], 1 with [3]". */
 static void add_runs(struct sim_text *text, const struct test_verdict *verdict,
                      uint32_t topic)
 {
@@ -267,7 +265,7 @@ static void add_runs(struct sim_text *text, const struct test_verdict *verdict,
     }
 }
 
-/* The features that a node lacks take one line for all of their topics. */
+/* Returns whether the topic has a line. Those of missing features share one. */
 static bool is_listed(const struct test_verdict *verdict, uint32_t topic)
 {
     return test_topic_result(verdict, topic) != TEST_NOT_TESTED ||
@@ -293,7 +291,7 @@ static void print_topic(const struct test_verdict *verdict, uint32_t topic,
     free(text.bytes);
 }
 
-/* --- the whole ------------------------------------------------------------ */
+/* --- the verdict ---------------------------------------------------------- */
 
 static void add_unchecked(struct sim_text *text,
                           const struct test_verdict *verdict)
@@ -415,7 +413,7 @@ static void print_end(const struct test_verdict *verdict, FILE *out)
     size_t deviations = 0;
     size_t allowed = 0;
     size_t unreached = 0;
-    uint64_t cut_runs = 0; /* by a check that was waived */
+    uint64_t cut_runs = 0; /* runs that a waived check ended */
     struct sim_text text = {0};
     for (size_t i = 0; i < verdict->n_findings; i++) {
         const struct test_finding *finding = &verdict->findings[i];
@@ -508,7 +506,7 @@ static void annotate(const struct test_verdict *verdict, const char *program,
     }
 }
 
-/* The summary is no reason for a test to fail. */
+/* Appends the step's summary. An error here does not fail the test. */
 static void add_summary(const struct test_verdict *verdict, const char *program,
                         const char *path)
 {

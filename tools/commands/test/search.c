@@ -20,7 +20,7 @@ static uint64_t least(uint64_t a, uint64_t b)
     return a < b ? a : b;
 }
 
-/* A run of programs takes long enough to be a batch. */
+/* Returns the size of a batch. One run of programs is long enough for one. */
 static uint32_t batch_size(const struct test *test, uint32_t usual)
 {
     return program_is_type(test->type) ? 1 : usual;
@@ -113,7 +113,8 @@ static void run_floor(struct test *test, struct seed_counts *counts)
     test->verdict.floor_made = test_verdict_runs(&test->verdict);
 }
 
-/* With the floor, they get half of the runs, or nearly half of the time. */
+/* Runs more seeds of the topics. With the floor, they get half of the runs, or
+ * nearly half of the time. */
 static void run_more_topics(struct test *test, struct seed_counts *counts)
 {
     struct test_stage stage = test_stage_new(test, false);
@@ -156,7 +157,7 @@ static bool is_beyond(const struct test *test, const char *name)
     return lacks != 0;
 }
 
-/* They take turns, each with its share, until the budget is used up. */
+/* Runs the swarms in turn, each with its share, until the budget is used up. */
 static void run_swarms(struct test *test)
 {
     struct arguments names = shipped_swarms();

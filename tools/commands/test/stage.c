@@ -11,7 +11,7 @@
 /* A run of a topic takes milliseconds, unless the nodes are programs. */
 #define TOPIC_SILENCE_US UINT64_C(5000000)
 
-/* The time is divided into so many parts. The search leaves one of them, two
+/* The time is divided into this many parts. The search leaves one of them, two
  * more for the evidence of each finding, and three for each follow-up. */
 #define PARTS 20u
 #define MAX_RESERVED_PARTS 8u

@@ -9,7 +9,7 @@
 /* Where the runs of an item come from. */
 struct test_source {
     uint64_t place;   /* see topics.h */
-    const char *name; /* of the scenario */
+    const char *name; /* the scenario's */
     const char *file; /* that an attack has written; NULL: a shipped scenario */
 };
 
@@ -27,7 +27,7 @@ struct test_stage {
                  const struct outcome *outcome);
 
     struct plan_item *items;
-    struct test_source *sources; /* by item; the texts are the caller's */
+    struct test_source *sources; /* for each item; the texts are the caller's */
     size_t items_capacity, sources_capacity;
 };
 

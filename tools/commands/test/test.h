@@ -12,9 +12,9 @@ struct test {
     struct run_request request; /* with a node and a directory of failures */
     struct plan plan;           /* workers, their limits, and the shard */
     uint64_t time_us;           /* for all of it; 0: no limit */
-    uint64_t runs;              /* of all shards; 0: no limit */
+    uint64_t runs;              /* for all shards; 0: no limit */
     struct option_number start; /* the first seed of the swarms */
-    uint64_t stop_after;        /* so many runs that fail; 0: never */
+    uint64_t stop_after;        /* this many runs that fail; 0: never */
     bool no_shrink;
     struct report_files files;
     const char *pages; /* a directory; NULL: none are made */
@@ -22,7 +22,7 @@ struct test {
     const char *program; /* as this command was called */
     const struct sim_node_type *type;
     bool has_budget; /* --time or --runs was given */
-    char *folder;    /* of the shipped scenarios */
+    char *folder;    /* where the shipped scenarios are */
     char *scratch;   /* a folder for the scenarios of attacks; or NULL */
     struct arguments scratch_files;
     struct test_suspicion *suspicions; /* see follow_up.c */
@@ -56,7 +56,7 @@ void test_end_follow_ups(struct test *test);
 /* --- evidence.c ----------------------------------------------------------- */
 
 /* Saves, explains, shrinks and draws the examples, as far as the time allows.
- * False, after saying so on stderr, if a file could not be written. */
+ * Returns false, after printing why, if a file could not be written. */
 bool test_gather_evidence(struct test *test);
 
 #endif

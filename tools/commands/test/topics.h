@@ -8,7 +8,7 @@
 
 #define TEST_MAX_TOPICS 32u
 #define TEST_MAX_OWNED 4u
-#define TEST_MAX_SCENARIOS 3u /* of one topic */
+#define TEST_MAX_SCENARIOS 3u /* in one topic */
 
 /* Each scenario runs the seeds from 1 to this, if the budget allows. */
 #define TEST_TOPIC_SEEDS 50u
@@ -43,8 +43,8 @@ extern const uint32_t test_n_topics;
 #define TEST_FOLLOW_UP (test_n_topics - 2)
 #define TEST_SWARMS (test_n_topics - 1)
 
-/* A place orders the scenarios of the plan. Each topic has TEST_MAX_SCENARIOS
- * of them, and the swarms have all further ones. */
+/* A place is a number that orders the scenarios of the plan. Each topic has
+ * TEST_MAX_SCENARIOS of them, and the swarms have all further ones. */
 uint64_t test_first_place(uint32_t topic);
 uint32_t test_topic_at(uint64_t place);
 

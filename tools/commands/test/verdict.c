@@ -55,8 +55,8 @@ static int compare_examples(const struct test_example *a,
                : compare_numbers(a->run.seed, b->run.seed);
 }
 
-/* failure_equal() alone takes a refused input for any crash, for the sake of
- * failures that earlier releases saved. */
+/* Returns whether the check is the same. failure_equal() alone takes a refused
+ * input for any crash, for the sake of failures that earlier releases saved. */
 static bool is_same_check(const struct failure *a, const struct failure *b)
 {
     return failure_equal(a, b) && strcmp(a->check, b->check) == 0;
@@ -102,7 +102,7 @@ void test_verdict_add(struct test_verdict *verdict, struct test_finding finding)
     verdict->findings[verdict->n_findings++] = finding;
 }
 
-/* A run has one failure, so no two examples are equal. */
+/* Orders findings. A run has one failure, so no two examples are equal. */
 static int compare_findings(const void *first, const void *second)
 {
     const struct test_finding *a = first;
@@ -231,7 +231,7 @@ static bool owns(const struct test_topic *topic, const struct failure *failure)
     return false;
 }
 
-/* The topic that is blamed for a failure in a run of this one. */
+/* Returns the topic that is blamed for a failure in a run of this one. */
 static uint32_t blamed(const struct failure *failure, uint32_t topic)
 {
     for (uint32_t owner = 0; owner < test_n_topics; owner++) {
@@ -359,7 +359,7 @@ bool test_verdict_is_undecided(const struct test_verdict *verdict)
     return test_verdict_doubt(verdict) != TEST_NO_DOUBT;
 }
 
-/* What is wrong with the Raft comes before what is wrong with its process. */
+/* A defect of the Raft takes precedence over a failure of its process. */
 enum exit_code test_verdict_code(const struct test_verdict *verdict)
 {
     enum exit_code code =

@@ -1,4 +1,4 @@
-/* What came of `raftsim test`, or of its shards together: the runs of each
+/* The result of `raftsim test`, or of its shards together: the runs of each
  * topic, and a finding for each check that failed. All that is printed or
  * written is made from it.
  *
@@ -23,10 +23,10 @@
 enum test_result {
     TEST_NOT_TESTED,
     TEST_PASSED,
-    TEST_ALLOWED,  /* of a topic: all of its findings are waived */
-    TEST_DEVIATES, /* a rule was broken, and nothing came of it */
+    TEST_ALLOWED,  /* all findings of a topic are waived */
+    TEST_DEVIATES, /* a rule was broken, and no harm followed */
     TEST_BROKEN,   /* a death, a hang, a broken contract, or no repetition */
-    TEST_DISOBEYS, /* a setting */
+    TEST_DISOBEYS, /* a setting was not obeyed */
     TEST_STALLS,
     TEST_UNSAFE,
     TEST_RESULTS,
@@ -36,7 +36,7 @@ enum test_result {
  * Texts are owned; those that are not known are NULL. */
 struct test_example {
     struct failed_run run;
-    uint64_t place;      /* of the scenario in the plan */
+    uint64_t place;      /* the scenario's, in the plan */
     char *scenario;      /* its name */
     char *text;          /* one sentence */
     char *rule;          /* whose breach led there */
@@ -74,10 +74,10 @@ struct test_verdict {
     uint64_t settings; /* a hash of the options that shards have to share */
     struct shards shards;
     bool is_missing_shards; /* they were to be there; in no file */
-    bool is_cut_short;      /* by an interrupt or an error */
+    bool is_cut_short;      /* an interrupt or an error ended it */
     uint64_t runs[TEST_MAX_TOPICS];
     uint64_t excused[TEST_MAX_TOPICS]; /* those in which no fault could stay */
-    /* The runs of the floor, in all shards. A report of a6dace16 has none. */
+    /* The runs of the floor, in all shards. Older reports have none. */
     uint64_t floor[TEST_MAX_TOPICS];
     uint64_t floor_made;           /* in the shards that are present */
     uint64_t digest;               /* the sum of a hash of each run */
@@ -85,22 +85,22 @@ struct test_verdict {
     size_t n_findings, capacity;
 };
 
-/* "unsafe", "not_tested" */
+/* Returns a name such as "unsafe" or "not_tested". */
 const char *test_result_name(enum test_result result);
 
-/* What a failure says of a Raft. */
+/* Returns what a failure says of a Raft. */
 enum test_result test_result_of(const struct failure *failure);
 
 /* Takes over a finding. If its check has one already, they are joined. */
 void test_verdict_add(struct test_verdict *verdict,
                       struct test_finding finding);
 
-/* Worst first, and allowed ones last. */
+/* Sorts the findings: worst first, and allowed ones last. */
 void test_verdict_sort(struct test_verdict *verdict);
 
 /* Adds the shards of `other`, which was read from `path`, and empties it of its
- * findings. False, after saying so on stderr, if they do not belong together.
- */
+ * findings. Returns false, after printing why, if they do not belong
+ * together. */
 bool test_verdict_merge(struct test_verdict *verdict,
                         struct test_verdict *other, const char *path);
 
@@ -111,22 +111,23 @@ void test_verdict_clear(struct test_verdict *verdict);
 bool test_finding_fails(const struct test_verdict *verdict,
                         const struct test_finding *finding);
 
-/* The first finding with the same cause as this one, which may be itself: the
- * same broken rule led to both. */
+/* Returns the first finding with the same cause as this one, which may be
+ * itself: the same broken rule led to both. */
 const struct test_finding *test_cause_of(const struct test_verdict *verdict,
                                          const struct test_finding *finding);
 
-/* The runs with the finding that count against a topic: see `owns`. */
+/* Returns the runs with the finding that count against a topic: see `owns`. */
 uint64_t test_finding_runs(const struct test_finding *finding, uint32_t topic);
 
-/* The runs of a topic that failed for this cause; 0 if it is not one. */
+/* Returns the runs of a topic that failed for this cause; 0 if it is not
+ * one. */
 uint64_t test_cause_runs(const struct test_verdict *verdict,
                          const struct test_finding *cause, uint32_t topic);
 
 enum test_result test_topic_result(const struct test_verdict *verdict,
                                    uint32_t topic);
 
-/* Of a number for each topic. */
+/* Returns the sum of a number for each topic. */
 uint64_t test_sum(const uint64_t runs[TEST_MAX_TOPICS]);
 
 /* Returns how many runs were made, without those of follow-ups. */
@@ -143,10 +144,10 @@ uint64_t test_floor_due(const struct test_verdict *verdict);
  * waived has them if its runs broke another rule as well. */
 bool test_awaits_follow_up(const struct test_finding *finding);
 
-/* How many causes there are for which the test fails. */
+/* Returns how many causes there are for which the test fails. */
 size_t test_verdict_failures(const struct test_verdict *verdict);
 
-/* Why a test in which nothing failed is no pass. */
+/* Why a test in which nothing failed is not a pass. */
 enum test_doubt {
     TEST_NO_DOUBT, /* it has passed, or failed */
     TEST_CUT_SHORT,
@@ -164,36 +165,37 @@ enum exit_code test_verdict_code(const struct test_verdict *verdict);
 
 /* --- for people (screen.c) ------------------------------------------------ */
 
-/* The causes, the topics and the verdict. `program` is for the commands. */
+/* Prints the causes, the topics and the verdict. `program` is for the
+ * commands. */
 void test_print(const struct test_verdict *verdict, const char *program,
                 FILE *out);
 
-/* One cause, as there. */
+/* Prints one cause in the same way. */
 void test_print_cause(const struct test_verdict *verdict,
                       const struct test_finding *cause, const char *program,
                       FILE *out);
 
-/* Says why the test is undecided, and what to do about it. */
+/* Appends why the test is undecided, and what to do about it. */
 void test_add_doubt(struct sim_text *text, const struct test_verdict *verdict);
 
-/* Why a topic has no runs. */
+/* Appends why a topic has no runs. */
 void test_add_reason(struct sim_text *text, const struct test_verdict *verdict,
                      uint32_t topic);
 
-/* Writes the reports, and tells GitHub where it runs the command. False, after
- * saying so on stderr, if one could not be written. */
+/* Writes the reports, and tells GitHub where it runs the command. Returns
+ * false, after printing why, if one could not be written. */
 bool test_publish(const struct test_verdict *verdict,
                   const struct report_files *files, const char *program);
 
 /* --- for programs (json.c, junit.c) --------------------------------------- */
 
-/* Both are to be freed. */
+/* Both return a text that the caller frees. */
 char *test_verdict_json(const struct test_verdict *verdict);
 char *test_verdict_junit(const struct test_verdict *verdict,
                          const char *program);
 
-/* False, after saying so on stderr, if the text of the file at `path` is not
- * such a report. To be cleared in both cases. */
+/* Reads the text of the file at `path`. Returns false, after printing why, if
+ * it is not such a report. The caller clears the verdict in both cases. */
 bool test_verdict_parse(struct test_verdict *verdict, const char *path,
                         const char *text, size_t size);
 
