@@ -58,7 +58,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     struct verdict verdict;
     struct sim_text text = {0};
     struct sim_text json = {0};
-    verdict_judge(&verdict, file, size, &options);
+    verdict_check(&verdict, file, size, &options);
     check_verdict(&verdict);
     verdict_add_text(&text, &verdict, "file");
     verdict_add_json(&json, &verdict, "file");

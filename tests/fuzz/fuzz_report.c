@@ -12,7 +12,7 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
-#include "tools/commands/help/topics.h"
+#include "tools/commands/help/pages.h"
 #include "tools/commands/sweep/report.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *bytes, size_t size);
@@ -53,7 +53,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *bytes, size_t size)
         char *argv[] = {command, junit, path, path, NULL};
         read_again(&report);
         optind = 0;
-        command_run(help_find(help_topics, command), "raftsim", 4, argv);
+        command_run(help_find(help_pages, command), "raftsim", 4, argv);
     }
     sweep_report_clear(&report);
     close(file);

@@ -2,10 +2,10 @@
 #include <criterion/criterion.h>
 #include <string.h>
 
-#include "tools/commands/help/topics.h"
+#include "tools/commands/help/pages.h"
 #include "tools/run/request.h"
 
-static bool takes(const struct help_topic *command, const char *name)
+static bool takes(const struct help_page *command, const char *name)
 {
     struct option_table table;
     options_list(&table, command->options, command->name);
@@ -26,7 +26,7 @@ Test(request, is_taken_by_the_commands_that_its_rows_name)
             char name[32];
             size_t size = strcspn(at, " ");
             snprintf(name, sizeof name, "%.*s", (int)size, at);
-            const struct help_topic *command = help_find(help_topics, name);
+            const struct help_page *command = help_find(help_pages, name);
             cr_expect(command != NULL && takes(command, row->name), "--%s: %s",
                       row->name, name);
             at += size + (at[size] == ' ');
@@ -40,7 +40,7 @@ Test(request, can_pass_on_each_option_that_has_a_reach)
     for (const struct option_row *row = run_request_rows; row->name != NULL;
          row++) {
         if (row->reach != REACH_PROCESS) {
-            cr_expect(takes(help_find(help_topics, "run"), row->name), "--%s",
+            cr_expect(takes(help_find(help_pages, "run"), row->name), "--%s",
                       row->name);
             cr_expect(row->type->write != NULL, "--%s", row->name);
         }

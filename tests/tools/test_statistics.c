@@ -5,16 +5,17 @@
 #include "sim/random/prng.h"
 #include "tools/commands/measure/statistics.h"
 
-static void add(struct pile *pile, uint32_t run, uint64_t value,
+static void add(struct sample_set *samples, uint32_t run, uint64_t value,
                 bool is_censored)
 {
-    pile_add(pile, (struct origin){run, run + 1}, value, 1, is_censored);
+    sample_set_add(samples, (struct origin){run, run + 1}, value, 1,
+                   is_censored);
 }
 
 /* Without its masses. */
-static struct summary summarize(struct pile *pile)
+static struct summary summarize(struct sample_set *samples)
 {
-    struct summary summary = pile_summarize(pile);
+    struct summary summary = sample_set_summarize(samples);
     free(summary.masses);
     summary.masses = NULL;
     return summary;
@@ -29,11 +30,11 @@ static bool is(const struct summary *summary, enum statistic statistic,
 
 Test(statistics, a_percentile_is_a_sample)
 {
-    struct pile pile = {.lower_is_worse = false};
+    struct sample_set samples = {.lower_is_worse = false};
     for (uint32_t i = 0; i < 200; i++) {
-        add(&pile, i, UINT64_C(10) * (200 - i), false);
+        add(&samples, i, UINT64_C(10) * (200 - i), false);
     }
-    struct summary summary = summarize(&pile);
+    struct summary summary = summarize(&samples);
     cr_expect(is(&summary, STATISTIC_MEDIAN, FIGURE_EXACT, 1000));
     cr_expect(is(&summary, STATISTIC_P99, FIGURE_EXACT, 1980));
     cr_expect(is(&summary, STATISTIC_WORST, FIGURE_EXACT, 2000));
@@ -43,11 +44,11 @@ Test(statistics, a_percentile_is_a_sample)
 
 Test(statistics, the_worst_may_be_the_lowest)
 {
-    struct pile pile = {.lower_is_worse = true};
+    struct sample_set samples = {.lower_is_worse = true};
     for (uint32_t i = 0; i < 100; i++) {
-        add(&pile, i, i + 1, false);
+        add(&samples, i, i + 1, false);
     }
-    struct summary summary = summarize(&pile);
+    struct summary summary = summarize(&samples);
     cr_expect(is(&summary, STATISTIC_P99, FIGURE_EXACT, 2));
     cr_expect(is(&summary, STATISTIC_WORST, FIGURE_EXACT, 1));
     cr_expect(is(&summary, STATISTIC_MEDIAN_LOW, FIGURE_EXACT, 40));
@@ -63,11 +64,11 @@ Test(statistics, one_sample_a_run_gives_the_interval_of_the_textbooks)
         uint32_t n = ranks[k][0];
         uint32_t low = ranks[k][1];
         unsigned kind = low > 0 ? FIGURE_EXACT : FIGURE_NONE;
-        struct pile pile = {.lower_is_worse = false};
+        struct sample_set samples = {.lower_is_worse = false};
         for (uint32_t i = 0; i < n; i++) {
-            add(&pile, i, i + 1, false);
+            add(&samples, i, i + 1, false);
         }
-        struct summary summary = summarize(&pile);
+        struct summary summary = summarize(&samples);
         cr_expect(is(&summary, STATISTIC_MEDIAN_LOW, kind, low), "%u", n);
         cr_expect(is(&summary, STATISTIC_MEDIAN_HIGH, kind,
                      low > 0 ? n + 1 - low : 0),
@@ -77,11 +78,11 @@ Test(statistics, one_sample_a_run_gives_the_interval_of_the_textbooks)
 
 Test(statistics, copies_within_a_run_make_the_interval_no_narrower)
 {
-    struct pile pile = {.lower_is_worse = false};
+    struct sample_set samples = {.lower_is_worse = false};
     for (uint32_t i = 0; i < 100; i++) {
-        pile_add(&pile, (struct origin){i, i}, i + 1, 1000, false);
+        sample_set_add(&samples, (struct origin){i, i}, i + 1, 1000, false);
     }
-    struct summary summary = summarize(&pile);
+    struct summary summary = summarize(&samples);
     cr_expect_eq(summary.n_samples, 100000);
     cr_expect(is(&summary, STATISTIC_MEDIAN_LOW, FIGURE_EXACT, 40));
     cr_expect(is(&summary, STATISTIC_MEDIAN_HIGH, FIGURE_EXACT, 61));
@@ -89,22 +90,22 @@ Test(statistics, copies_within_a_run_make_the_interval_no_narrower)
 
 Test(statistics, the_interval_spans_a_tie_that_is_nearly_the_median)
 {
-    struct pile pile = {.lower_is_worse = false};
+    struct sample_set samples = {.lower_is_worse = false};
     for (uint32_t i = 0; i < 100; i++) {
-        add(&pile, i, i < 45 ? 0 : 1, false);
+        add(&samples, i, i < 45 ? 0 : 1, false);
     }
-    struct summary summary = summarize(&pile);
+    struct summary summary = summarize(&samples);
     cr_expect(is(&summary, STATISTIC_MEDIAN_LOW, FIGURE_EXACT, 0));
     cr_expect(is(&summary, STATISTIC_MEDIAN, FIGURE_EXACT, 1));
 }
 
 Test(statistics, runs_that_never_recover_move_the_median_up)
 {
-    struct pile pile = {.lower_is_worse = false};
+    struct sample_set samples = {.lower_is_worse = false};
     for (uint32_t i = 0; i < 100; i++) {
-        add(&pile, i, i < 55 ? i + 1 : 5000, i >= 55);
+        add(&samples, i, i < 55 ? i + 1 : 5000, i >= 55);
     }
-    struct summary summary = summarize(&pile);
+    struct summary summary = summarize(&samples);
     cr_expect_eq(summary.n_censored, 45);
     cr_expect(is(&summary, STATISTIC_MEDIAN, FIGURE_EXACT, 50));
     cr_expect(is(&summary, STATISTIC_MEDIAN_LOW, FIGURE_EXACT, 40));
@@ -117,11 +118,11 @@ Test(statistics, runs_that_never_recover_move_the_median_up)
 /* 10 has a quarter. 20 is censored, so 30 and 40 have three eighths each. */
 Test(statistics, a_wait_that_is_censored_early_counts_as_a_longer_one)
 {
-    struct pile pile = {.lower_is_worse = false};
+    struct sample_set samples = {.lower_is_worse = false};
     for (uint32_t i = 0; i < 4; i++) {
-        add(&pile, i, UINT64_C(10) * (i + 1), i == 1);
+        add(&samples, i, UINT64_C(10) * (i + 1), i == 1);
     }
-    struct summary summary = summarize(&pile);
+    struct summary summary = summarize(&samples);
     cr_expect(is(&summary, STATISTIC_MEDIAN, FIGURE_EXACT, 30));
     cr_expect(is(&summary, STATISTIC_WORST, FIGURE_EXACT, 40));
     cr_expect(is(&summary, STATISTIC_MEAN, FIGURE_EXACT, 29));
@@ -136,16 +137,16 @@ Test(statistics, the_interval_holds_the_true_median_in_19_of_20_trials)
     for (unsigned trial = 0; trial < trials; trial++) {
         struct sim_prng prng =
             sim_prng_stream(trial, SIM_STREAM_SCENARIO, 0, 0);
-        struct pile pile = {.lower_is_worse = false};
+        struct sample_set samples = {.lower_is_worse = false};
         for (uint32_t run = 0; run < 40; run++) {
             uint64_t level = sim_prng_below(&prng, 1001);
             for (uint64_t n = 1 + sim_prng_below(&prng, 20); n > 0; n--) {
                 uint64_t value = level + sim_prng_below(&prng, 201);
                 uint64_t end = sim_prng_below(&prng, 1800);
-                add(&pile, run, value < end ? value : end, value > end);
+                add(&samples, run, value < end ? value : end, value > end);
             }
         }
-        struct summary summary = summarize(&pile);
+        struct summary summary = summarize(&samples);
         held += summary.figures[STATISTIC_MEDIAN_LOW].value <= 600 &&
                 summary.figures[STATISTIC_MEDIAN_HIGH].value >= 600;
     }

@@ -5,7 +5,7 @@
 #include "sim/base/memory.h"
 #include "tools/cli/help.h"
 
-static enum exit_code run_with(const struct help_topic *command,
+static enum exit_code run_with(const struct help_page *command,
                                const struct command_line *line)
 {
     if (command->needs != NULL &&
@@ -19,8 +19,8 @@ static enum exit_code run_with(const struct help_topic *command,
     return command->run(line);
 }
 
-enum exit_code command_run(const struct help_topic *command,
-                           const char *program, int argc, char **argv)
+enum exit_code command_run(const struct help_page *command, const char *program,
+                           int argc, char **argv)
 {
     struct command_line line = {.program = program,
                                 .command = command->name,

@@ -26,11 +26,10 @@ struct command_line {
     char **words; /* all after the program's name; NULL ends them */
 };
 
-struct help_topic;
+struct help_page;
 
-/* Parses the options, which are those in argv after its first word, and runs
- * the command. */
-enum exit_code command_run(const struct help_topic *command,
-                           const char *program, int argc, char **argv);
+/* Parses the options that follow argv's first word, and runs the command. */
+enum exit_code command_run(const struct help_page *command, const char *program,
+                           int argc, char **argv);
 
 #endif

@@ -31,8 +31,7 @@ enum file_kind file_kind_of(const char *text, size_t size);
 /* Returns words such as "a saved failure"; "a scenario" for FILE_OTHER. */
 const char *file_kind_name(enum file_kind kind);
 
-/* Returns advice such as "; use 'raftsim replay'", or "" if no command reads
- * such a file. */
+/* Returns advice such as "; use 'raftsim replay'", or "" if there is none. */
 const char *file_kind_use(enum file_kind kind);
 
 #endif

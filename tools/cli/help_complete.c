@@ -11,7 +11,7 @@
 
 struct completion {
     FILE *out;
-    const struct help_topic *const *topics;
+    const struct help_page *const *pages;
     const char *begins; /* what each offered word has to begin with */
     /* What a shell takes for a part of the word: "--trace-format=". */
     char before[HELP_TERM_SIZE];
@@ -91,11 +91,11 @@ static void offer_options(const struct completion *at,
     }
 }
 
-static void offer_topics(const struct completion *at, bool commands_only)
+static void offer_pages(const struct completion *at, bool commands_only)
 {
-    for (size_t i = 0; at->topics[i] != NULL; i++) {
-        if (!commands_only || at->topics[i]->run != NULL) {
-            offer(at, at->topics[i]->name, at->topics[i]->purpose);
+    for (size_t i = 0; at->pages[i] != NULL; i++) {
+        if (!commands_only || at->pages[i]->run != NULL) {
+            offer(at, at->pages[i]->name, at->pages[i]->purpose);
         }
     }
 }
@@ -137,15 +137,15 @@ static void offer_operand(struct completion *at, enum help_operands operands)
     case OPERANDS_FOLDER:
         fputs("<directory>\n", at->out);
         break;
-    case OPERANDS_TOPICS:
-        offer_topics(at, false);
+    case OPERANDS_PAGES:
+        offer_pages(at, false);
         break;
     }
 }
 
 /* Offers what may follow `before`, the word before the last. For bash, '=' is a
  * word of its own. */
-static void offer_next(struct completion *at, const struct help_topic *command,
+static void offer_next(struct completion *at, const struct help_page *command,
                        const char *before)
 {
     struct option_table table;
@@ -168,19 +168,19 @@ static void offer_next(struct completion *at, const struct help_topic *command,
     }
 }
 
-void help_complete(const struct help_topic *overview,
-                   const struct help_topic *const *topics, int count,
+void help_complete(const struct help_page *overview,
+                   const struct help_page *const *pages, int count,
                    char *const *words, FILE *out)
 {
-    struct completion at = {out, topics, count > 0 ? words[count - 1] : "", ""};
+    struct completion at = {out, pages, count > 0 ? words[count - 1] : "", ""};
     if (count <= 1) {
         struct option_table table;
         options_list(&table, overview->options, overview->name);
-        offer_topics(&at, true);
+        offer_pages(&at, true);
         offer_options(&at, &table);
         return;
     }
-    const struct help_topic *command = help_find(topics, words[0]);
+    const struct help_page *command = help_find(pages, words[0]);
     const char *before = words[count - 2];
     if (strcmp(at.begins, "=") == 0) {
         at.begins = "";

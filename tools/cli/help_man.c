@@ -16,9 +16,9 @@
 
 /* Prints a character so that roff takes it literally and dashes can be copied.
  * Returns its width in the source. */
-static unsigned print_letter(char letter, FILE *out)
+static unsigned print_character(char character, FILE *out)
 {
-    switch (letter) {
+    switch (character) {
     case '\\':
         return (unsigned)fprintf(out, "\\e");
     case '-':
@@ -30,7 +30,7 @@ static unsigned print_letter(char letter, FILE *out)
     case '~':
         return (unsigned)fprintf(out, "\\(ti");
     default:
-        fputc(letter, out);
+        fputc(character, out);
         return 1;
     }
 }
@@ -43,7 +43,7 @@ static void print_line(const char *text, const char *blank, FILE *out)
         if (*at == ' ') {
             fputs(blank, out);
         } else {
-            print_letter(*at, out);
+            print_character(*at, out);
         }
     }
 }
@@ -58,7 +58,7 @@ static void print_text(const char *text, FILE *out)
             fputs(at[1] == '.' ? "\n\\&" : "\n", out);
             column = 0;
         } else {
-            column += print_letter(*at, out);
+            column += print_character(*at, out);
         }
     }
     fputc('\n', out);
@@ -86,24 +86,24 @@ static void print_heading(const char *heading, FILE *out)
     fputs("\"\n", out);
 }
 
-static void begin(const struct help_topic *topic, FILE *out)
+static void begin(const struct help_page *page, FILE *out)
 {
-    bool is_part = topic->name[0] != '\0';
+    bool is_part = page->name[0] != '\0';
     fputs(".TH RAFTSIM", out);
-    for (const char *at = topic->name; *at != '\0'; at++) {
-        fprintf(out, "%s%c", at == topic->name ? "\\-" : "",
+    for (const char *at = page->name; *at != '\0'; at++) {
+        fprintf(out, "%s%c", at == page->name ? "\\-" : "",
                 toupper((unsigned char)*at));
     }
-    fprintf(out, " %c ", topic->chapter);
+    fprintf(out, " %c ", page->chapter);
     print_date(out);
     fputs(" \"raftsim " RAFTSIM_VERSION "\"\n.nh\n.ad l\n", out);
     fprintf(out, ".SH NAME\nraftsim%s%s \\- ", is_part ? "\\-" : "",
-            topic->name);
-    print_text(topic->purpose, out);
-    if (topic->usage != NULL) {
+            page->name);
+    print_text(page->purpose, out);
+    if (page->usage != NULL) {
         fprintf(out, ".SH SYNOPSIS\n.B raftsim%s%s", is_part ? " " : "",
-                topic->name);
-        struct arguments parts = help_usage(topic);
+                page->name);
+        struct arguments parts = help_usage(page);
         for (size_t i = 0; i < parts.count; i++) {
             fputc('\n', out);
             print_line(parts.argv[i], "\\ ", out);

@@ -59,18 +59,18 @@ static void add_entry(struct grid *grid, const struct entry *entry)
     free(meaning.bytes);
 }
 
-void help_print_option_table(const struct help_topic *const *topics, FILE *out)
+void help_print_option_table(const struct help_page *const *pages, FILE *out)
 {
     static const char *const heads[] = {"option", "commands", "meaning"};
     struct entries entries = {0};
-    for (; *topics != NULL; topics++) {
+    for (; *pages != NULL; pages++) {
         struct option_table table;
-        options_list(&table, (*topics)->options, (*topics)->name);
+        options_list(&table, (*pages)->options, (*pages)->name);
         for (const struct option_row *row = table.rows; row->type != NULL;
              row++) {
             struct sim_text *commands = &entry_of(&entries, row)->commands;
             sim_text_add(commands, "%s%s", commands->size > 0 ? ", " : "",
-                         (*topics)->name);
+                         (*pages)->name);
         }
     }
     struct grid *grid = grid_new(heads, sizeof heads / sizeof *heads);

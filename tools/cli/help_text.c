@@ -17,15 +17,15 @@ static void print_heading(const char *heading, FILE *out)
     fprintf(out, "\n%s\n", heading);
 }
 
-static void begin(const struct help_topic *topic, FILE *out)
+static void begin(const struct help_page *page, FILE *out)
 {
-    const char *gap = topic->name[0] != '\0' ? " " : "";
-    fprintf(out, "NAME\n    raftsim%s%s - %s\n", gap, topic->name,
-            topic->purpose);
-    if (topic->usage != NULL) {
+    const char *gap = page->name[0] != '\0' ? " " : "";
+    fprintf(out, "NAME\n    raftsim%s%s - %s\n", gap, page->name,
+            page->purpose);
+    if (page->usage != NULL) {
         print_heading("SYNOPSIS", out);
-        struct arguments parts = help_usage(topic);
-        int indent = fprintf(out, "    raftsim%s%s", gap, topic->name);
+        struct arguments parts = help_usage(page);
+        int indent = fprintf(out, "    raftsim%s%s", gap, page->name);
         int column = indent;
         for (size_t i = 0; i < parts.count; i++) {
             if (column + 1 + (int)strlen(parts.argv[i]) > (int)WIDTH) {

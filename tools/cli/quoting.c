@@ -17,8 +17,8 @@ static void add_quoted(struct sim_text *text, const char *word)
     }
     sim_text_put(text, "'");
     for (const char *at = word; *at != '\0'; at++) {
-        char letter[2] = {*at, '\0'};
-        sim_text_put(text, *at == '\'' ? "'\\''" : letter);
+        char character[2] = {*at, '\0'};
+        sim_text_put(text, *at == '\'' ? "'\\''" : character);
     }
     sim_text_put(text, "'");
 }

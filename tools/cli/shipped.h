@@ -27,8 +27,7 @@ struct arguments shipped_names(void);
 /* Returns those of the names that are swarms. */
 struct arguments shipped_swarms(void);
 
-/* Suggests on stderr a shipped scenario with nearly the name of a missing
- * file. */
+/* Suggests on stderr a shipped scenario with nearly the name of `path`. */
 void shipped_suggest(const char *path);
 
 #endif

@@ -91,7 +91,7 @@ static char *enough_line(const char *path, const struct failure *failure)
                       failure_exactly(failure));
 }
 
-void alike_tell_enough(const char *path, const struct failure *failure)
+void alike_announce_enough(const char *path, const struct failure *failure)
 {
     const char *before = getenv(ENOUGH);
     char *line = enough_line(path, failure);

@@ -45,7 +45,7 @@ void alike_clear(struct alike *alike);
  * this kind. Each would save the first of its own seeds, which takes longer
  * than the runs, and the sweep would remove the files again. It uses an
  * environment variable, which a worker of another version ignores. */
-void alike_tell_enough(const char *path, const struct failure *failure);
+void alike_announce_enough(const char *path, const struct failure *failure);
 
 /* Returns whether this process, or the one that started it, said so. */
 bool alike_is_enough(const char *path, const struct failure *failure);

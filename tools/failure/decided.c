@@ -190,14 +190,14 @@ void decided_print(const struct decided *decided, FILE *out)
 {
     static const char bar[BAR_WIDTH + 1] =
         "########################################";
-    uint32_t told = UINT32_MAX;
+    uint32_t last_printed = UINT32_MAX;
     for (uint32_t i = 0; i < decided->count; i++) {
         uint64_t time_us = decided->moments[i].time_us;
         uint32_t failed = decided->moments[i].failed;
-        if (failed == told && i + 1 < decided->count) {
+        if (failed == last_printed && i + 1 < decided->count) {
             continue;
         }
-        told = failed;
+        last_printed = failed;
         fprintf(out, "    %13s %4" PRIu32 "%%  %.*s\n",
                 sim_seconds(time_us).text, failed * 100u / decided->tries,
                 (int)(failed * BAR_WIDTH / decided->tries), bar);

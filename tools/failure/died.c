@@ -43,17 +43,17 @@ bool died_is_possible(const struct runner_options *options)
 
 /* --- the process ---------------------------------------------------------- */
 
-struct apart {
+struct isolated_work {
     struct child_work base;
     struct died_work *work;
     struct sim_whereabouts *place; /* in shared memory */
 };
 
-static int work_apart(struct child_work *self)
+static int work_isolated(struct child_work *self)
 {
-    struct apart *apart = (struct apart *)self;
-    death_note_in(apart->place);
-    enum exit_code code = apart->work->go(apart->work);
+    struct isolated_work *isolated = (struct isolated_work *)self;
+    death_note_in(isolated->place);
+    enum exit_code code = isolated->work->go(isolated->work);
     if ((fflush(NULL) != 0 || ferror(stdout) != 0) && code < EXIT_BAD_INPUT) {
         fputs("raftsim: cannot write standard output\n", stderr);
         code = EXIT_BAD_INPUT;
@@ -74,7 +74,7 @@ static void wait_for(struct child *child)
 }
 
 /* Ends this process too if the child died of a signal from outside. */
-static void share_fate(const struct child_end *end)
+static void follow_signal(const struct child_end *end)
 {
     int number = end->kind == CHILD_KILLED ? end->code : 0;
     if (number == SIGPIPE || number == SIGINT || number == SIGTERM ||
@@ -86,13 +86,14 @@ static void share_fate(const struct child_end *end)
 
 bool died_run(struct died_work *work, enum exit_code *code, struct death *death)
 {
-    struct apart apart = {{work_apart}, work, child_share(sizeof death->at)};
+    struct isolated_work isolated = {
+        {work_isolated}, work, child_share(sizeof death->at)};
     struct child child;
     runner_catch_interrupt();
-    child_start(&child, &(struct child_options){.work = &apart.base});
+    child_start(&child, &(struct child_options){.work = &isolated.base});
     wait_for(&child);
-    death->at = *apart.place;
-    child_unshare(apart.place, sizeof death->at);
+    death->at = *isolated.place;
+    child_unshare(isolated.place, sizeof death->at);
     if (child.end.kind == CHILD_NOT_STARTED) {
         *code = work->go(work); /* running here is better than not at all */
         return true;
@@ -100,7 +101,7 @@ bool died_run(struct died_work *work, enum exit_code *code, struct death *death)
     *code = child.end.kind == CHILD_EXITED ? (enum exit_code)child.end.code
                                            : EXIT_BROKEN;
     if (!child.end.returned) {
-        share_fate(&child.end);
+        follow_signal(&child.end);
         failure_of_death(&death->failure, &child.end);
     }
     return child.end.returned;

@@ -104,8 +104,7 @@ void failure_of(struct failure *failure, const struct sim_result *result,
  * something that is not the report of a run. */
 void failure_of_death(struct failure *failure, const struct child_end *end);
 
-/* Returns whether the process did not end by itself, but was ended for its
- * time. */
+/* Returns whether the process was killed for taking too long. */
 bool failure_is_hang(const struct failure *failure);
 
 /* Returns whether a node that is a program crashed. */

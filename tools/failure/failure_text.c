@@ -11,8 +11,7 @@
 #include "tools/load/error_line.h"
 #include "tools/load/program.h"
 
-/* Saved failures and reports hold the texts of these two tables: never change
- * them. */
+/* Saved failures and reports hold these texts: never change them. */
 static const char *const whats[FAILURE_VIOLATION] = {
     [FAILURE_NONE] = "",
     [FAILURE_EXPECTATION] = "expectation",

@@ -1,5 +1,4 @@
-/* The texts by which files and reports name a failure. Inside this module only.
- */
+/* The texts by which files and reports name a failure; private to failure/. */
 #ifndef TOOLS_FAILURE_TEXT_H
 #define TOOLS_FAILURE_TEXT_H
 

@@ -64,7 +64,7 @@ void driver_give_up(struct driver *driver, const char *program,
 
 void driver_renew_workers(struct driver *driver)
 {
-    driver->first_young = driver->n_submitted;
+    driver->first_reusable = driver->n_submitted;
 }
 
 /* --- workers for jobs ----------------------------------------------------- */
@@ -174,7 +174,7 @@ static bool can_do(const struct driver *driver, uint32_t number,
                    const struct job *job)
 {
     const struct driver_worker *worker = &driver->workers[number];
-    if (!job->shares_worker || number < driver->first_young ||
+    if (!job->shares_worker || number < driver->first_reusable ||
         job->limits.silence_us != worker->limits.silence_us ||
         job->limits.memory_bytes != worker->limits.memory_bytes ||
         pool_cpu_us(driver->pool, number) + job->limits.cpu_us >
@@ -254,7 +254,7 @@ static bool yield(struct driver *driver, uint32_t number,
     bool is_last =
         seeds.first == seeds.last && outcome->file + 1 == job->n_files;
     job->n_done++;
-    job->was_sent_away = false;
+    job->was_terminated = false;
     driver->n_runs++;
     driver->n_failed += failed ? 1 : 0;
     bool goes_on =
@@ -384,7 +384,7 @@ static void take_refusal(struct driver *driver, const struct job *job,
 
 /* Returns whether the worker got a signal such as a shutdown or a scheduler
  * sends. (A node that sends one to itself does so again in the retry.) */
-static bool was_sent_away(const struct child_end *end)
+static bool was_terminated(const struct child_end *end)
 {
     return (end->kind == CHILD_EXITED && end->code == EXIT_INTERRUPTED) ||
            (end->kind == CHILD_KILLED &&
@@ -404,9 +404,9 @@ static void take_loss(struct driver *driver, uint32_t number,
         resume(driver, job);
     } else if (end->kind == CHILD_NOT_STARTED || has_refused(job, end)) {
         take_refusal(driver, job, end);
-    } else if (was_sent_away(end) && !job->was_sent_away &&
+    } else if (was_terminated(end) && !job->was_terminated &&
                !job->request.until_failure) {
-        job->was_sent_away = true;
+        job->was_terminated = true;
         resume(driver, job);
     } else {
         yield_death(driver, number, end);

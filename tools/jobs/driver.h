@@ -53,9 +53,9 @@ struct job {
 
     /* The rest belongs to the driver, and is zero at first. */
     uint64_t n_done;
-    bool has_begun;     /* a worker of it was started, and has ended */
-    bool is_over;       /* no further outcome is to come */
-    bool was_sent_away; /* a worker was, in the present run */
+    bool has_begun;      /* a worker of it was started, and has ended */
+    bool is_over;        /* no further outcome is to come */
+    bool was_terminated; /* a worker was, in the present run */
     uint32_t n_workers;
     char draws[DRAWS_SIZE]; /* those of the present run */
 };
@@ -86,16 +86,15 @@ struct driver {
     struct pool *pool;
     struct driver_worker *workers; /* indexed by the pool's numbers */
     size_t n_submitted, capacity;
-    uint32_t n_open;    /* workers that run or wait */
-    size_t first_young; /* workers before this one get no further job */
+    uint32_t n_open;       /* workers that run or wait */
+    size_t first_reusable; /* workers before this one get no further job */
 };
 
 /* Returns whether the limit on open files allows this many workers at once, and
  * prints why if it does not. */
 bool driver_can_afford(uint32_t n_workers);
 
-/* Runs all jobs to their end, or until an interrupt. It calls `end` of every
- * job. */
+/* Runs all jobs to their end or an interrupt, and calls each one's `end`. */
 enum driver_end driver_run(struct driver *driver);
 
 /* The callbacks may call the functions below. */

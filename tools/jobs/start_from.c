@@ -10,7 +10,7 @@
 #define DIGITS 13u
 #define MIN_DIGITS 40u
 
-#define GIT_PATIENCE_US UINT64_C(60000000)
+#define GIT_TIMEOUT_US UINT64_C(60000000)
 
 bool start_from_commit(const char *hash, uint64_t *start)
 {
@@ -34,7 +34,7 @@ static bool read_commit(uint64_t *start)
     child_start(&git, &(struct child_options){.argv = (char *const *)argv,
                                               .on_path = true,
                                               .out = CHILD_PIPE});
-    child_wait(&git, GIT_PATIENCE_US);
+    child_wait(&git, GIT_TIMEOUT_US);
     child_read(&git.out, hash, sizeof hash - 1);
     child_finish(&git, CHILD_SILENT);
     if (git.end.kind != CHILD_EXITED || git.end.code != 0 ||

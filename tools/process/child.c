@@ -322,9 +322,9 @@ static bool has_ended(const struct child *child)
            info.si_pid == child->pid;
 }
 
-bool child_wait(struct child *child, uint64_t patience_us)
+bool child_wait(struct child *child, uint64_t timeout_us)
 {
-    uint64_t until_us = wall_clock_us() + patience_us;
+    uint64_t until_us = wall_clock_us() + timeout_us;
     long nap_us = FIRST_NAP_US;
     while (child->pid > 0 && !has_ended(child)) {
         struct pollfd said = {.fd = child->status, .events = POLLIN};

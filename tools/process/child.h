@@ -104,13 +104,12 @@ uint64_t child_queued_us(const struct child *child);
  * kind of its end. */
 void child_kill(struct child *child, enum child_end_kind reason);
 
-/* Waits up to `patience_us` for its end. Returns true if it has ended: then it
+/* Waits up to `timeout_us` for its end. Returns true if it has ended: then it
  * is reaped, what is left of its group is killed, and `child->end` is final.
  * What it printed can still be read. */
-bool child_wait(struct child *child, uint64_t patience_us);
+bool child_wait(struct child *child, uint64_t timeout_us);
 
-/* Kills it for `reason` unless it was reaped, reaps it, and closes all pipes.
- */
+/* Kills it for `reason` unless it was reaped, reaps it and closes its pipes. */
 void child_finish(struct child *child, enum child_end_kind reason);
 
 /* Returns zeroed memory that is shared with children forked from now on. */

@@ -1,5 +1,4 @@
-/* One worker of a pool: a child process, and what it printed. Inside the pool
- * only. */
+/* One worker of a pool: a child and its output. Private to the pool. */
 #ifndef TOOLS_POOL_WORKER_H
 #define TOOLS_POOL_WORKER_H
 

@@ -44,7 +44,7 @@ void ending_print(const struct ending *ending, FILE *out)
     }
 }
 
-void ending_tell_github(const struct ending *ending, FILE *out)
+void ending_annotate(const struct ending *ending, FILE *out)
 {
     for (size_t i = 0;
          i < ending->count && i < GITHUB_MAX_ANNOTATIONS && github_is_reading();

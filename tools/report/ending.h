@@ -31,7 +31,7 @@ void ending_add(struct ending *ending, const char *path, const char *title,
 void ending_print(const struct ending *ending, FILE *out);
 
 /* Prints the first entries as annotations, if GitHub reads the output. */
-void ending_tell_github(const struct ending *ending, FILE *out);
+void ending_annotate(const struct ending *ending, FILE *out);
 
 void ending_free(struct ending *ending);
 

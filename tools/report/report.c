@@ -221,10 +221,10 @@ static void print_story(FILE *out, const struct report *report)
                       "cause lies near the times above: rerun with --trace "
                       "FILE and look there.",
                       2, terminal_width(out));
-    } else if (report->story != NULL) {
+    } else if (report->last_steps != NULL) {
         bool led = report->outcome->result.violation.property != SIM_PROGRESS;
         fprintf(out, "\n  The last steps %s:\n\n%s",
-                led ? "that led there" : "before that", report->story);
+                led ? "that led there" : "before that", report->last_steps);
     }
 }
 

@@ -12,14 +12,17 @@ struct sim_json_writer;
 /* Room for what is wrong with a run. */
 #define REPORT_PROBLEM_SIZE 512u
 
+/* How many of the steps before a failure are printed. */
+#define REPORT_LAST_STEPS 20u
+
 struct report {
     const char *path; /* the scenario's, as typed */
     const struct sim_scenario *scenario;
     const struct runner_options *options;
     const struct runner_outcome *outcome;
-    const char *story; /* the trace of the last steps, or NULL */
-    bool twice;        /* it was run twice, and compared */
-    bool differs;      /* a second run did not end as the first did */
+    const char *last_steps; /* lines of the trace, or NULL */
+    bool twice;             /* it was run twice, and compared */
+    bool differs;           /* a second run did not end as the first did */
     const struct sim_difference *difference; /* how they differ, or NULL */
     const char *repeat;  /* the command that repeats the run */
     const char *explain; /* the command that explains a violation */
@@ -39,8 +42,7 @@ enum exit_code report_exit_code(const struct report *report);
 /* Returns whether a run that is as expected fails because of its remarks. */
 bool report_is_too_idle(const struct report *report);
 
-/* Returns the words for the implementation that runs (implementation.h), to be
- * freed. */
+/* Returns the words for the implementation that runs, to be freed. */
 char *report_implementation(const struct runner_options *options);
 
 /* Ends a verdict with these words, as implementation_end_line() does. */
@@ -53,8 +55,7 @@ void report_put_implementation(struct sim_json_writer *json,
 /* Prints the summary, for people. */
 void report_print(const struct report *report, FILE *out);
 
-/* Returns whether the scenario asks for the property; the others are not
- * listed. */
+/* Returns whether the scenario asks for the property, so that it is listed. */
 bool report_has_property(const struct report *report,
                          enum sim_property property);
 

@@ -75,12 +75,12 @@ static void put_value(struct sim_json_writer *json,
     bool is_quoted = false;
     sim_json_put_raw(json, drawn->path, drawn->value, strlen(drawn->value));
     for (size_t i = from; i < json->size; i++) {
-        char letter = json->text[i];
-        if (letter == '\\') {
+        char character = json->text[i];
+        if (character == '\\') {
             json->text[kept++] = json->text[i++];
         }
-        is_quoted = is_quoted != (letter == '"');
-        if (is_quoted || (unsigned char)letter > ' ') {
+        is_quoted = is_quoted != (character == '"');
+        if (is_quoted || (unsigned char)character > ' ') {
             json->text[kept++] = json->text[i];
         }
     }

@@ -203,10 +203,10 @@ static void put_situations(struct sim_json_writer *json,
 
 /* Writes a text as a list of its lines. */
 static void put_lines(struct sim_json_writer *json, const char *name,
-                      const char *story)
+                      const char *text)
 {
     sim_json_open_list(json, name);
-    for (const char *line = story; *line != '\0';) {
+    for (const char *line = text; *line != '\0';) {
         size_t size = strcspn(line, "\n");
         char *copy = sim_format("%.*s", (int)size, line);
         sim_json_put_text(json, NULL, copy);
@@ -322,8 +322,8 @@ static void put_end(struct sim_json_writer *json, const struct report *report)
     if (result->verdict == SIM_VERDICT_CONTRACT) {
         sim_json_put_text(json, "contract", result->contract);
     }
-    if (report->story != NULL) {
-        put_lines(json, "last_steps", report->story);
+    if (report->last_steps != NULL) {
+        put_lines(json, "last_steps", report->last_steps);
     }
     sim_json_put_bool(json, "double_checked", report->twice);
     if (report->difference != NULL) {

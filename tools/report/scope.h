@@ -29,8 +29,7 @@ struct scope {
 /* Returns what holds for every run of the type. */
 struct scope scope_of(const struct sim_node_type *type);
 
-/* Returns the same with what one run adds, such as reads that no client made.
- */
+/* Returns the same with what one run adds, such as that no client read. */
 struct scope scope_of_run(const struct sim_node_type *type,
                           const struct sim_result *result);
 

@@ -87,34 +87,34 @@ void guide_free(struct guide *guide)
 /* --- what comes next ------------------------------------------------------ */
 
 /* Takes each share from one of two parents, or draws it anew. */
-static void mix(const struct guide *guide, uint64_t seed, struct sim_prng *luck,
+static void mix(const struct guide *guide, uint64_t seed, struct sim_prng *prng,
                 struct sim_draws *draws)
 {
     const struct sim_draws *parents[2];
     for (int i = 0; i < 2; i++) {
-        parents[i] = &guide->runs[sim_prng_below(luck, guide->n_parents)].draws;
+        parents[i] = &guide->runs[sim_prng_below(prng, guide->n_parents)].draws;
     }
     for (size_t i = 0; i < SIM_DRAWS; i++) {
-        uint64_t inherited = parents[sim_prng_below(luck, 2)]->seeds[i];
-        draws->seeds[i] = sim_prng_chance(luck, ANEW_PPM) ? seed : inherited;
+        uint64_t inherited = parents[sim_prng_below(prng, 2)]->seeds[i];
+        draws->seeds[i] = sim_prng_chance(prng, ANEW_PPM) ? seed : inherited;
     }
 }
 
 /* Returns true if the draws differ from those of the seed without a guide. */
 static bool draw(struct guide *guide, uint64_t seed, struct sim_draws *draws)
 {
-    struct sim_prng luck = sim_prng_stream(seed, SIM_STREAM_SCENARIO, 0, 0);
+    struct sim_prng prng = sim_prng_stream(seed, SIM_STREAM_SCENARIO, 0, 0);
     if (seed == round_of(seed).first) {
         guide->n_runs = 0;
         guide->n_parents = 0;
     }
-    bool alone = guide->n_parents == 0 || sim_prng_chance(&luck, ALONE_PPM);
+    bool alone = guide->n_parents == 0 || sim_prng_chance(&prng, ALONE_PPM);
     if (alone) {
         for (size_t i = 0; i < SIM_DRAWS; i++) {
             draws->seeds[i] = seed;
         }
     } else {
-        mix(guide, seed, &luck, draws);
+        mix(guide, seed, &prng, draws);
     }
     guide->next = *draws;
     return !alone;
@@ -154,9 +154,8 @@ static uint64_t logarithm(uint64_t a, uint64_t b)
     return whole + (a - b) * 256 / b;
 }
 
-/* Scores each run by how rare its coverage is among these runs, for its
- * cost. */
-static void judge(struct guide *guide)
+/* Scores each run by the rarity of its coverage, relative to its cost. */
+static void score_runs(struct guide *guide)
 {
     uint64_t rarity[SIM_SITUATION_COUNT];
     for (size_t s = 0; s < SIM_SITUATION_COUNT; s++) {
@@ -208,7 +207,7 @@ void guide_learn(struct guide *guide, const struct sim_result *result)
         add(guide, result);
     }
     if (result->seed % BATCH_SEEDS == 0) {
-        judge(guide);
+        score_runs(guide);
         qsort(guide->runs, guide->n_runs, sizeof *guide->runs, compare);
         guide->n_parents = guide->n_runs < PARENTS ? guide->n_runs : PARENTS;
     }

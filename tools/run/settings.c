@@ -207,8 +207,7 @@ struct attempt {
     const char *word;
 };
 
-/* Returns the text, to be freed, or NULL and the first problem if it is
- * invalid. */
+/* Returns the text, to be freed, or NULL and its first problem if invalid. */
 static char *make(const struct attempt *attempt, struct sim_text *problem)
 {
     struct sim_scenario_problems problems = {0};

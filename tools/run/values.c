@@ -17,8 +17,7 @@
 /* Numbers with more digits may not be exact. */
 #define EXACT_DIGITS 15u
 
-/* The type of a key that the format does not have. The reader will refuse
- * it. */
+/* The type of a key that the format lacks. The reader will refuse it. */
 static const struct sim_key_type any_type = {.form = SIM_FORM_WORD};
 
 static struct sim_key key_of_member(const struct sim_key *key, const char *name)
@@ -91,9 +90,9 @@ static char peek(struct reader *reader)
     return *reader->at;
 }
 
-static bool take(struct reader *reader, char letter)
+static bool take(struct reader *reader, char character)
 {
-    bool is_there = peek(reader) == letter;
+    bool is_there = peek(reader) == character;
     reader->at += is_there;
     return is_there;
 }
@@ -200,15 +199,15 @@ cJSON *values_read(const struct sim_key *key, const char *text,
 
 /* --- writing -------------------------------------------------------------- */
 
-/* Returns whether it is read back as the same string without quotation
- * marks. */
+/* Returns whether it reads back as the same string without quotation marks. */
 static bool is_plain(const cJSON *value)
 {
-    static const char letters[] = "abcdefghijklmnopqrstuvwxyz"
-                                  "ABCDEFGHIJKLMNOPQRSTUVWXYZ" DIGITS "_-+./%";
+    static const char characters[] =
+        "abcdefghijklmnopqrstuvwxyz"
+        "ABCDEFGHIJKLMNOPQRSTUVWXYZ" DIGITS "_-+./%";
     const char *text = cJSON_GetStringValue(value);
     if (text == NULL || text[0] == '\0' ||
-        text[strspn(text, letters)] != '\0' || strstr(text, "..") != NULL) {
+        text[strspn(text, characters)] != '\0' || strstr(text, "..") != NULL) {
         return false;
     }
     cJSON *again = read_word(SIM_FORM_WORD, text);
@@ -217,8 +216,7 @@ static bool is_plain(const cJSON *value)
     return is_string;
 }
 
-/* Returns the two ends that A..B would stand for, or NULL if it is another
- * value. */
+/* Returns the ends that A..B would stand for, or NULL for another value. */
 static const cJSON *ends_of(const struct sim_key *key, const cJSON *value)
 {
     enum sim_form form = key->type->form;

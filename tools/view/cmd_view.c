@@ -37,7 +37,7 @@ static enum exit_code cmd_view(const struct command_line *line)
 
 extern const struct help_section view_page[];
 
-const struct help_topic help_view = {
+const struct help_page help_view = {
     .name = "view",
     .chapter = '1',
     .purpose = "show a run as a picture in the browser",

@@ -51,7 +51,7 @@ static char *usual_output(const struct subject *subject)
 /* --- what is in it -------------------------------------------------------- */
 
 /* Writes the records that fit into a page. */
-struct camera {
+struct excerpt {
     struct runner_guest base;
     struct sim_json_writer records;
     struct sim_json_writer evidence; /* empty without a story */
@@ -73,40 +73,42 @@ static uint64_t focus_of(const struct sim_why_story *story, uint64_t end_us)
 #define BYTES_OF_STEP 80u
 
 /* Keeps so many thousandths of the time before the focus and after it. */
-static void narrow(struct camera *camera, uint64_t focus_us, uint64_t share)
+static void narrow(struct excerpt *excerpt, uint64_t focus_us, uint64_t share)
 {
-    camera->from_us = focus_us - (focus_us - camera->from_us) / 1000 * share;
-    camera->to_us = focus_us + (camera->to_us - focus_us) / 1000 * share;
+    excerpt->from_us = focus_us - (focus_us - excerpt->from_us) / 1000 * share;
+    excerpt->to_us = focus_us + (excerpt->to_us - focus_us) / 1000 * share;
 }
 
 /* The page loses the same share before the focus and after it. */
-static void look(struct runner_guest *base,
-                 const struct sim_simulation *simulation,
-                 const struct sim_why_story *story)
+static void write_excerpt(struct runner_guest *base,
+                          const struct sim_simulation *simulation,
+                          const struct sim_why_story *story)
 {
-    struct camera *camera = (struct camera *)base;
-    camera->whole_us = sim_simulation_whereabouts(simulation).time_us;
-    camera->to_us = camera->whole_us;
-    uint64_t focus_us = focus_of(story, camera->whole_us);
+    struct excerpt *excerpt = (struct excerpt *)base;
+    excerpt->whole_us = sim_simulation_whereabouts(simulation).time_us;
+    excerpt->to_us = excerpt->whole_us;
+    uint64_t focus_us = focus_of(story, excerpt->whole_us);
     if (story != NULL) {
-        sim_simulation_put_evidence(simulation, story, &camera->evidence, NULL);
+        sim_simulation_put_evidence(simulation, story, &excerpt->evidence,
+                                    NULL);
     }
     uint64_t steps = sim_simulation_whereabouts(simulation).step;
-    uint64_t most = camera->limit / BYTES_OF_STEP;
+    uint64_t most = excerpt->limit / BYTES_OF_STEP;
     most = most > USUAL_STEPS ? most : USUAL_STEPS;
     if (steps > most) {
-        narrow(camera, focus_us, most * 1000 / steps + 1);
+        narrow(excerpt, focus_us, most * 1000 / steps + 1);
     }
     for (;;) {
-        sim_json_rewind(&camera->records);
-        sim_simulation_put_part(simulation, camera->from_us, camera->to_us,
-                                &camera->records, NULL);
-        size_t size = page_size(camera->records.text, camera->records.size);
-        if (size <= camera->limit || camera->to_us - camera->from_us < 1000) {
+        sim_json_rewind(&excerpt->records);
+        sim_simulation_put_part(simulation, excerpt->from_us, excerpt->to_us,
+                                &excerpt->records, NULL);
+        size_t size = page_size(excerpt->records.text, excerpt->records.size);
+        if (size <= excerpt->limit ||
+            excerpt->to_us - excerpt->from_us < 1000) {
             return;
         }
         /* Somewhat less than the share that would fit. */
-        narrow(camera, focus_us, camera->limit * 900 / size);
+        narrow(excerpt, focus_us, excerpt->limit * 900 / size);
     }
 }
 
@@ -144,21 +146,21 @@ static void put_implementation(struct sim_json_writer *json,
  * one step before that, and is not varied: the node may have died in a
  * variation. */
 static void put_run(struct sim_json_writer *json, struct view *view,
-                    const struct death *death, struct camera *camera,
+                    const struct death *death, struct excerpt *excerpt,
                     struct runner_outcome *outcome)
 {
     struct sim_why_story story;
     struct progress_bar bar;
     struct subject *subject = &view->subject;
     char *repeat = subject_repeat(subject);
-    subject->runner.guest = &camera->base;
+    subject->runner.guest = &excerpt->base;
     bool is_cut = death != NULL && death->at.step > 1;
     if (is_cut) {
         subject->runner.simulation.max_steps = death->at.step - 1;
     }
     progress_bar_start(&bar);
-    bool told = runner_explain(subject->scenario, &subject->runner, &bar,
-                               STORY_LINES, outcome, &story);
+    bool is_explained = runner_explain(subject->scenario, &subject->runner,
+                                       &bar, STORY_LINES, outcome, &story);
     sim_json_open_object(json, NULL);
     sim_json_put_text(json, "version", RAFTSIM_VERSION);
     sim_json_put_text(json, "description",
@@ -177,36 +179,37 @@ static void put_run(struct sim_json_writer *json, struct view *view,
                  "%.255s", died_words(death, words));
     }
     explain_put_json(json, "explanation", subject->path, outcome,
-                     told ? &story : NULL, NULL, &decided, repeat);
+                     is_explained ? &story : NULL, NULL, &decided, repeat);
     free(repeat);
-    if (camera->evidence.size > 0) {
-        sim_json_put_raw(json, "evidence", camera->evidence.text,
-                         camera->evidence.size);
+    if (excerpt->evidence.size > 0) {
+        sim_json_put_raw(json, "evidence", excerpt->evidence.text,
+                         excerpt->evidence.size);
     }
-    sim_json_writer_clear(&camera->evidence);
-    sim_json_put_raw(json, "run", camera->records.text, camera->records.size);
+    sim_json_writer_clear(&excerpt->evidence);
+    sim_json_put_raw(json, "run", excerpt->records.text, excerpt->records.size);
     sim_json_close_object(json);
-    sim_json_writer_clear(&camera->records);
-    if (told) {
+    sim_json_writer_clear(&excerpt->records);
+    if (is_explained) {
         sim_why_story_free(&story);
     }
 }
 
 /* --- the whole ------------------------------------------------------------ */
 
-static void tell(const struct subject *subject, const struct camera *camera,
-                 const char *path, size_t size)
+static void print_result(const struct subject *subject,
+                         const struct excerpt *excerpt, const char *path,
+                         size_t size)
 {
     fprintf(stderr, "%s shows the run, in %zu KB; open it in a browser", path,
             (size + 1023) / 1024);
     report_end_verdict(&subject->runner, stderr);
-    if (camera->from_us > 0 || camera->to_us < camera->whole_us) {
+    if (excerpt->from_us > 0 || excerpt->to_us < excerpt->whole_us) {
         fprintf(stderr,
                 "It shows only %s to %s, because a page of all %s "
                 "would be too large; see --max-size.\n",
-                sim_seconds_cut(camera->from_us, 3).text,
-                sim_seconds_cut(camera->to_us, 3).text,
-                sim_seconds_cut(camera->whole_us, 3).text);
+                sim_seconds_cut(excerpt->from_us, 3).text,
+                sim_seconds_cut(excerpt->to_us, 3).text,
+                sim_seconds_cut(excerpt->whole_us, 3).text);
     }
     origin_print(origin_of_subject(subject, "view"), stderr);
 }
@@ -216,9 +219,10 @@ static enum exit_code write_page(struct view *view, const char *path,
 {
     struct runner_outcome outcome;
     struct sim_json_writer json = {0};
-    struct camera camera = {.base = {look}, .limit = view->max_bytes};
+    struct excerpt excerpt = {.base = {write_excerpt},
+                              .limit = view->max_bytes};
     size_t size;
-    put_run(&json, view, death, &camera, &outcome);
+    put_run(&json, view, death, &excerpt, &outcome);
     char *page = page_make(json.text, json.size, &size);
     sim_json_writer_clear(&json);
     bool written = atomic_file_write(path, page, size);
@@ -226,7 +230,7 @@ static enum exit_code write_page(struct view *view, const char *path,
     if (!written) {
         return EXIT_BAD_INPUT;
     }
-    tell(&view->subject, &camera, path, size);
+    print_result(&view->subject, &excerpt, path, size);
     return outcome.interrupted ? EXIT_INTERRUPTED : EXIT_AS_EXPECTED;
 }
 
@@ -237,7 +241,7 @@ struct page_work {
     const struct death *death;
 };
 
-static enum exit_code go_apart(struct died_work *self)
+static enum exit_code go_isolated(struct died_work *self)
 {
     struct page_work *work = (struct page_work *)self;
     return write_page(work->view, work->path, work->death);
@@ -248,7 +252,7 @@ static enum exit_code go_apart(struct died_work *self)
 static enum exit_code write_page_safely(struct view *view, const char *path)
 {
     const struct subject *subject = &view->subject;
-    struct page_work work = {{go_apart}, view, path, NULL};
+    struct page_work work = {{go_isolated}, view, path, NULL};
     struct death death;
     struct death again;
     char words[DIED_WORDS_SIZE];

@@ -124,7 +124,7 @@ static const struct help_section page[] = {
     {0},
 };
 
-const struct help_topic help_build_go = {
+const struct help_page help_build_go = {
     .name = "build-go",
     .chapter = '1',
     .purpose = "build a Raft in Go as a node",

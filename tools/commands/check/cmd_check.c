@@ -59,8 +59,7 @@ static void put_remarks(struct sim_json_writer *json,
     sim_json_close_list(json);
 }
 
-/* Prints the result. `error` is the errno of a file that cannot be read, or
- * 0. */
+/* Prints the result. `error` is the errno if the file is unreadable, or 0. */
 static void print_json(const char *path, int error,
                        const struct sim_scenario_problems *problems,
                        const struct sim_remarks *remarks,
@@ -140,7 +139,7 @@ static enum exit_code cmd_check(const struct command_line *line)
 
 extern const struct help_section check_page[];
 
-const struct help_topic help_check = {
+const struct help_page help_check = {
     .name = "check",
     .chapter = '1',
     .purpose = "check scenario files without running them",

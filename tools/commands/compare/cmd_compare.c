@@ -209,7 +209,7 @@ static enum exit_code cmd_compare(const struct command_line *line)
 
 extern const struct help_section compare_page[];
 
-const struct help_topic help_compare = {
+const struct help_page help_compare = {
     .name = "compare",
     .chapter = '1',
     .purpose = "run the same scenarios on several Raft implementations",

@@ -1,5 +1,4 @@
-/* `raftsim explain`: the few steps that led to a violation or to an unmet
- * expectation. */
+/* `raftsim explain`: the few steps that led to a failure. */
 #define _POSIX_C_SOURCE 200809L
 
 #include <inttypes.h>
@@ -27,9 +26,6 @@
 
 /* Where a line's words begin. */
 #define WORDS_COLUMN 27u
-
-/* How many steps are shown if there is no causal chain. */
-#define LAST_STEPS 20u
 
 /* These steps take about ten seconds. */
 #define STEPS_TO_DECIDE UINT64_C(20000000)
@@ -179,9 +175,9 @@ static void print_last_steps(const struct explanation *explanation, FILE *out)
     if (explanation->subject.artifact.recording != NULL) {
         sim_recording_follow(explanation->subject.artifact.recording);
     }
-    char *story = runner_story(explanation->subject.scenario,
-                               &explanation->subject.runner,
-                               &explanation->outcome, LAST_STEPS, &differs);
+    char *story = runner_story(
+        explanation->subject.scenario, &explanation->subject.runner,
+        &explanation->outcome, REPORT_LAST_STEPS, &differs);
     fputs("\n  The cause could not be traced back; these are the last "
           "steps:\n\n",
           out);
@@ -189,8 +185,7 @@ static void print_last_steps(const struct explanation *explanation, FILE *out)
     free(story);
 }
 
-/* Returns whether the violation ended the run before this expectation was
- * due. */
+/* Returns whether the violation came before this expectation was due. */
 static bool is_cut_short(const struct sim_result *result, uint32_t number)
 {
     return result->violated &&
@@ -411,7 +406,7 @@ static enum exit_code explain(struct explanation *explanation, FILE *out)
     explanation->subject.runner.remarks =
         explanation->subject.artifact.scenario == NULL ? &explanation->remarks
                                                        : NULL;
-    bool told = runner_explain(
+    bool is_explained = runner_explain(
         explanation->subject.scenario, &explanation->subject.runner, &bar,
         explanation->all ? 0 : USUAL_LINES, &explanation->outcome, &story);
     if (explanation->when) {
@@ -422,18 +417,18 @@ static enum exit_code explain(struct explanation *explanation, FILE *out)
     }
     switch (explanation->format) {
     case AS_TEXT:
-        explain_as_text(explanation, told ? &story : NULL, out);
+        explain_as_text(explanation, is_explained ? &story : NULL, out);
         break;
     case AS_JSON:
-        explain_as_json(explanation, told ? &story : NULL, out);
+        explain_as_json(explanation, is_explained ? &story : NULL, out);
         break;
     case AS_MERMAID:
         explain_as_mermaid(&explanation->subject,
                            failure_words(&explanation->outcome.result),
-                           told ? &story : NULL, out);
+                           is_explained ? &story : NULL, out);
         break;
     }
-    if (told) {
+    if (is_explained) {
         sim_why_story_free(&story);
     }
     return exit_code_of(&explanation->outcome.result);
@@ -446,7 +441,7 @@ struct explain_work {
     struct explanation *explanation;
 };
 
-static enum exit_code go_apart(struct died_work *self)
+static enum exit_code go_isolated(struct died_work *self)
 {
     struct explain_work *work = (struct explain_work *)self;
     return explain(work->explanation, stdout);
@@ -456,7 +451,7 @@ static enum exit_code go_apart(struct died_work *self)
  * kind of failure. */
 static enum exit_code explain_death(struct explanation *explanation)
 {
-    struct explain_work work = {{go_apart}, explanation};
+    struct explain_work work = {{go_isolated}, explanation};
     const struct subject *subject = &explanation->subject;
     const struct artifact *artifact = &subject->artifact;
     char words[DIED_WORDS_SIZE];
@@ -520,7 +515,7 @@ static enum exit_code cmd_explain(const struct command_line *line)
 
 extern const struct help_section explain_page[];
 
-const struct help_topic help_explain = {
+const struct help_page help_explain = {
     .name = "explain",
     .chapter = '1',
     .purpose = "show the few steps that led to a failure",

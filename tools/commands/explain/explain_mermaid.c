@@ -10,8 +10,7 @@
 #define COLUMNS_OF_ONE 36u
 #define COLUMNS_OF_ALL 72u
 
-/* Prints a character, or its number if Mermaid or Markdown would take it for
- * markup. */
+/* Prints a character, or its number if it would be taken for markup. */
 static void print_character(char character, FILE *out)
 {
     if ((unsigned char)character < 0x20 || character == 0x7f) {

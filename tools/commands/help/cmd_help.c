@@ -5,7 +5,7 @@
 
 #include "tools/cli/option_types.h"
 #include "tools/cli/self.h"
-#include "tools/commands/help/topics.h"
+#include "tools/commands/help/pages.h"
 
 static const struct option_row overview_options[] = {
     {.name = "version",
@@ -61,15 +61,15 @@ static const struct help_section overview_sections[] = {
     {NULL, NULL},
 };
 
-static void print_topics(const struct help_format *format, bool commands,
-                         FILE *out)
+static void print_pages(const struct help_format *format, bool commands,
+                        FILE *out)
 {
-    struct help_line lines[HELP_MAX_TOPICS + 1] = {{NULL, NULL}};
+    struct help_line lines[HELP_MAX_PAGES + 1] = {{NULL, NULL}};
     size_t count = 0;
-    for (size_t i = 0; help_topics[i] != NULL; i++) {
-        if ((help_topics[i]->run != NULL) == commands) {
-            lines[count].term = help_topics[i]->name;
-            lines[count++].text = help_topics[i]->purpose;
+    for (size_t i = 0; help_pages[i] != NULL; i++) {
+        if ((help_pages[i]->run != NULL) == commands) {
+            lines[count].term = help_pages[i]->name;
+            lines[count++].text = help_pages[i]->purpose;
         }
     }
     format->lines(lines, out);
@@ -86,9 +86,9 @@ static void print_overview_more(const struct help_format *format, FILE *out)
          "The playground: the simulator in a page for the browser."},
     };
     format->heading("COMMANDS", out);
-    print_topics(format, true, out);
+    print_pages(format, true, out);
     format->heading("OTHER PAGES", out);
-    print_topics(format, false, out);
+    print_pages(format, false, out);
     format->heading("FILES", out);
     for (size_t i = 0; i < sizeof installed / sizeof *installed; i++) {
         char *path = self_installed(installed[i].term);
@@ -102,10 +102,10 @@ static void print_overview_more(const struct help_format *format, FILE *out)
 
 static void print_option_table(FILE *out)
 {
-    help_print_option_table(help_topics, out);
+    help_print_option_table(help_pages, out);
 }
 
-const struct help_topic help_overview = {
+const struct help_page help_overview = {
     .name = "",
     .chapter = '1',
     .purpose = "run real Raft code through simulated faults and check it",
@@ -169,40 +169,39 @@ static enum exit_code cmd_help(const struct command_line *line)
 {
     const struct command *command = line->values;
     if (command->complete) {
-        help_complete(&help_overview, help_topics, line->n_operands,
+        help_complete(&help_overview, help_pages, line->n_operands,
                       line->operands, stdout);
         return EXIT_AS_EXPECTED;
     }
-    const struct help_topic *topic =
-        line->n_operands > 0 ? help_find(help_topics, line->operands[0])
+    const struct help_page *page =
+        line->n_operands > 0 ? help_find(help_pages, line->operands[0])
                              : &help_overview;
-    bool names_table =
-        command->markdown && topic != NULL && topic->table != NULL;
+    bool names_table = command->markdown && page != NULL && page->table != NULL;
     if (line->n_operands > (names_table ? 2 : 1)) {
         options_complain(NULL, "help shows one page at a time");
         return EXIT_BAD_INPUT;
     }
-    if (topic == NULL) {
+    if (page == NULL) {
         help_refuse(line->operands[0], false);
         return EXIT_BAD_INPUT;
     }
     if (!command->markdown) {
-        help_print(topic, command->man ? &help_as_man : &help_as_text, stdout);
+        help_print(page, command->man ? &help_as_man : &help_as_text, stdout);
     } else if (names_table) {
         const char *name = line->n_operands > 1 ? line->operands[1] : "";
-        return topic->table(name, stdout) ? EXIT_AS_EXPECTED : EXIT_BAD_INPUT;
-    } else if (topic->markdown != NULL) {
-        topic->markdown(stdout);
+        return page->table(name, stdout) ? EXIT_AS_EXPECTED : EXIT_BAD_INPUT;
+    } else if (page->markdown != NULL) {
+        page->markdown(stdout);
     } else {
         fprintf(stderr,
                 "raftsim: the page '%s' has no table; leave --table out\n",
-                topic->name);
+                page->name);
         return EXIT_BAD_INPUT;
     }
     return EXIT_AS_EXPECTED;
 }
 
-const struct help_topic help_help = {
+const struct help_page help_help = {
     .name = "help",
     .chapter = '1',
     .purpose = "print a help page",
@@ -210,6 +209,6 @@ const struct help_topic help_help = {
     .usage = "[PAGE]",
     .options = options,
     .size = sizeof(struct command),
-    .operands = OPERANDS_TOPICS,
+    .operands = OPERANDS_PAGES,
     .sections = help_sections,
 };

@@ -42,7 +42,7 @@ static void print_table_of_properties(FILE *out)
     print_properties(&as_tables, out);
 }
 
-const struct help_topic help_properties = {
+const struct help_page help_properties = {
     .name = "properties",
     .chapter = '7',
     .purpose = "what is checked in every run",
@@ -120,7 +120,7 @@ static void print_table_of_rules(FILE *out)
     print_rules(&as_tables, out);
 }
 
-const struct help_topic help_rules = {
+const struct help_page help_rules = {
     .name = "rules",
     .chapter = '7',
     .purpose = "what a correct node does in each step",

@@ -145,7 +145,7 @@ static const struct help_section sections[] = {
     {NULL, NULL},
 };
 
-const struct help_topic help_nodes = {
+const struct help_page help_nodes = {
     .name = "nodes",
     .chapter = '7',
     .purpose = "run your own Raft in the simulator",

@@ -122,7 +122,7 @@ static bool print_table(const char *name, FILE *out)
     return false;
 }
 
-const struct help_topic help_protocol = {
+const struct help_page help_protocol = {
     .name = "protocol",
     .chapter = '7',
     .purpose = "what a node that is a program reads and prints",

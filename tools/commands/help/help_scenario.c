@@ -160,7 +160,7 @@ static bool print_table(const char *name, FILE *out)
     return false;
 }
 
-const struct help_topic help_scenario = {
+const struct help_page help_scenario = {
     .name = "scenario",
     .chapter = '5',
     .purpose = "the format of scenario files",

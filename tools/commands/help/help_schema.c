@@ -126,8 +126,7 @@ static cJSON *define(cJSON *definitions, const char *name, const char *suffix,
 
 /* NOLINTBEGIN(misc-no-recursion): keys are nested. */
 
-/* Returns the schema of a key's type. `open` allows "one_of" within the
- * value. */
+/* Returns the schema of a key's type. `open` allows "one_of" within it. */
 static cJSON *of_type(cJSON *definitions, const struct sim_key *key, bool open);
 
 static cJSON *or_choice(cJSON *definitions, cJSON *schema)
@@ -263,8 +262,7 @@ static cJSON *of_lasting(void)
     return schema;
 }
 
-/* Returns the schema for exactly one action, with only the keys that it
- * takes. */
+/* Returns the schema for exactly one action, with only its own keys. */
 static cJSON *of_one_action(void)
 {
     struct sim_keys keys;
@@ -350,8 +348,7 @@ static cJSON *of_distribution(cJSON *definitions, const struct sim_key *key)
                          object_with("pattern", cJSON_CreateString("[1-9]")));
 }
 
-/* Returns the schema of a key without its words, or NULL if it has only
- * words. */
+/* Returns the schema of a key without its words, or NULL if none is left. */
 static cJSON *of_form(cJSON *definitions, const struct sim_key *key, bool open)
 {
     const struct sim_key_type *type = key->type;
@@ -444,7 +441,7 @@ static void print_schema(FILE *out)
     cJSON_Delete(head);
 }
 
-const struct help_topic help_schema = {
+const struct help_page help_schema = {
     .name = "schema",
     .purpose = "the JSON Schema of scenario files, for editors and programs",
     .verbatim = print_schema,

@@ -35,7 +35,7 @@ static void print_points(const struct help_format *format, FILE *out)
     }
 }
 
-const struct help_topic help_situations = {
+const struct help_page help_situations = {
     .name = "situations",
     .chapter = '7',
     .purpose = "coverage points: what a run can reach",

@@ -9,7 +9,7 @@ static void print_template(FILE *out)
     fputs(help_template_text, out);
 }
 
-const struct help_topic help_template = {
+const struct help_page help_template = {
     .name = "template",
     .purpose = "a small Raft in Python that --node runs, to copy and change",
     .verbatim = print_template,

@@ -205,8 +205,7 @@ static void add_words(struct table *table, const struct sim_key_type *type)
     }
 }
 
-/* Adds the keys beside `variant`. Each follows the last variant that takes
- * it. */
+/* Adds the keys beside `variant`, each after the last variant that has it. */
 static void add_beside(struct table *table, const struct sim_key_type *type,
                        const struct sim_key *variant)
 {

@@ -9,6 +9,6 @@ command_sources += files(
   'help_template.c',
   'key_tables.c',
   'key_words.c',
+  'pages.c',
   'schema_parts.c',
-  'topics.c',
 )

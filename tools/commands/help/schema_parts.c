@@ -9,8 +9,7 @@
 #include "sim/configuration.h"
 #include "sim/random/distribution.h"
 
-/* Parses JSON that has ' in place of ", which makes the texts below
- * readable. */
+/* Parses JSON that has ' in place of ", which keeps the texts readable. */
 static cJSON *parse(const char *json)
 {
     char *text = sim_strdup(json);

@@ -18,8 +18,7 @@ cJSON *schema_of_choice(void);
 /* Returns what else holds for an object or a list of this type, or NULL. */
 cJSON *schema_across_keys(const struct sim_key_type *type);
 
-/* Returns whether the reader knows this key of the type only in order to refuse
- * it. */
+/* Returns whether the reader knows this key only in order to refuse it. */
 bool schema_leaves_out(const struct sim_key_type *type, const char *name);
 
 #endif

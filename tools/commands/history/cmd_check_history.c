@@ -62,7 +62,7 @@ static enum exit_code check(const char *path, struct verdict_options options,
     struct verdict verdict;
     sim_utf8_clean(announcer.name);
     options.listener = as_json ? NULL : &announcer.base;
-    verdict_judge(&verdict, text, size, &options);
+    verdict_check(&verdict, text, size, &options);
     if (as_json) {
         verdict_add_json(&out, &verdict, path);
     } else {
@@ -146,7 +146,7 @@ static enum exit_code cmd_check_history(const struct command_line *line)
 
 extern const struct help_section check_history_page[];
 
-const struct help_topic help_check_history = {
+const struct help_page help_check_history = {
     .name = "check-history",
     .chapter = '1',
     .purpose = "check whether a recorded history is linearizable",

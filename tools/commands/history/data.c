@@ -11,17 +11,17 @@
 
 /* --- what stands between values ------------------------------------------- */
 
-bool data_is_space(char letter)
+bool data_is_space(char character)
 {
-    return letter == ' ' || letter == '\t' || letter == '\n' ||
-           letter == '\r' || letter == ',' || letter == '\f';
+    return character == ' ' || character == '\t' || character == '\n' ||
+           character == '\r' || character == ',' || character == '\f';
 }
 
-static bool ends_word(char letter)
+static bool ends_word(char character)
 {
-    return data_is_space(letter) || letter == '(' || letter == ')' ||
-           letter == '[' || letter == ']' || letter == '{' || letter == '}' ||
-           letter == '"' || letter == ';';
+    return data_is_space(character) || character == '(' || character == ')' ||
+           character == '[' || character == ']' || character == '{' ||
+           character == '}' || character == '"' || character == ';';
 }
 
 const char *data_line_end(const char *at, const char *end)
@@ -274,11 +274,12 @@ bool data_is(const struct data_value *value, const char *word)
 
 /* --- strings -------------------------------------------------------------- */
 
-static int hex_digit(char letter)
+static int hex_digit(char character)
 {
     const char *digits = "0123456789abcdef";
-    const char *found =
-        letter != '\0' ? strchr(digits, tolower((unsigned char)letter)) : NULL;
+    const char *found = character != '\0'
+                            ? strchr(digits, tolower((unsigned char)character))
+                            : NULL;
     return found != NULL ? (int)(found - digits) : -1;
 }
 
@@ -324,7 +325,7 @@ static bool unescape_code(const char **at, const char *end, char *to,
 size_t data_unescape(const struct data_value *value, char *to)
 {
     static const char escapes[] = "\"\\/bfnrt";
-    static const char letters[] = "\"\\/\b\f\n\r\t";
+    static const char characters[] = "\"\\/\b\f\n\r\t";
     size_t size = 0;
     for (const char *at = value->begin; at < value->end;) {
         if (*at != '\\') {
@@ -333,7 +334,7 @@ size_t data_unescape(const struct data_value *value, char *to)
         }
         const char *found = at[1] != '\0' ? strchr(escapes, at[1]) : NULL;
         if (found != NULL) {
-            to[size++] = letters[found - escapes];
+            to[size++] = characters[found - escapes];
             at += 2;
         } else {
             at += 2;

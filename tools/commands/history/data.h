@@ -47,7 +47,7 @@ struct data_reader {
 };
 
 /* Returns whether it can stand between values: white space, or a comma. */
-bool data_is_space(char letter);
+bool data_is_space(char character);
 
 /* Reads the next value. False at the end, or at a problem. */
 bool data_next(struct data_reader *reader, struct data_value *value);
@@ -67,8 +67,7 @@ bool data_items(const struct data_value *value, struct data_value *items,
  * return, or the text's end. */
 const char *data_line_end(const char *at, const char *end);
 
-/* Returns whether it is this word, keyword or string, in lower or upper
- * case. */
+/* Returns whether it is this word, keyword or string, ignoring case. */
 bool data_is(const struct data_value *value, const char *word);
 
 /* Copies a string's content to `to`, without its escapes: no more bytes than it

@@ -77,8 +77,7 @@ static bool begin(struct operations *operations, const struct event *event,
     return true;
 }
 
-/* Returns whether all that the event says of its operation fits the
- * invocation. */
+/* Returns whether the event's account of its operation fits the request. */
 static bool is_about(struct operations *operations, const struct event *event,
                      const struct sim_history_request *request)
 {

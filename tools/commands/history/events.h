@@ -32,8 +32,7 @@ bool events_is_numbered(const struct event *event);
  * nothing to a register. A client may have a name as well. */
 bool events_is_fault(const struct event *event);
 
-/* Takes the next event. Returns false if it makes no sense; the reason is
- * noted. */
+/* Takes the next event. Returns false, and notes why, if it is invalid. */
 bool events_add(struct operations *operations, const struct event *event);
 
 /* Gives the operations their values, and their keys if these are part of the

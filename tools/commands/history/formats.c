@@ -200,8 +200,7 @@ static bool begins_with_map(const char *at, const char *end)
     return at < end && *at == '{';
 }
 
-/* Returns whether the first thing that is not a comment or a bracket is a
- * map. */
+/* Returns whether a map comes first, apart from comments and brackets. */
 static bool has_maps(const char *at, const char *end)
 {
     for (at = skip_space(at, end); at < end; at = skip_space(at, end)) {

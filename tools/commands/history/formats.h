@@ -20,8 +20,7 @@ bool log_read(struct operations *operations, const char *begin);
 /* The other formats consist of maps in EDN or JSON. Each function below takes
  * one, and returns false if it is refused. */
 
-/* Reads an event in the words of Jepsen: {:type :invoke, :process 0, :f
- * :read}. */
+/* Reads one of Jepsen's events: {:type :invoke, :process 0, :f :read}. */
 bool event_take(struct operations *operations, const struct fields *fields);
 
 /* Reads a record of a trace of raftsim: {"record": "call", "operation": 7,

@@ -10,9 +10,9 @@
 
 #define ESCAPE '\x1b'
 
-static bool is_blank(char letter)
+static bool is_blank(char character)
 {
-    return letter == ' ' || letter == '\t';
+    return character == ' ' || character == '\t';
 }
 
 static bool contains(const char *at, const char *end, const char *text)
@@ -177,8 +177,7 @@ static bool take_line(struct operations *operations, struct line *line,
                                      (size_t)(*run_end - operations->text)));
 }
 
-/* Returns the end of the line without the sequence that resets a terminal's
- * colours. */
+/* Returns the end of the line without a terminal's reset of colours. */
 static const char *without_colour(const char *begin, const char *end)
 {
     const char *at = end > begin && end[-1] == 'm' ? end - 1 : begin;

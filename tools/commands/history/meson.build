@@ -4,7 +4,7 @@ history_sources = files(
   'events.c',
   'fields.c',
   'formats.c',
-  'judge.c',
+  'check.c',
   'log.c',
   'names.c',
   'notes.c',

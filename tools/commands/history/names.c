@@ -81,9 +81,9 @@ static void quote(struct names *names, size_t start)
     char *to = room(names, more) + more;
     *--to = '"';
     for (size_t i = names->size; i > start; i--) {
-        char letter = names->bytes[i - 1];
-        *--to = letter;
-        if (letter == '"' || letter == '\\') {
+        char character = names->bytes[i - 1];
+        *--to = character;
+        if (character == '"' || character == '\\') {
             *--to = '\\';
         }
     }

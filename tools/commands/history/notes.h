@@ -44,8 +44,7 @@ void notes_ignore(struct notes *notes, const struct data_value *name);
 /* Returns a new remark, which the caller writes. */
 struct sim_text *notes_remark(struct notes *notes);
 
-/* Return the reason for programs, and what `count` of them are called for
- * people. */
+/* Return the reason's name for programs, and its noun for people. */
 const char *notes_reason(enum skip reason);
 const char *notes_words(enum skip reason, size_t count);
 

@@ -70,8 +70,7 @@ struct operations {
 
 bool format_is_jepsen(enum format format);
 
-/* Returns an empty set for a text that outlives it and is shorter than 4
- * GiB. */
+/* Returns an empty set. The text must outlive it, and be below 4 GiB. */
 struct operations operations_new(const char *text, size_t size);
 void operations_free(struct operations *operations);
 
@@ -81,8 +80,7 @@ bool operations_refuse(struct operations *operations, const char *at,
                        const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 
-/* Returns the number of a value in the text; 0 for nothing, and if it is
- * refused. */
+/* Returns the number of a value; 0 for nothing, and if it is refused. */
 uint64_t operations_name(struct operations *operations,
                          const struct data_value *value);
 

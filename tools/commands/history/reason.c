@@ -1,5 +1,4 @@
-/* Why no order fits: what the last of the operations returned, and what it
- * could have. */
+/* Explains why no order fits: what the last operation could have returned. */
 #include <string.h>
 
 #include "tools/commands/history/value.h"
@@ -28,7 +27,7 @@ static const struct operation *last_of(const struct verdict *verdict)
 }
 
 /* Returns whether the operation shows which value it met, and sets `*value`. */
-static bool tells_value(const struct operation *operation, uint64_t *value)
+static bool shows_value(const struct operation *operation, uint64_t *value)
 {
     switch (operation->request.kind) {
     case SIM_HISTORY_READ:
@@ -108,8 +107,7 @@ static bool add_missing(struct sim_text *text, const struct verdict *verdict,
     return false;
 }
 
-/* Returns where two values begin to differ; in lists, where that item
- * begins. */
+/* Returns where two values first differ, or in lists that item's start. */
 static uint32_t common_size(struct bytes a, struct bytes b)
 {
     uint32_t size = 0;
@@ -169,8 +167,7 @@ static void add_fork(struct sim_text *text, const struct verdict *verdict,
     }
 }
 
-/* Describes a missing append or a fork, unless a put may have replaced the
- * value. */
+/* Describes a missing append or a fork, unless a put may explain it. */
 static void add_growth(struct sim_text *text, const struct verdict *verdict,
                        const struct operation *last)
 {
@@ -194,7 +191,7 @@ static bool met_unwritten(const struct verdict *verdict,
                           const struct operation *operation, uint64_t *value)
 {
     const struct operations *operations = &verdict->operations;
-    if (!tells_value(operation, value) || *value == 0 ||
+    if (!shows_value(operation, value) || *value == 0 ||
         *value == operations->initial) {
         return false;
     }

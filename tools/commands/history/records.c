@@ -1,6 +1,4 @@
-/* The calls and answers in a trace of raftsim, as tools/manual/output.md
- * describes it.
- */
+/* Reads the calls and answers in a trace (tools/manual/output.md). */
 #include "tools/commands/history/formats.h"
 
 /* Returns the note on an operation's number, which is set while it is open. */

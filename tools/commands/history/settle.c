@@ -117,14 +117,14 @@ static uint8_t shape_of(const struct operations *operations, uint64_t value)
 
 /* Returns whether the value is in EDN, and begins with these two characters. */
 static bool opens_with(const struct operations *operations, uint64_t value,
-                       const char *letters)
+                       const char *characters)
 {
     uint32_t size = 0;
     const uint8_t *bytes =
         value != 0 ? sim_intern_bytes(operations->names.table, value, &size)
                    : NULL;
     return size > 2 && bytes[0] == NAMES_OTHER &&
-           memcmp(bytes + 1, letters, 2) == 0;
+           memcmp(bytes + 1, characters, 2) == 0;
 }
 
 /* Returns the value as it is appended. A list adds its items, unless the key

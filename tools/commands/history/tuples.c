@@ -142,8 +142,7 @@ static bool read_change(struct operations *operations,
     return true;
 }
 
-/* Returns whether the invocation asked for another change than the operation
- * has. */
+/* Returns whether the invocation asked for another change than this one. */
 static bool is_other(struct operations *operations,
                      const struct operation *operation,
                      const struct operation_values *values)

@@ -62,8 +62,7 @@ void verdict_add_action(struct sim_text *text,
     }
 }
 
-/* Appends a whole number of `per_second` as seconds. Returns whether it
- * could. */
+/* Appends a count of `per_second` as seconds. Returns whether it could. */
 static bool add_seconds(struct sim_text *text, const struct data_value *value,
                         uint64_t per_second)
 {

@@ -22,11 +22,11 @@ struct verdict {
     uint64_t max_steps;
 };
 
-/* --- judge.c -------------------------------------------------------------- */
+/* --- check.c -------------------------------------------------------------- */
 
 /* Reads and checks `size` bytes, which a NUL follows. They have to outlive the
  * verdict, which must not be moved. */
-void verdict_judge(struct verdict *verdict, const char *text, size_t size,
+void verdict_check(struct verdict *verdict, const char *text, size_t size,
                    const struct verdict_options *options);
 void verdict_free(struct verdict *verdict);
 

@@ -181,16 +181,16 @@ void verdict_add_json(struct sim_text *text, const struct verdict *verdict,
     const struct operations *operations = &verdict->operations;
     const struct sim_linearizability *found = &verdict->found;
     struct sim_json_writer json = {0};
-    bool is_judged = operations->problem == NULL;
+    bool is_checked = operations->problem == NULL;
     sim_json_open_object(&json, NULL);
     sim_json_put_text(&json, "history", path);
-    if (!is_judged || found->verdict == SIM_LINEARIZABILITY_UNDECIDED) {
+    if (!is_checked || found->verdict == SIM_LINEARIZABILITY_UNDECIDED) {
         sim_json_put_null(&json, "linearizable");
     } else {
         sim_json_put_bool(&json, "linearizable",
                           found->verdict == SIM_LINEARIZABLE);
     }
-    if (is_judged) {
+    if (is_checked) {
         sim_json_put_number(&json, "operations", operations->count);
         sim_json_put_number(&json, "keys", found->n_keys);
         sim_json_put_number(&json, "keys_not_evaluated", found->n_undecided);

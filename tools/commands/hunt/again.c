@@ -1,5 +1,4 @@
-/* Repeats the run that found a mutant: without its nemeses, and on the
- * control. */
+/* Repeats the run that found a mutant: without nemeses, and on the control. */
 #include "tools/commands/hunt/internal.h"
 
 #include <inttypes.h>
@@ -77,7 +76,7 @@ static void take_check(struct task *task, const struct outcome *outcome)
     at->checked = true;
     at->shared = ends_alike(task, outcome);
     hunter->n_found += at->shared ? 0 : 1;
-    hunt__tell_mutant(hunter, task->mutant);
+    hunt__print_mutant(hunter, task->mutant);
 }
 
 void hunt__examine(const struct task *found)

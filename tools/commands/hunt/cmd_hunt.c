@@ -140,8 +140,7 @@ static bool is_changed(const struct command *command, const uint64_t *field)
     return *field != preset;
 }
 
-/* Returns an error for options that only the other kind of mutants takes, or
- * NULL. */
+/* Returns an error for an option of the other kind of mutants, or NULL. */
 static const char *problem_of_kind(const struct command *command)
 {
     const struct hunt_options *hunt = &command->hunt;
@@ -328,8 +327,7 @@ static enum exit_code finish(const struct command_line *line,
     return is_good ? EXIT_AS_EXPECTED : EXIT_UNEXPECTED;
 }
 
-/* Returns whether the file can be written, before a hunt that may take
- * hours. */
+/* Returns whether the file can be written, before the hours of a hunt. */
 static bool can_write(const char *option, const char *path)
 {
     return path == NULL || (output_may_replace(option, path, FILE_HUNT) &&
@@ -408,7 +406,7 @@ static enum exit_code cmd_hunt(const struct command_line *line)
 
 extern const struct help_section hunt_page[];
 
-const struct help_topic help_hunt = {
+const struct help_page help_hunt = {
     .name = "hunt",
     .chapter = '1',
     .purpose = "measure how fast raftsim finds known defects (mutants)",

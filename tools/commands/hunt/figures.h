@@ -10,12 +10,10 @@
 
 enum hunt_figure { FIGURE_RUNS, FIGURE_STEPS, FIGURE_TIME };
 
-/* Returns whether the start found its mutant, and the control does not fail
- * there. */
+/* Returns whether the start found its mutant, and the control passes there. */
 bool hunt__is_found(const struct hunt_start *start);
 
-/* Returns how many finds do not count, because the control fails in the same
- * way. */
+/* Returns how many finds are void, because the control fails likewise. */
 uint32_t hunt__count_shared(const struct hunt *hunt);
 
 /* Computes a figure over the finished starts of a mutant, whose finds were

@@ -1,5 +1,4 @@
-/* Runs a hunt: takes what its workers report, and starts what follows from
- * it. */
+/* Runs a hunt: takes its workers' outcomes, and starts further jobs. */
 #include "tools/commands/hunt/internal.h"
 
 #include <inttypes.h>
@@ -22,7 +21,7 @@ struct hunt_control *hunt__control_at(const struct hunt *hunt, uint32_t ground,
 
 /* --- progress ------------------------------------------------------------- */
 
-void hunt__tell_mutant(struct hunter *hunter, uint32_t mutant)
+void hunt__print_mutant(struct hunter *hunter, uint32_t mutant)
 {
     const struct hunt *hunt = hunter->hunt;
     for (uint32_t k = 0; k < hunt->options.starts; k++) {
@@ -90,8 +89,7 @@ static struct job *next_start(struct driver *self)
     return NULL;
 }
 
-/* Goes on to the mutant's next start, if one find is enough and none was
- * made. */
+/* Begins the mutant's next start, if one find is enough and none was made. */
 static void go_on_once(const struct task *task, enum hunt_state state)
 {
     struct hunter *hunter = task->hunter;
@@ -117,7 +115,7 @@ static void end_start(const struct task *task, enum hunt_state state)
     if (hunter->hunt->options.once) {
         go_on_once(task, state);
     }
-    hunt__tell_mutant(hunter, task->mutant);
+    hunt__print_mutant(hunter, task->mutant);
     hunt__begin_control(hunter, task->ground, task->start);
 }
 

@@ -36,7 +36,7 @@ struct hunt_control *hunt__control_at(const struct hunt *hunt, uint32_t ground,
 
 /* Prints a line for a mutant once its starts are over and its finds checked,
  * unless there is a terminal. */
-void hunt__tell_mutant(struct hunter *hunter, uint32_t mutant);
+void hunt__print_mutant(struct hunter *hunter, uint32_t mutant);
 
 /* --- the same run again (again.c) ----------------------------------------- */
 
@@ -60,8 +60,7 @@ struct job *hunt__seeds_job(const struct task *task, const char *program,
 /* Does the same for the one run that found the mutant. */
 struct job *hunt__single_job(const struct task *task, const char *program);
 
-/* Writes writes a word for how a run ended (hunt.h), or "" if it was as
- * expected. */
+/* Writes a word for how a run ended (hunt.h), or "" if it was as expected. */
 void hunt__name(const struct outcome *outcome, char what[FAILURE_WHAT_SIZE]);
 
 /* Returns whether the worker has left without an error, and without a run. */

@@ -46,8 +46,7 @@ static struct arguments builder_words(const struct mechanical_options *options)
     return words;
 }
 
-/* Returns what the script prints, or NULL if it failed and said why on
- * stderr. */
+/* Returns the script's output, or NULL if it failed and printed why. */
 static cJSON *call_builder(const struct arguments *words)
 {
     const struct child_options options = {

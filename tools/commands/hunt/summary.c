@@ -91,8 +91,7 @@ static void print_escapes(const struct hunt *hunt, const char *gap, FILE *out)
     }
 }
 
-/* Prints the scenarios that a mutant's own header names, and all such
- * mutants. */
+/* Prints the scenarios that a mutant's header names, and all such mutants. */
 static void print_ground(const struct hunt *hunt, uint32_t place,
                          const char *gap, FILE *out)
 {

@@ -29,8 +29,7 @@ static void add_catchers(const struct hunt *hunt, size_t mutant,
     grid_add(grid, "%s", corpus_expects(known, cell) ? "" : known->expected);
 }
 
-/* Counts each action once a start, however many nemeses of its kind it
- * needed. */
+/* Counts each action once a start, however many such nemeses it needed. */
 static void add_needs_of(const struct hunt *hunt,
                          const struct hunt_start *start, struct tally *tally)
 {

@@ -53,7 +53,7 @@ cJSON *axes_settings(const struct axes *axes, size_t row)
 }
 
 /* Returns whether two positions of an axis differ first in this column. */
-static bool tells_apart(const struct axes_column *column, size_t a, size_t b)
+static bool distinguishes(const struct axes_column *column, size_t a, size_t b)
 {
     bool tells =
         strcmp(column->settings.argv[a], column->settings.argv[b]) != 0;
@@ -64,14 +64,14 @@ static bool tells_apart(const struct axes_column *column, size_t a, size_t b)
     return tells;
 }
 
-void axes_find_telling(struct axes *axes)
+void axes_find_distinguishing(struct axes *axes)
 {
     for (size_t i = 0; i < axes->count; i++) {
         struct axes_column *column = &axes->columns[i];
-        column->is_telling = !column->follows;
+        column->is_distinguishing = !column->follows;
         for (size_t a = 0; a < column->settings.count; a++) {
-            for (size_t b = 0; b < a && !column->is_telling; b++) {
-                column->is_telling = tells_apart(column, a, b);
+            for (size_t b = 0; b < a && !column->is_distinguishing; b++) {
+                column->is_distinguishing = distinguishes(column, a, b);
             }
         }
     }

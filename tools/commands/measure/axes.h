@@ -15,7 +15,7 @@ struct axes_column {
     char *key;
     struct arguments settings; /* KEY=VALUE; as many as all of its axis have */
     bool follows;              /* it is on the axis of the column before */
-    bool is_telling;           /* see axes_find_telling() */
+    bool is_distinguishing;    /* see axes_find_distinguishing() */
 };
 
 /* All zero: nothing is varied. */
@@ -30,8 +30,7 @@ extern const struct option_type axes_vary, axes_with;
 /* Returns a new column without settings, valid until the next one is added. */
 struct axes_column *axes_add(struct axes *axes, const char *key, bool follows);
 
-/* Returns the rows of the grid, or any number above AXES_MAX_ROWS if it has
- * more. */
+/* Returns the grid's rows, or any number above AXES_MAX_ROWS if it has more. */
 size_t axes_count_rows(const struct axes *axes);
 
 /* Returns the setting of a column in a row of the grid; the first axis changes
@@ -46,6 +45,6 @@ cJSON *axes_settings(const struct axes *axes, size_t row);
 
 /* Marks the columns that it takes to tell the rows apart, and the first of each
  * axis. */
-void axes_find_telling(struct axes *axes);
+void axes_find_distinguishing(struct axes *axes);
 
 #endif

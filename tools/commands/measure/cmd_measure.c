@@ -283,7 +283,7 @@ static enum exit_code cmd_measure(const struct command_line *line)
 
 extern const struct help_section measure_help[];
 
-const struct help_topic help_measure = {
+const struct help_page help_measure = {
     .name = "measure",
     .chapter = '1',
     .purpose = "measure recovery, latency and throughput across settings",

@@ -1,5 +1,4 @@
-/* A measurement as CSV (RFC 4180): a line of titles, and a line for each row.
- */
+/* A measurement as CSV (RFC 4180): a line of titles, and one for each row. */
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>

@@ -32,7 +32,7 @@ static void set_up(const struct measurement *measurement, struct row *row)
     request->seeds = measurement->seeds;
     request->brief = true;
     request->samples = true;
-    row->piles[QUANTITY_COMMITS].lower_is_worse = true;
+    row->sample_sets[QUANTITY_COMMITS].lower_is_worse = true;
 }
 
 static bool read_scenario(struct measurement *measurement, struct row *row)
@@ -65,7 +65,7 @@ enum exit_code measure_prepare(struct measurement *measurement)
                 AXES_MAX_ROWS);
         return EXIT_BAD_INPUT;
     }
-    axes_find_telling(&measurement->axes);
+    axes_find_distinguishing(&measurement->axes);
     measurement->rows = sim_calloc(n_rows, sizeof *measurement->rows);
     for (size_t i = 0; i < n_rows; i++) {
         struct row *row = &measurement->rows[measurement->n_rows++];
@@ -148,8 +148,8 @@ static void take_samples(struct row *row, struct origin origin,
         const struct sim_sample_list *list = &samples->waits[kind];
         for (size_t i = 0; i < list->count; i++) {
             const struct sim_sample *sample = &list->items[i];
-            pile_add(&row->piles[kind], origin, sample->us, sample->count,
-                     sample->is_censored);
+            sample_set_add(&row->sample_sets[kind], origin, sample->us,
+                           sample->count, sample->is_censored);
             if (sample->is_censored && kind != SIM_SAMPLED_LATENCY) {
                 is_unrecovered = true;
             }
@@ -159,12 +159,12 @@ static void take_samples(struct row *row, struct origin origin,
     if (outcome->figures.observed_us > 0) {
         double rate = 1e9 * (double)samples->commits /
                       (double)outcome->figures.observed_us;
-        pile_add(&row->piles[QUANTITY_COMMITS], origin, (uint64_t)(rate + 0.5),
-                 1, false);
+        sample_set_add(&row->sample_sets[QUANTITY_COMMITS], origin,
+                       (uint64_t)(rate + 0.5), 1, false);
     }
     if (samples->shows_leaders) {
-        pile_add(&row->piles[QUANTITY_NEEDLESS], origin,
-                 1000 * samples->needless_elections, 1, false);
+        sample_set_add(&row->sample_sets[QUANTITY_NEEDLESS], origin,
+                       1000 * samples->needless_elections, 1, false);
     }
 }
 
@@ -175,8 +175,8 @@ static void summarize(struct row *row)
 {
     for (size_t i = 0; i < QUANTITY_COUNT; i++) {
         struct summary *summary = &row->summaries[i];
-        if (row->piles[i].n_points > 0) {
-            *summary = pile_summarize(&row->piles[i]);
+        if (row->sample_sets[i].n_points > 0) {
+            *summary = sample_set_summarize(&row->sample_sets[i]);
         }
         if (summary->n_censored > 0 && i != SIM_SAMPLED_LATENCY) {
             summary->figures[STATISTIC_WORST].kind = FIGURE_ABOVE;

@@ -43,7 +43,7 @@ struct row {
     uint64_t n_runs, n_failed;
     uint64_t n_unrecovered; /* runs that ended in a wait after a fault */
     uint32_t lacks;         /* SIM_FEATURE_... that the scenario would use */
-    struct pile piles[QUANTITY_COUNT];
+    struct sample_set sample_sets[QUANTITY_COUNT];
     struct summary summaries[QUANTITY_COUNT];
     struct figure beside[QUANTITY_COUNT][STATISTIC_COUNT]; /* see beside.h */
     struct row_failure *failures;

@@ -136,8 +136,7 @@ static void put_beside_name(struct page *page, size_t quantity,
     }
 }
 
-/* Returns the median, or the mean for a rare event, whose median is always
- * 0. */
+/* Returns the median, or the mean for a rare event, whose median is 0. */
 static enum statistic typical_of(size_t quantity)
 {
     return quantity == QUANTITY_NEEDLESS ? STATISTIC_MEAN : STATISTIC_MEDIAN;

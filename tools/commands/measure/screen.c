@@ -40,7 +40,7 @@ static struct arguments key_heads(const struct measurement *measurement,
 {
     struct arguments heads = {0};
     for (size_t i = 0; i < measurement->axes.count; i++) {
-        if (all || measurement->axes.columns[i].is_telling) {
+        if (all || measurement->axes.columns[i].is_distinguishing) {
             arguments_add(&heads, "%s", measurement->axes.columns[i].key);
         }
     }
@@ -62,7 +62,7 @@ static void add_keys(struct grid *grid, const struct measurement *measurement,
                      const struct row *row, bool all)
 {
     for (size_t i = 0; i < measurement->axes.count; i++) {
-        if (all || measurement->axes.columns[i].is_telling) {
+        if (all || measurement->axes.columns[i].is_distinguishing) {
             add_plain(grid, axes_value(&measurement->axes, row->place, i));
         }
     }
@@ -235,7 +235,7 @@ static void print_failure(const struct measurement *measurement,
 /* Prints the unmet expectations, or else the graver failures. Returns the count
  * so far. */
 static size_t print_failures(const struct measurement *measurement,
-                             bool of_expectations, size_t told, FILE *out)
+                             bool of_expectations, size_t n_printed, FILE *out)
 {
     for (size_t i = 0; i < measurement->n_rows; i++) {
         const struct row *row = &measurement->rows[i];
@@ -243,12 +243,12 @@ static size_t print_failures(const struct measurement *measurement,
             const struct row_failure *failure = &row->failures[k];
             if ((failure->first.id.type == FAILURE_EXPECTATION) ==
                     of_expectations &&
-                told++ < MAX_FAILURES) {
+                n_printed++ < MAX_FAILURES) {
                 print_failure(measurement, row, failure, out);
             }
         }
     }
-    return told;
+    return n_printed;
 }
 
 static void print_end(const struct measurement *measurement, FILE *out)

@@ -14,7 +14,7 @@
 #define FIRST_SLOTS 64u
 
 /* The samples with one value, censored or not. */
-struct pile_point {
+struct sample_point {
     uint64_t key; /* twice the value, and 1 if censored: their order */
     uint64_t count;
     uint64_t seed;   /* the first sample's */
@@ -22,7 +22,7 @@ struct pile_point {
 };
 
 /* Those of them in one group. */
-struct pile_entry {
+struct sample_entry {
     uint64_t count;
     uint32_t group;
     uint32_t before; /* the point's entry before it, from 1; 0: none */
@@ -30,54 +30,57 @@ struct pile_entry {
 
 /* --- gathering ------------------------------------------------------------ */
 
-static uint32_t *slot_of(const struct pile *pile, uint64_t key)
+static uint32_t *slot_of(const struct sample_set *samples, uint64_t key)
 {
-    size_t mask = pile->n_slots - 1;
+    size_t mask = samples->n_slots - 1;
     size_t at = (size_t)(key * UINT64_C(0x9e3779b97f4a7c15) >> 32) & mask;
-    while (pile->slots[at] != 0 &&
-           pile->points[pile->slots[at] - 1].key != key) {
+    while (samples->slots[at] != 0 &&
+           samples->points[samples->slots[at] - 1].key != key) {
         at = (at + 1) & mask;
     }
-    return &pile->slots[at];
+    return &samples->slots[at];
 }
 
-static void add_slots(struct pile *pile)
+static void add_slots(struct sample_set *samples)
 {
-    free(pile->slots);
-    pile->n_slots = pile->n_slots > 0 ? 2 * pile->n_slots : FIRST_SLOTS;
-    pile->slots = sim_calloc(pile->n_slots, sizeof *pile->slots);
-    for (size_t i = 0; i < pile->n_points; i++) {
-        *slot_of(pile, pile->points[i].key) = (uint32_t)i + 1;
+    free(samples->slots);
+    samples->n_slots =
+        samples->n_slots > 0 ? 2 * samples->n_slots : FIRST_SLOTS;
+    samples->slots = sim_calloc(samples->n_slots, sizeof *samples->slots);
+    for (size_t i = 0; i < samples->n_points; i++) {
+        *slot_of(samples, samples->points[i].key) = (uint32_t)i + 1;
     }
 }
 
-void pile_add(struct pile *pile, struct origin origin, uint64_t value,
-              uint64_t count, bool is_censored)
+void sample_set_add(struct sample_set *samples, struct origin origin,
+                    uint64_t value, uint64_t count, bool is_censored)
 {
     uint64_t key = 2 * value + (is_censored ? 1 : 0);
-    if (2 * pile->n_points >= pile->n_slots) {
-        add_slots(pile);
+    if (2 * samples->n_points >= samples->n_slots) {
+        add_slots(samples);
     }
-    uint32_t *slot = slot_of(pile, key);
+    uint32_t *slot = slot_of(samples, key);
     if (*slot == 0) {
-        pile->points = sim_grow(pile->points, &pile->points_capacity,
-                                pile->n_points + 1, sizeof *pile->points);
-        pile->points[pile->n_points++] =
-            (struct pile_point){.key = key, .seed = origin.seed};
-        *slot = (uint32_t)pile->n_points;
+        samples->points =
+            sim_grow(samples->points, &samples->points_capacity,
+                     samples->n_points + 1, sizeof *samples->points);
+        samples->points[samples->n_points++] =
+            (struct sample_point){.key = key, .seed = origin.seed};
+        *slot = (uint32_t)samples->n_points;
     }
-    struct pile_point *point = &pile->points[*slot - 1];
+    struct sample_point *point = &samples->points[*slot - 1];
     if (point->latest == 0 ||
-        pile->entries[point->latest - 1].group != origin.group) {
-        pile->entries = sim_grow(pile->entries, &pile->entries_capacity,
-                                 pile->n_entries + 1, sizeof *pile->entries);
-        pile->entries[pile->n_entries++] =
-            (struct pile_entry){.group = origin.group, .before = point->latest};
-        point->latest = (uint32_t)pile->n_entries;
+        samples->entries[point->latest - 1].group != origin.group) {
+        samples->entries =
+            sim_grow(samples->entries, &samples->entries_capacity,
+                     samples->n_entries + 1, sizeof *samples->entries);
+        samples->entries[samples->n_entries++] = (struct sample_entry){
+            .group = origin.group, .before = point->latest};
+        point->latest = (uint32_t)samples->n_entries;
     }
-    pile->entries[point->latest - 1].count += count;
+    samples->entries[point->latest - 1].count += count;
     point->count += count;
-    pile->n_groups = origin.group + 1;
+    samples->n_groups = origin.group + 1;
 }
 
 /* --- the sign test -------------------------------------------------------- */
@@ -89,7 +92,7 @@ struct group {
 };
 
 struct walk {
-    const struct pile *pile;
+    const struct sample_set *samples;
     double all, left; /* samples */
     double weight;    /* for each that is left; 1 until one is censored */
     double reached;   /* the weight of those that have ended */
@@ -98,17 +101,17 @@ struct walk {
     double limit; /* for the squared sum of scores, over their squares */
 };
 
-static struct walk begin_walk(const struct pile *pile)
+static struct walk begin_walk(const struct sample_set *samples)
 {
-    struct walk walk = {.pile = pile, .weight = 1};
+    struct walk walk = {.samples = samples, .weight = 1};
     double n_groups = 0;
-    walk.groups = sim_calloc(pile->n_groups, sizeof *walk.groups);
-    for (size_t i = 0; i < pile->n_entries; i++) {
-        struct group *group = &walk.groups[pile->entries[i].group];
+    walk.groups = sim_calloc(samples->n_groups, sizeof *walk.groups);
+    for (size_t i = 0; i < samples->n_entries; i++) {
+        struct group *group = &walk.groups[samples->entries[i].group];
         n_groups += group->all > 0 ? 0 : 1;
-        group->all += (double)pile->entries[i].count;
+        group->all += (double)samples->entries[i].count;
         group->left = group->all;
-        walk.all += (double)pile->entries[i].count;
+        walk.all += (double)samples->entries[i].count;
     }
     double limit = Z + 1 / sqrt(n_groups);
     walk.left = walk.all;
@@ -116,7 +119,7 @@ static struct walk begin_walk(const struct pile *pile)
     return walk;
 }
 
-static void pass(struct walk *walk, const struct pile_point *point)
+static void pass(struct walk *walk, const struct sample_point *point)
 {
     double count = (double)point->count;
     double rest = walk->left - count;
@@ -130,7 +133,7 @@ static void pass(struct walk *walk, const struct pile_point *point)
     }
     walk->left = rest;
     for (uint32_t i = point->latest; i != 0;) {
-        const struct pile_entry *entry = &walk->pile->entries[i - 1];
+        const struct sample_entry *entry = &walk->samples->entries[i - 1];
         struct group *group = &walk->groups[entry->group];
         group->left -= (double)entry->count;
         group->passed += (double)entry->count * (own - walk->greenwood);
@@ -148,7 +151,7 @@ static int test(const struct walk *walk)
     double rest = walk->all - walk->reached;
     double excess = sum / walk->all;
     double squares = 0;
-    for (uint32_t i = 0; i < walk->pile->n_groups; i++) {
+    for (uint32_t i = 0; i < walk->samples->n_groups; i++) {
         const struct group *group = &walk->groups[i];
         double score = group->all * excess +
                        rest * (group->passed - group->left * walk->greenwood);
@@ -164,8 +167,8 @@ static int test(const struct walk *walk)
 
 static int by_key(const void *a, const void *b)
 {
-    uint64_t one = ((const struct pile_point *)a)->key;
-    uint64_t other = ((const struct pile_point *)b)->key;
+    uint64_t one = ((const struct sample_point *)a)->key;
+    uint64_t other = ((const struct sample_point *)b)->key;
     return (one > other) - (one < other);
 }
 
@@ -192,18 +195,20 @@ static void note_figures(const struct walk *walk, uint64_t value,
 }
 
 /* Returns the point at a position in the order from the best to the worst. */
-static const struct pile_point *point_at(const struct pile *pile, size_t place)
+static const struct sample_point *point_at(const struct sample_set *samples,
+                                           size_t place)
 {
-    return &pile->points[pile->lower_is_worse ? pile->n_points - 1 - place
-                                              : place];
+    return &samples
+                ->points[samples->lower_is_worse ? samples->n_points - 1 - place
+                                                 : place];
 }
 
-static void walk_all(const struct pile *pile, struct summary *summary)
+static void walk_all(const struct sample_set *samples, struct summary *summary)
 {
-    const struct pile_point *worst = point_at(pile, pile->n_points - 1);
+    const struct sample_point *worst = point_at(samples, samples->n_points - 1);
     const struct figure above = {FIGURE_ABOVE, worst->key / 2};
     struct figure *figures = summary->figures;
-    struct walk walk = begin_walk(pile);
+    struct walk walk = begin_walk(samples);
     double mean = 0;
     for (size_t i = 0; i < STATISTIC_COUNT; i++) {
         figures[i] = above;
@@ -212,8 +217,8 @@ static void walk_all(const struct pile *pile, struct summary *summary)
         figures[STATISTIC_MEDIAN_LOW] = (struct figure){FIGURE_NONE, 0};
         figures[STATISTIC_MEDIAN_HIGH] = (struct figure){FIGURE_NONE, 0};
     }
-    for (size_t i = 0; i < pile->n_points; i++) {
-        const struct pile_point *point = point_at(pile, i);
+    for (size_t i = 0; i < samples->n_points; i++) {
+        const struct sample_point *point = point_at(samples, i);
         const struct mass mass = {point->key / 2, (double)point->count *
                                                       walk.weight / walk.all};
         pass(&walk, point);
@@ -222,8 +227,8 @@ static void walk_all(const struct pile *pile, struct summary *summary)
             summary->n_censored += point->count;
             continue;
         }
-        summary->masses[pile->lower_is_worse ? pile->n_points - 1 - i
-                                             : summary->n_masses] = mass;
+        summary->masses[samples->lower_is_worse ? samples->n_points - 1 - i
+                                                : summary->n_masses] = mass;
         summary->n_masses++;
         mean += mass.share * (double)mass.value;
         note_figures(&walk, mass.value, figures);
@@ -238,23 +243,24 @@ static void walk_all(const struct pile *pile, struct summary *summary)
     free(walk.groups);
 }
 
-struct summary pile_summarize(struct pile *pile)
+struct summary sample_set_summarize(struct sample_set *samples)
 {
     struct summary summary = {.n_samples = 0};
     struct figure *figures = summary.figures;
-    if (pile->n_points > 0) {
-        qsort(pile->points, pile->n_points, sizeof *pile->points, by_key);
-        summary.masses = sim_calloc(pile->n_points, sizeof *summary.masses);
-        walk_all(pile, &summary);
+    if (samples->n_points > 0) {
+        qsort(samples->points, samples->n_points, sizeof *samples->points,
+              by_key);
+        summary.masses = sim_calloc(samples->n_points, sizeof *summary.masses);
+        walk_all(samples, &summary);
     }
-    if (pile->lower_is_worse) {
+    if (samples->lower_is_worse) {
         struct figure high = figures[STATISTIC_MEDIAN_LOW];
         figures[STATISTIC_MEDIAN_LOW] = figures[STATISTIC_MEDIAN_HIGH];
         figures[STATISTIC_MEDIAN_HIGH] = high;
     }
-    free(pile->points);
-    free(pile->slots);
-    free(pile->entries);
-    *pile = (struct pile){.lower_is_worse = pile->lower_is_worse};
+    free(samples->points);
+    free(samples->slots);
+    free(samples->entries);
+    *samples = (struct sample_set){.lower_is_worse = samples->lower_is_worse};
     return summary;
 }

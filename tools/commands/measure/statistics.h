@@ -57,17 +57,17 @@ struct summary {
     double beyond; /* the share that is above the worst sample */
 };
 
-struct pile_point;
-struct pile_entry;
+struct sample_point;
+struct sample_entry;
 
 /* The samples so far. All zero except the first field: none yet. */
-struct pile {
+struct sample_set {
     bool lower_is_worse; /* then none may be censored */
-    struct pile_point *points;
+    struct sample_point *points;
     size_t n_points, points_capacity;
     uint32_t *slots; /* a hash table of the points */
     size_t n_slots;
-    struct pile_entry *entries;
+    struct sample_entry *entries;
     size_t n_entries, entries_capacity;
     uint32_t n_groups;
 };
@@ -79,10 +79,10 @@ struct origin {
     uint64_t seed;
 };
 
-void pile_add(struct pile *pile, struct origin origin, uint64_t value,
-              uint64_t count, bool is_censored);
+void sample_set_add(struct sample_set *samples, struct origin origin,
+                    uint64_t value, uint64_t count, bool is_censored);
 
 /* Returns the summary, and leaves the set empty. */
-struct summary pile_summarize(struct pile *pile);
+struct summary sample_set_summarize(struct sample_set *samples);
 
 #endif

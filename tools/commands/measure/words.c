@@ -130,7 +130,7 @@ static char *label_of(const struct measurement *measurement,
     const struct axes *axes = &measurement->axes;
     struct sim_text label = {0};
     for (size_t i = 0; i < axes->count; i++) {
-        if (axes->columns[i].is_telling) {
+        if (axes->columns[i].is_distinguishing) {
             sim_text_add(&label, "%s%s", label.size > 0 ? ", " : "",
                          row != NULL ? axes_value(axes, row->place, i)
                                      : axes->columns[i].key);

@@ -21,8 +21,10 @@ static const struct option_row options[] = {
 
 /* Prints and writes the merged report, and returns the exit code. A missing
  * seed is not known to be as expected. */
-static enum exit_code tell(const struct sweep_report *all, const char *program,
-                           const struct report_files *files, uint64_t max_alike)
+static enum exit_code print_report(const struct sweep_report *all,
+                                   const char *program,
+                                   const struct report_files *files,
+                                   uint64_t max_alike)
 {
     const struct sweep_summary summary = {
         .program = program, .max_alike = max_alike, .strict = files->strict};
@@ -68,8 +70,7 @@ struct reports {
     bool is_test; /* the first one is a report of 'raftsim test' */
 };
 
-/* Refuses the report that was read, if it is of the other kind than the first.
- */
+/* Refuses the report that was read, if it is not of the first one's kind. */
 static void check_kind(struct reports *reports)
 {
     enum file_kind kind = file_kind_of(reports->text, reports->size);
@@ -116,8 +117,8 @@ static enum exit_code merge_sweeps(const struct command *command,
         sweep_report_clear(&one);
     } while (code == EXIT_AS_EXPECTED && read_next(reports));
     if (code == EXIT_AS_EXPECTED) {
-        code = tell(&all, reports->line->program, &command->files,
-                    command->request.max_alike);
+        code = print_report(&all, reports->line->program, &command->files,
+                            command->request.max_alike);
     }
     sweep_report_clear(&all);
     return code;
@@ -170,7 +171,7 @@ static enum exit_code cmd_merge(const struct command_line *line)
 
 extern const struct help_section merge_page[];
 
-const struct help_topic help_merge = {
+const struct help_page help_merge = {
     .name = "merge",
     .chapter = '1',
     .purpose = "join the reports of sweeps or tests",

@@ -17,9 +17,6 @@
 #include "tools/report/report.h"
 #include "tools/run/request.h"
 
-/* How many of the steps that led to a violation are printed. */
-#define STORY_STEPS 20u
-
 struct replaying {
     struct run_request request;
     const char *program;
@@ -64,9 +61,9 @@ static void print_end(const struct replaying *replaying, const char *path,
                  stdout);
 }
 
-static void tell(const struct replaying *replaying, const char *path,
-                 const struct artifact *artifact, const struct replay *replay,
-                 struct report *report)
+static void print_report(const struct replaying *replaying, const char *path,
+                         const struct artifact *artifact,
+                         const struct replay *replay, struct report *report)
 {
     report->replay = replay;
     if (replaying->request.json) {
@@ -112,22 +109,22 @@ static enum exit_code replay_artifact(struct replaying *replaying,
                             .repeat = repeat,
                             .explain = explain,
                             .reads_stream = scenario_files_is_stream(path)};
-    char *story = NULL;
+    char *last_steps = NULL;
     if (!replay.differs && (outcome.result.violated ||
                             outcome.result.verdict == SIM_VERDICT_CONTRACT)) {
         if (replay.follows) {
             sim_recording_follow(artifact->recording);
         }
-        story = runner_story(artifact->scenario, &replaying->runner, &outcome,
-                             STORY_STEPS, &report.differs);
+        last_steps = runner_story(artifact->scenario, &replaying->runner,
+                                  &outcome, REPORT_LAST_STEPS, &report.differs);
         if (report.differs) {
             replay_differs(artifact, &outcome.result, &replay);
         }
     }
-    report.story = story;
-    tell(replaying, path, artifact, &replay, &report);
+    report.last_steps = last_steps;
+    print_report(replaying, path, artifact, &replay, &report);
     enum exit_code code = report_exit_code(&report);
-    free(story);
+    free(last_steps);
     free(explain);
     free(repeat);
     replay_clear(&replay);
@@ -143,7 +140,7 @@ struct replay_work {
     const char *path;
 };
 
-static enum exit_code go_apart(struct died_work *self)
+static enum exit_code go_isolated(struct died_work *self)
 {
     struct replay_work *work = (struct replay_work *)self;
     return replay_artifact(work->replaying, work->artifact, work->path);
@@ -152,7 +149,7 @@ static enum exit_code go_apart(struct died_work *self)
 static enum exit_code replay_death(struct replaying *replaying,
                                    struct artifact *artifact, const char *path)
 {
-    struct replay_work work = {{go_apart}, replaying, artifact, path};
+    struct replay_work work = {{go_isolated}, replaying, artifact, path};
     struct replay replay = {.follows = false};
     struct death death;
     enum exit_code code;
@@ -236,7 +233,7 @@ static enum exit_code cmd_replay(const struct command_line *line)
 
 extern const struct help_section replay_page[];
 
-const struct help_topic help_replay = {
+const struct help_page help_replay = {
     .name = "replay",
     .chapter = '1',
     .purpose = "replay saved failures",

@@ -158,7 +158,7 @@ static enum exit_code run_file(struct run *run, const char *const *files, int i)
         run_keep_origin(run, files[i], scenario);
         struct file_work work = {{run_noted}, run, scenario};
         run_note(run, files[i], &text, seed != NULL ? *seed : scenario->seed);
-        run_apart(run, &work.base, &code);
+        run_isolated(run, &work.base, &code);
     }
     sim_scenario_free(scenario);
     free(bytes);
@@ -245,7 +245,7 @@ static enum exit_code cmd_run(const struct command_line *line)
 
 extern const struct help_section run_page[];
 
-const struct help_topic help_run = {
+const struct help_page help_run = {
     .name = "run",
     .chapter = '1',
     .purpose = "run scenarios and report the results",

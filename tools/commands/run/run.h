@@ -58,8 +58,7 @@ enum exit_code run_finish(struct run *run, enum exit_code code);
 char *run_origin(const struct run *run, const char *path,
                  const struct sim_scenario *scenario);
 
-/* Keeps that note for run_print_origins(), which prints all before the totals.
- */
+/* Keeps that note for run_print_origins(), which prints before the totals. */
 void run_keep_origin(struct run *run, const char *path,
                      const struct sim_scenario *scenario);
 void run_print_origins(const struct run *run);
@@ -73,7 +72,7 @@ enum exit_code run_scenario(struct run *run, const char *path,
                             const struct input_text *text,
                             const struct sim_scenario *scenario, uint64_t seed);
 
-/* --- run_apart.c ---------------------------------------------------------- */
+/* --- run_isolated.c ------------------------------------------------------- */
 
 /* Notes the run that begins, with the draws of the request. */
 void run_note(struct run *run, const char *path, const struct input_text *text,
@@ -82,12 +81,13 @@ void run_note(struct run *run, const char *path, const struct input_text *text,
 /* Does work that makes runs, in a child process if a node might end it. Returns
  * false if one did. The run that was noted last, which there has to be, is then
  * saved, printed and listed as one more failure. */
-bool run_apart(struct run *run, struct died_work *work, enum exit_code *code);
+bool run_isolated(struct run *run, struct died_work *work,
+                  enum exit_code *code);
 
 /* --- run_seeds.c, run_batches.c ------------------------------------------- */
 
 /* Prints a line for a run among many, unless it was as expected. */
-void run_tell_short(struct run *run, const struct report *report);
+void run_print_short(struct run *run, const struct report *report);
 
 /* Runs all files with the first seed, then all with the next, until the last
  * seed or, if that is wanted, the first failure. */

@@ -17,9 +17,6 @@
 #include "tools/load/program.h"
 #include "tools/report/origin.h"
 
-/* How many of the steps that led to a violation are printed. */
-#define STORY_STEPS 20u
-
 /* --- the trace ------------------------------------------------------------ */
 
 static void complain(struct run *run, const char *file, int error)
@@ -63,7 +60,7 @@ enum exit_code run_finish(struct run *run, enum exit_code code)
 {
     close_trace(run);
     if (!run->request.json) {
-        ending_tell_github(run->ending, stdout);
+        ending_annotate(run->ending, stdout);
     }
     return run->state->failed && code < EXIT_BAD_INPUT ? EXIT_BAD_INPUT : code;
 }
@@ -97,7 +94,8 @@ void run_print_origins(const struct run *run)
 /* --- the run -------------------------------------------------------------- */
 
 /* Prints the report. `surplus` says that there were enough of its kind. */
-static void tell(struct run *run, const struct report *report, bool surplus)
+static void print_report(struct run *run, const struct report *report,
+                         bool surplus)
 {
     bool good = report_exit_code(report) == EXIT_AS_EXPECTED;
     bool is_hushed = run->request.quiet && !report->is_allowed;
@@ -112,7 +110,7 @@ static void tell(struct run *run, const struct report *report, bool surplus)
     if (run->request.json) {
         report_print_json(report, stdout);
     } else if (run->many) {
-        run_tell_short(run, report);
+        run_print_short(run, report);
     } else {
         struct report noted = *report;
         char *origin = run_origin(run, report->path, report->scenario);
@@ -174,8 +172,8 @@ static char *keep(struct run *run, const char *path,
 
 /* Prints the report with the commands that repeat the run. They use the saved
  * file if the scenario came from a stream and cannot be read again. */
-static void tell_with_commands(struct run *run, struct report *report,
-                               bool surplus)
+static void print_with_commands(struct run *run, struct report *report,
+                                bool surplus)
 {
     bool is_stream = scenario_files_is_stream(report->path);
     char *repeat;
@@ -200,7 +198,7 @@ static void tell_with_commands(struct run *run, struct report *report,
     }
     report->repeat = repeat;
     report->explain = explain;
-    tell(run, report, surplus);
+    print_report(run, report, surplus);
     note_failure(run, report);
     free(explain);
     free(repeat);
@@ -247,7 +245,7 @@ static char *look_again(const struct run *run, struct report *report,
 {
     const struct sim_result *result = &outcome->result;
     enum exit_code code = report_exit_code(report);
-    char *story = NULL;
+    char *last_steps = NULL;
     if ((run->many && !run->request.json) || report->differs) {
         return NULL;
     }
@@ -260,14 +258,14 @@ static char *look_again(const struct run *run, struct report *report,
             report->differs = runner_begins_otherwise(report->scenario,
                                                       &run->runner, outcome);
         } else {
-            story = runner_story(report->scenario, &run->runner, outcome,
-                                 STORY_STEPS, &report->differs);
+            last_steps = runner_story(report->scenario, &run->runner, outcome,
+                                      REPORT_LAST_STEPS, &report->differs);
         }
     }
     if (!run_is_brief(run) && !report->differs && !report->is_allowed) {
         runner_find_obstacles(report->scenario, &run->runner, outcome);
     }
-    return story;
+    return last_steps;
 }
 
 enum exit_code run_scenario(struct run *run, const char *path,
@@ -314,15 +312,15 @@ enum exit_code run_scenario(struct run *run, const char *path,
         remark_counts_add_run(run->counts, &remarks, seed);
     }
     guide_learn(run->guide, &outcome.result);
-    char *story = look_again(run, &report, &outcome);
-    report.story = story;
+    char *last_steps = look_again(run, &report, &outcome);
+    report.last_steps = last_steps;
     bool surplus = is_surplus(run, path, &report);
     char *kept = surplus ? NULL : keep(run, path, text, &report);
     report.kept = kept;
-    tell_with_commands(run, &report, surplus);
+    print_with_commands(run, &report, surplus);
     enum exit_code code = report_exit_code(&report);
     free(kept);
-    free(story);
+    free(last_steps);
     sim_remarks_clear(&remarks);
     sim_samples_clear(&samples);
     sim_difference_clear(&difference);

@@ -7,7 +7,7 @@
 #include "tools/cli/input.h"
 #include "tools/commands/run/run.h"
 
-struct tour {
+struct seed_loop {
     struct died_work base;
     struct run *run;
     const char *const *files;
@@ -20,7 +20,7 @@ struct tour {
     uint64_t twice;
 };
 
-void run_tell_short(struct run *run, const struct report *report)
+void run_print_short(struct run *run, const struct report *report)
 {
     enum exit_code code = report_exit_code(report);
     if (code == EXIT_AS_EXPECTED) {
@@ -36,45 +36,46 @@ void run_tell_short(struct run *run, const struct report *report)
     }
 }
 
-static void show_progress(struct tour *tour)
+static void show_progress(struct seed_loop *loop)
 {
-    const struct run_state *state = tour->run->state;
+    const struct run_state *state = loop->run->state;
     char text[128];
-    if (!progress_bar_due(&tour->run->bar)) {
+    if (!progress_bar_due(&loop->run->bar)) {
         return;
     }
-    uint64_t last = tour->seeds.last - tour->seeds.first;
-    uint64_t files = (uint64_t)tour->n_files;
+    uint64_t last = loop->seeds.last - loop->seeds.first;
+    uint64_t files = (uint64_t)loop->n_files;
     bool known =
-        tour->run->request.seeds.given && last < UINT64_MAX / files - files;
+        loop->run->request.seeds.given && last < UINT64_MAX / files - files;
     snprintf(text, sizeof text, "%" PRIu64 " runs, %s, %" PRIu64 " failed",
-             state->done, progress_bar_pace(&tour->run->bar, state->done).text,
+             state->done, progress_bar_pace(&loop->run->bar, state->done).text,
              state->done - state->good);
-    progress_bar_draw(&tour->run->bar, state->done,
+    progress_bar_draw(&loop->run->bar, state->done,
                       known ? (last + 1) * files : 0, text);
 }
 
 /* Notes the run of file `i` with this seed, and returns its scenario, or NULL
  * if the file is not valid. */
-static struct sim_scenario *begin_run(struct tour *tour, int i, uint64_t seed)
+static struct sim_scenario *begin_run(struct seed_loop *loop, int i,
+                                      uint64_t seed)
 {
-    struct run *run = tour->run;
-    run->guide = tour->guides[i];
+    struct run *run = loop->run;
+    run->guide = loop->guides[i];
     struct sim_scenario *scenario =
-        guide_scenario(run->guide, tour->taken[i], seed, &run->request);
-    run_note(run, tour->files[i], &tour->texts[i], seed);
+        guide_scenario(run->guide, loop->taken[i], seed, &run->request);
+    run_note(run, loop->files[i], &loop->texts[i], seed);
     return scenario;
 }
 
 /* Silently runs the earlier seeds that a guided run learns from, so that it
  * does not depend on where the seeds begin. */
-static void learn(struct tour *tour)
+static void learn(struct seed_loop *loop)
 {
-    struct run *run = tour->run;
-    uint64_t seed = guide_first(&run->request, tour->seeds.first);
-    for (; seed < tour->seeds.first; seed++) {
-        for (int i = 0; i < tour->n_files && !runner_is_interrupted(); i++) {
-            struct sim_scenario *scenario = begin_run(tour, i, seed);
+    struct run *run = loop->run;
+    uint64_t seed = guide_first(&run->request, loop->seeds.first);
+    for (; seed < loop->seeds.first; seed++) {
+        for (int i = 0; i < loop->n_files && !runner_is_interrupted(); i++) {
+            struct sim_scenario *scenario = begin_run(loop, i, seed);
             struct runner_options options = {.simulation =
                                                  run->runner.simulation};
             struct runner_outcome outcome;
@@ -89,30 +90,30 @@ static void learn(struct tour *tour)
     }
 }
 
-static enum exit_code run_one(struct tour *tour, int i, uint64_t seed)
+static enum exit_code run_one(struct seed_loop *loop, int i, uint64_t seed)
 {
-    struct run *run = tour->run;
-    struct sim_scenario *scenario = begin_run(tour, i, seed);
+    struct run *run = loop->run;
+    struct sim_scenario *scenario = begin_run(loop, i, seed);
     if (scenario == NULL) { /* it says why */
-        scenario = input_parse(tour->files[i], tour->texts[i].bytes,
-                               tour->texts[i].size, &seed);
+        scenario = input_parse(loop->files[i], loop->texts[i].bytes,
+                               loop->texts[i].size, &seed);
     }
     if (scenario == NULL) {
         return EXIT_BAD_INPUT;
     }
     enum exit_code code = EXIT_BAD_INPUT;
-    if (without_apply(run->request.without, scenario, tour->files[i]) &&
+    if (without_apply(run->request.without, scenario, loop->files[i]) &&
         run_open_trace(run)) {
-        run->counts = &tour->counts[i];
-        if (seed == tour->seeds.first) {
-            run_keep_origin(run, tour->files[i], scenario);
+        run->counts = &loop->counts[i];
+        if (seed == loop->seeds.first) {
+            run_keep_origin(run, loop->files[i], scenario);
         }
         code =
-            run_scenario(run, tour->files[i], &tour->texts[i], scenario, seed);
+            run_scenario(run, loop->files[i], &loop->texts[i], scenario, seed);
         run->state->done++;
-        tour->twice += run_request_is_twice(&run->request, seed) ? 1 : 0;
+        loop->twice += run_request_is_twice(&run->request, seed) ? 1 : 0;
         run->state->good += code == EXIT_AS_EXPECTED ? 1 : 0;
-        show_progress(tour);
+        show_progress(loop);
     }
     sim_scenario_free(scenario);
     return code;
@@ -134,47 +135,47 @@ static bool goes_on(const struct run *run, enum exit_code code)
 }
 
 /* Runs all seeds, and returns the worst exit code. */
-static enum exit_code run_all(struct tour *tour)
+static enum exit_code run_all(struct seed_loop *loop)
 {
     enum exit_code worst = EXIT_AS_EXPECTED;
-    for (uint64_t seed = tour->seeds.first;; seed++) {
-        for (int i = 0; i < tour->n_files; i++) {
+    for (uint64_t seed = loop->seeds.first;; seed++) {
+        for (int i = 0; i < loop->n_files; i++) {
             if (runner_is_interrupted()) { /* a short run ends nevertheless */
                 return EXIT_INTERRUPTED;
             }
-            enum exit_code code = run_one(tour, i, seed);
+            enum exit_code code = run_one(loop, i, seed);
             worst = code > worst ? code : worst;
-            if (!goes_on(tour->run, code)) {
+            if (!goes_on(loop->run, code)) {
                 return worst;
             }
         }
-        if (seed == tour->seeds.last) {
+        if (seed == loop->seeds.last) {
             return worst;
         }
     }
 }
 
 /* Returns how many runs file `i` has had. The files take turns. */
-static uint64_t runs_of(const struct tour *tour, int i)
+static uint64_t runs_of(const struct seed_loop *loop, int i)
 {
-    uint64_t n_files = (uint64_t)tour->n_files;
-    uint64_t done = tour->run->state->done;
+    uint64_t n_files = (uint64_t)loop->n_files;
+    uint64_t done = loop->run->state->done;
     return done / n_files + ((uint64_t)i < done % n_files);
 }
 
 /* Prints a line for each part that tested nothing, and returns their count. */
-static uint64_t print_idle(const struct tour *tour, FILE *out)
+static uint64_t print_idle(const struct seed_loop *loop, FILE *out)
 {
     uint64_t idle = 0;
-    for (int i = 0; i < tour->n_files; i++) {
-        uint64_t runs = runs_of(tour, i);
-        uint64_t own = remark_counts_failed(&tour->counts[i], runs);
+    for (int i = 0; i < loop->n_files; i++) {
+        uint64_t runs = runs_of(loop, i);
+        uint64_t own = remark_counts_failed(&loop->counts[i], runs);
         if (own > 0) {
-            fprintf(out, "%s:\n", input_name(tour->files[i]));
-            if (tour->run->request.strict) {
-                remark_counts_print(&tour->counts[i], runs, out);
+            fprintf(out, "%s:\n", input_name(loop->files[i]));
+            if (loop->run->request.strict) {
+                remark_counts_print(&loop->counts[i], runs, out);
             } else {
-                remark_counts_print_briefly(&tour->counts[i], runs, out);
+                remark_counts_print_briefly(&loop->counts[i], runs, out);
             }
         }
         idle += own;
@@ -183,15 +184,15 @@ static uint64_t print_idle(const struct tour *tour, FILE *out)
 }
 
 /* Prints the verdict, and what to do next. */
-static void print_total(const struct tour *tour)
+static void print_total(const struct seed_loop *loop)
 {
-    const struct run *run = tour->run;
+    const struct run *run = loop->run;
     alike_print_rest(
         &run->alike, run->request.max_alike,
         run->request.failures != NULL ? "listed or saved" : "listed", stdout);
-    for (int i = 0; i < tour->n_files; i++) {
-        remark_counts_print_allowed(&tour->counts[i],
-                                    input_name(tour->files[i]), stdout);
+    for (int i = 0; i < loop->n_files; i++) {
+        remark_counts_print_allowed(&loop->counts[i],
+                                    input_name(loop->files[i]), stdout);
     }
     run_print_origins(run);
     printf("%" PRIu64 " of %s as expected", run->state->good,
@@ -199,10 +200,10 @@ static void print_total(const struct tour *tour)
     report_end_verdict(&run->runner, stdout);
     if (run->request.double_check > 0) {
         printf("%" PRIu64 " of them run twice and compared step by step\n",
-               tour->twice);
+               loop->twice);
     }
-    for (int i = 0; i < tour->n_files; i++) {
-        alike_print_hint(&run->alike, tour->files[i], runs_of(tour, i), stdout);
+    for (int i = 0; i < loop->n_files; i++) {
+        alike_print_hint(&run->alike, loop->files[i], runs_of(loop, i), stdout);
     }
     if (run->first_repeat != NULL) {
         printf("To reproduce the first failure%s: %s\n",
@@ -218,14 +219,15 @@ static void print_total(const struct tour *tour)
 
 /* Prints what tested nothing, and then the totals, which end the output of a
  * good run. Returns the exit code, which --strict may raise. */
-static enum exit_code print_end(const struct tour *tour, enum exit_code code)
+static enum exit_code print_end(const struct seed_loop *loop,
+                                enum exit_code code)
 {
-    const struct run *run = tour->run;
+    const struct run *run = loop->run;
     FILE *out = run->request.json ? stderr : stdout;
     bool idle = (!run->request.json || run->request.strict) &&
-                print_idle(tour, out) > 0 && run->request.strict;
+                print_idle(loop, out) > 0 && run->request.strict;
     if (!run->request.json && run->state->done > 0) {
-        print_total(tour);
+        print_total(loop);
     } else if (run->request.json && run->request.failures != NULL) {
         alike_print_rest(&run->alike, run->request.max_alike, "saved", stderr);
     }
@@ -239,18 +241,18 @@ static enum exit_code print_end(const struct tour *tour, enum exit_code code)
     return code < EXIT_UNEXPECTED ? EXIT_UNEXPECTED : code;
 }
 
-static bool read_all(struct tour *tour)
+static bool read_all(struct seed_loop *loop)
 {
-    for (int i = 0; i < tour->n_files; i++) {
-        tour->texts[i].bytes = run_request_read(
-            &tour->run->request, tour->files[i], &tour->texts[i].size);
-        if (tour->texts[i].bytes == NULL) {
+    for (int i = 0; i < loop->n_files; i++) {
+        loop->texts[i].bytes = run_request_read(
+            &loop->run->request, loop->files[i], &loop->texts[i].size);
+        if (loop->texts[i].bytes == NULL) {
             return false;
         }
-        tour->taken[i] =
-            sim_scenario_text_new(tour->texts[i].bytes, tour->texts[i].size);
-        if (!run_is_brief(tour->run) || tour->run->request.trace != NULL) {
-            sim_scenario_text_note_drawn(tour->taken[i]);
+        loop->taken[i] =
+            sim_scenario_text_new(loop->texts[i].bytes, loop->texts[i].size);
+        if (!run_is_brief(loop->run) || loop->run->request.trace != NULL) {
+            sim_scenario_text_note_drawn(loop->taken[i]);
         }
     }
     return true;
@@ -258,11 +260,11 @@ static bool read_all(struct tour *tour)
 
 static enum exit_code go(struct died_work *self)
 {
-    struct tour *tour = (struct tour *)self;
-    learn(tour);
-    enum exit_code code = run_all(tour);
-    progress_bar_clear(&tour->run->bar);
-    return print_end(tour, code);
+    struct seed_loop *loop = (struct seed_loop *)self;
+    learn(loop);
+    enum exit_code code = run_all(loop);
+    progress_bar_clear(&loop->run->bar);
+    return print_end(loop, code);
 }
 
 /* Prints the end after a death. That ends the runs, because what was learnt and
@@ -284,40 +286,40 @@ static void print_end_by_death(const struct run *run)
 
 enum exit_code run_seeds(struct run *run, const char *const *files, int count)
 {
-    struct tour tour = {
+    struct seed_loop loop = {
         .base = {go}, .run = run, .files = files, .n_files = count};
     enum exit_code code = EXIT_BAD_INPUT;
-    tour.seeds =
+    loop.seeds =
         run->request.seeds.given
             ? run->request.seeds.range
             : (struct seeds){run->request.seed.given ? run->request.seed.value
                                                      : 1,
                              UINT64_MAX};
-    tour.texts = sim_calloc((size_t)count, sizeof *tour.texts);
-    tour.taken = sim_calloc((size_t)count, sizeof(struct sim_scenario_text *));
-    tour.counts = sim_calloc((size_t)count, sizeof *tour.counts);
-    tour.guides = sim_calloc((size_t)count, sizeof(void *));
+    loop.texts = sim_calloc((size_t)count, sizeof *loop.texts);
+    loop.taken = sim_calloc((size_t)count, sizeof(struct sim_scenario_text *));
+    loop.counts = sim_calloc((size_t)count, sizeof *loop.counts);
+    loop.guides = sim_calloc((size_t)count, sizeof(void *));
     for (int i = 0; i < count; i++) {
-        tour.guides[i] = guide_new(&run->request);
+        loop.guides[i] = guide_new(&run->request);
     }
     progress_bar_start(&run->bar);
     run->bar.wanted = run->bar.wanted && !run->request.quiet;
     runner_catch_interrupt();
     *run->state = (struct run_state){.failed = false};
-    run_note(run, files[0], &tour.texts[0], tour.seeds.first);
-    if (read_all(&tour) && !run_apart(run, &tour.base, &code)) {
+    run_note(run, files[0], &loop.texts[0], loop.seeds.first);
+    if (read_all(&loop) && !run_isolated(run, &loop.base, &code)) {
         print_end_by_death(run);
     }
     for (int i = 0; i < count; i++) {
-        sim_scenario_text_free(tour.taken[i]);
-        free((char *)tour.texts[i].bytes);
-        remark_counts_clear(&tour.counts[i]);
-        guide_free(tour.guides[i]);
+        sim_scenario_text_free(loop.taken[i]);
+        free((char *)loop.texts[i].bytes);
+        remark_counts_clear(&loop.counts[i]);
+        guide_free(loop.guides[i]);
     }
-    free(tour.guides);
-    free(tour.counts);
-    free(tour.taken);
-    free(tour.texts);
+    free(loop.guides);
+    free(loop.counts);
+    free(loop.taken);
+    free(loop.texts);
     free(run->first_repeat);
     free(run->first_explain);
     return code;

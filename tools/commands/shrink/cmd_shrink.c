@@ -121,8 +121,8 @@ static enum exit_code choose_node(struct shrinking *shrinking, const char *node,
 }
 
 /* Prints why the failure was not seen, and returns the exit code. */
-static enum exit_code tell_not_seen(const struct shrinking *shrinking,
-                                    const char *path)
+static enum exit_code print_not_seen(const struct shrinking *shrinking,
+                                     const char *path)
 {
     const struct trials *trials = &shrinking->shrink.trials;
     const char *file = input_name(path);
@@ -186,7 +186,7 @@ static enum exit_code find_failure(struct shrinking *shrinking,
                               shrinking->seed, &failure);
     sim_scenario_free(scenario);
     if (!ended) {
-        return tell_not_seen(shrinking, path);
+        return print_not_seen(shrinking, path);
     }
     if (!can_shrink(shrinking, path, &failure)) {
         return EXIT_BAD_INPUT;
@@ -282,7 +282,7 @@ static bool write_output(const struct shrinking *shrinking)
     return good;
 }
 
-static void tell_control(const struct shrink *shrink)
+static void print_control(const struct shrink *shrink)
 {
     if (shrink->control.command == NULL) {
         fputs("  not run without the defect: to make sure that it passes "
@@ -298,7 +298,7 @@ static void tell_control(const struct shrink *shrink)
     }
 }
 
-static void tell(const struct shrinking *shrinking)
+static void print_result(const struct shrinking *shrinking)
 {
     const struct shrink *shrink = &shrinking->shrink;
     const struct shrunk *result = &shrink->result;
@@ -321,7 +321,7 @@ static void tell(const struct shrinking *shrinking)
                     : "",
                 result->run.seed);
     }
-    tell_control(shrink);
+    print_control(shrink);
     fprintf(stderr, "  %" PRIu64 " changes tried in %" PRIu64 " runs, %s\n",
             shrink->n_tried, shrink->trials.n_runs,
             sim_seconds_cut(us, 1).text);
@@ -343,7 +343,7 @@ static enum exit_code shrink_input(struct shrinking *shrinking,
     if (!shrink_all(shrink, shrinking->artifact.recording,
                     shrinking->artifact.steps)) {
         progress_bar_clear(&shrink->bar);
-        return tell_not_seen(shrinking, path);
+        return print_not_seen(shrinking, path);
     }
     shrinking->is_late = wall_clock_us() >= shrink->trials.deadline_us;
     progress_bar_clear(&shrink->bar);
@@ -352,7 +352,7 @@ static enum exit_code shrink_input(struct shrinking *shrinking,
     if (!write_output(shrinking)) {
         return EXIT_BAD_INPUT;
     }
-    tell(shrinking);
+    print_result(shrinking);
     return runner_is_interrupted() ? EXIT_INTERRUPTED : EXIT_AS_EXPECTED;
 }
 
@@ -375,7 +375,7 @@ static enum exit_code cmd_shrink(const struct command_line *line)
 
 extern const struct help_section shrink_page[];
 
-const struct help_topic help_shrink = {
+const struct help_page help_shrink = {
     .name = "shrink",
     .chapter = '1',
     .purpose = "reduce a failure to a minimal scenario",

@@ -50,8 +50,7 @@ static bool write_elections(struct shrink *shrink, uint64_t unused)
     return shrink_write_elections(shrink);
 }
 
-/* What takes most away comes first, because all later trials are then cheaper.
- */
+/* The largest cuts come first, because all later trials are then cheaper. */
 static const struct pass reducing[] = {
     {.run = times_cut},
     {.rule = values_drop, .parameter = 1},

@@ -3,8 +3,7 @@
 #include "tools/commands/shrink/shrink.h"
 #include "tools/commands/shrink/tree.h"
 
-/* Returns the alternative that was drawn, or NULL if the value is not a
- * choice. */
+/* Returns the alternative that was drawn, or NULL if there was no choice. */
 static cJSON *drawn(const cJSON *value)
 {
     const cJSON *list = get(value, "one_of");
@@ -48,8 +47,7 @@ static void settle_nemeses(cJSON *scenario)
     }
 }
 
-/* Turns leases off without check-quorum, on which they rest, if both are
- * drawn. */
+/* Turns leases off if check-quorum, on which they rest, was not drawn. */
 static void settle_leases(cJSON *scenario)
 {
     cJSON *raft = get(scenario, "raft");

@@ -16,8 +16,7 @@
 /* Seeds with which the control has to pass a shorter wait. */
 #define SEEDS_OF_THE_CONTROL 12u
 
-/* The waits for progress. Both are 0 without a stall, or if its wait is
- * short. */
+/* The waits for progress. Both are 0 unless a stall has a long wait. */
 struct waits {
     uint64_t short_us, whole_us;
 };
@@ -140,7 +139,7 @@ void shrink_wait_as_usual(struct shrink *shrink)
     struct waits waits = waits_of(&shrink->result);
     shrunk_assign(&shrink->best, &shrink->result);
     if (waits.short_us <= usual_us && usual_us < waits.whole_us &&
-        !settings_are_delicate(shrink)) {
+        !settings_may_stall(shrink)) {
         shorten_wait(shrink, &shrink->result, usual_us);
     }
 }

@@ -6,21 +6,21 @@
 
 /* Seeds for each change in the first round and in the last; each round has four
  * times as many as the one before. */
-#define LEAST_PATIENCE 8u
-#define MOST_PATIENCE 2048u
+#define FIRST_ROUND_SEEDS 8u
+#define LAST_ROUND_SEEDS 2048u
 
 /* A result of this weight, without chance, is not worth another round. A small
  * one is worth only cheap ones, and once it is without chance only while they
  * gain. */
 #define TINY 100u
-#define PATIENCE_IF_SMALL 128u
+#define SEEDS_IF_SMALL 128u
 
 /* A node that misuses memory need not die in this process as it did in its own.
  * Then this many seeds are tried for the same death. */
 #define SEEDS_OF_A_DEATH 16u
 
 /* The first round tries to write down this many runs, and later ones more, with
- * the `patience`. */
+ * the `seeds_per_change`. */
 #define RUNS_TO_WRITE 4u
 
 /* --- a round -------------------------------------------------------------- */
@@ -29,7 +29,7 @@
  * Returns whether one could be written down. */
 static bool write_some_run(struct shrink *shrink, enum shrink_form form)
 {
-    unsigned n = RUNS_TO_WRITE + shrink->patience / 16;
+    unsigned n = RUNS_TO_WRITE + shrink->seeds_per_change / 16;
     for (unsigned i = 0; i < n && !shrink_is_over(shrink); i++) {
         if (i > 0 && !shrink_try_seeds(shrink, SHRINK_SIMPLER)) {
             break;
@@ -73,7 +73,7 @@ static bool is_enough(const struct shrink *shrink, unsigned idle_rounds)
     if (!shrunk_is_small(&shrink->result)) {
         return idle_rounds >= 3;
     }
-    return shrink->patience >= PATIENCE_IF_SMALL ||
+    return shrink->seeds_per_change >= SEEDS_IF_SMALL ||
            (certain && (weight <= TINY || idle_rounds > 0));
 }
 
@@ -98,7 +98,8 @@ static void make_rounds(struct shrink *shrink)
     unsigned idle_rounds = 0;
     shrunk_assign(&random, &shrink->best);
     bool done = shrunk_is_script(&random) && reduce_script(shrink, &random);
-    for (; !done && shrink->patience <= MOST_PATIENCE; shrink->patience *= 4) {
+    for (; !done && shrink->seeds_per_change <= LAST_ROUND_SEEDS;
+         shrink->seeds_per_change *= 4) {
         shrink_resume(shrink, &random);
         shrink_begin_stage(shrink, "leaving out parts");
         shrink_reduce(shrink);
@@ -154,7 +155,7 @@ bool shrink_all(struct shrink *shrink, struct sim_recording *recording,
 {
     struct shrunk *best = &shrink->best;
     shrink_resolve(best->scenario);
-    shrink->patience = LEAST_PATIENCE;
+    shrink->seeds_per_change = FIRST_ROUND_SEEDS;
     shrink->fresh_seed = 10000; /* those below are for changes */
     shrink->prng = sim_prng_stream(1, SIM_STREAM_SCENARIO, 0, 0);
     if (shrink->control.command != NULL) {

@@ -21,8 +21,7 @@ static const struct setting named[] = {
     {"expect", "progress_within", {"\"never\""}, false},
 };
 
-/* Returns the setting for a key of a section, without values if it is not
- * one. */
+/* Returns the setting of a section's key; without values if it is not one. */
 static struct setting setting_of(const cJSON *scenario, const char *section,
                                  const struct sim_key *key)
 {
@@ -56,7 +55,7 @@ static bool is_plain(const cJSON *section, const char *time)
     return us > 0 && us <= PLAIN_US;
 }
 
-bool settings_are_delicate(const struct shrink *shrink)
+bool settings_may_stall(const struct shrink *shrink)
 {
     const cJSON *network = get(shrink->best.scenario, "network");
     const cJSON *disk = get(shrink->best.scenario, "disk");
@@ -127,7 +126,7 @@ static void collect(struct settings *settings, const struct shrink *shrink)
     for (size_t i = 0; i < top.count; i++) {
         if (top.rows[i]->type->form == SIM_FORM_OBJECT &&
             !(strcmp(top.names[i], "raft") == 0 &&
-              settings_are_delicate(shrink))) {
+              settings_may_stall(shrink))) {
             add_section(settings, top.rows[i]);
         }
     }

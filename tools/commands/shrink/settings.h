@@ -19,6 +19,6 @@ bool settings_have(const struct shrink *shrink, const struct place *place);
 /* Returns whether other timeouts, limits or features could stall correct nodes
  * too, with no control to notice: they were chosen for a world that is still
  * slow or lossy. */
-bool settings_are_delicate(const struct shrink *shrink);
+bool settings_may_stall(const struct shrink *shrink);
 
 #endif

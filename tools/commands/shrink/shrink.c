@@ -10,12 +10,12 @@
 #include "tools/commands/shrink/script.h"
 #include "tools/commands/shrink/tree.h"
 
-/* A run up to this cost is short: a change gets `patience` of them, and fewer
- * of longer ones. */
+/* A run up to this cost is short: a change gets `seeds_per_change` of them, and
+ * fewer of longer ones. */
 #define SHORT_RUN 2500u
 
 /* Where runs turn out cheaper than those of a large best, a change gets up to
- * this many times the `patience`. */
+ * this many times the `seeds_per_change`. */
 #define MORE_IF_CHEAP 4u
 
 /* A variant gets the effort of this many runs of the best, and at most this
@@ -89,7 +89,7 @@ void shrunk_assign(struct shrunk *to, const struct shrunk *from)
 /* --- effort --------------------------------------------------------------- */
 
 /* Returns how many runs like the best's cost as much as `n_short` short
- * ones. */
+ * runs. */
 static uint32_t afford(const struct shrink *shrink, uint64_t n_short,
                        uint64_t fewest)
 {
@@ -107,7 +107,8 @@ static uint32_t afford_all(const struct shrink *shrink, uint64_t n_short,
 
 uint64_t shrink_effort(const struct shrink *shrink)
 {
-    return most((uint64_t)shrink->patience * SHORT_RUN, shrink->best.run.cost);
+    return most((uint64_t)shrink->seeds_per_change * SHORT_RUN,
+                shrink->best.run.cost);
 }
 
 void shrink_begin_stage(struct shrink *shrink, const char *stage)
@@ -184,8 +185,8 @@ static struct trial trial_of(const struct shrink *shrink, const cJSON *scenario,
                            shrink->first.steps);
     /* Nothing tells how far a stall has come before it is over. */
     uint64_t more = 2 * (run->all_steps - run->steps) + (run->stalls ? 512 : 1);
-    uint32_t n_seeds =
-        shrink->patience * (shrunk_is_small(&shrink->best) ? 1 : MORE_IF_CHEAP);
+    uint32_t n_seeds = shrink->seeds_per_change *
+                       (shrunk_is_small(&shrink->best) ? 1 : MORE_IF_CHEAP);
     return (struct trial){
         .scenario = scenario,
         .goal = certain ? TRIAL_EVERY : TRIAL_FIRST,
@@ -312,7 +313,7 @@ bool shrink_try_seeds(struct shrink *shrink, enum shrink_gain gain)
     cJSON *same = shrink_copy(shrink);
     struct trial trial = trial_of(shrink, same, SHRINK_RANDOM, gain);
     trial.goal = gain == SHRINK_SIMPLER ? TRIAL_FIRST : TRIAL_LIGHTEST;
-    take_fresh_seeds(shrink, &trial, 8 * shrink->patience,
+    take_fresh_seeds(shrink, &trial, 8 * shrink->seeds_per_change,
                      4 * shrink_effort(shrink));
     return try_trial(shrink, same, &trial, shrink->best.form, gain) &&
            (gain == SHRINK_SIMPLER ||

@@ -69,7 +69,7 @@ struct shrink {
     uint64_t checked_spent; /* `trials.spent` then */
     bool is_checked;        /* no change was taken since */
 
-    uint32_t patience;         /* seeds for a change, if runs are short */
+    uint32_t seeds_per_change; /* seeds for a change, if runs are short */
     uint64_t fresh_seed;       /* none from here on was tried */
     struct sim_prng prng;      /* for variants */
     uint64_t most_spent;       /* the present form is left then */
@@ -118,10 +118,11 @@ uint64_t shrunk_rank(const struct shrunk *shrunk);
 /* Makes `to` a copy of `from`. */
 void shrunk_assign(struct shrunk *to, const struct shrunk *from);
 
-/* Returns what one change may cost, by the `patience`. */
+/* Returns what one change may cost, by the `seeds_per_change`. */
 uint64_t shrink_effort(const struct shrink *shrink);
 
-/* Gives the passes that follow their share of effort, by the `patience`. */
+/* Gives the passes that follow their share of effort, by the
+ * `seeds_per_change`. */
 void shrink_begin_stage(struct shrink *shrink, const char *stage);
 
 /* Returns whether that share is spent, time is up, or an interrupt came. */
@@ -197,8 +198,7 @@ void shrink_begin_results(struct shrink *shrink);
  * `is_sure` says that every seed fails. */
 void shrink_offer(struct shrink *shrink, bool is_sure);
 
-/* Gives a stall that was seen to last the usual wait, which shows it as
- * well. */
+/* Gives a stall that was seen to last the usual wait, which shows it too. */
 void shrink_wait_as_usual(struct shrink *shrink);
 
 /* --- passes.c ------------------------------------------------------------- */

@@ -299,7 +299,7 @@ static int run_part(struct child_work *self)
 /* --- in the process that waits -------------------------------------------- */
 
 /* The workers of some parts. Part i is job i of the pool. */
-struct crowd {
+struct part_workers {
     struct pool_client client;
     struct trials *trials;
     struct pool *pool;
@@ -309,10 +309,10 @@ struct crowd {
     const struct part *found; /* so far; NULL: nothing */
 };
 
-static void stop_all(const struct crowd *crowd)
+static void stop_all(const struct part_workers *workers)
 {
-    for (uint32_t job = 0; job < crowd->n; job++) {
-        pool_stop(crowd->pool, job);
+    for (uint32_t job = 0; job < workers->n; job++) {
+        pool_stop(workers->pool, job);
     }
 }
 
@@ -321,43 +321,43 @@ static void stop_all(const struct crowd *crowd)
 static void take_end(struct pool_client *self, uint32_t job,
                      const struct child_end *end)
 {
-    struct crowd *crowd = (struct crowd *)self;
-    struct part *part = &crowd->parts[job];
+    struct part_workers *workers = (struct part_workers *)self;
+    struct part *part = &workers->parts[job];
     enum trial_goal goal = part->trial->goal;
     struct failure death;
-    if (crowd->is_decided || end->kind == CHILD_STOPPED ||
+    if (workers->is_decided || end->kind == CHILD_STOPPED ||
         end->kind == CHILD_INTERRUPTED) {
         return;
     }
     if (end->kind == CHILD_NOT_STARTED) {
-        crowd->trials->error = end->code;
+        workers->trials->error = end->code;
     } else if (!end->returned) {
         failure_of_death(&death, end);
-        take_run(part, failure_equal(&death, &crowd->trials->wanted));
+        take_run(part, failure_equal(&death, &workers->trials->wanted));
         part->spent += part->latest.cost;
     }
-    crowd->trials->n_runs += part->runs;
-    crowd->trials->spent += part->spent;
-    if (part->found && (crowd->found == NULL ||
+    workers->trials->n_runs += part->runs;
+    workers->trials->spent += part->spent;
+    if (part->found && (workers->found == NULL ||
                         (goal == TRIAL_LIGHTEST &&
-                         is_lighter(&part->result, &crowd->found->result)))) {
-        crowd->found = part;
+                         is_lighter(&part->result, &workers->found->result)))) {
+        workers->found = part;
     }
     if (goal == TRIAL_EVERY && !part->found) {
-        crowd->found = NULL;
+        workers->found = NULL;
     }
-    crowd->is_decided = ++crowd->n_ended == crowd->n ||
-                        goal == (part->found ? TRIAL_FIRST : TRIAL_EVERY);
-    if (crowd->is_decided) {
-        stop_all(crowd);
+    workers->is_decided = ++workers->n_ended == workers->n ||
+                          goal == (part->found ? TRIAL_FIRST : TRIAL_EVERY);
+    if (workers->is_decided) {
+        stop_all(workers);
     }
 }
 
 static void look_at_clock(struct pool_client *self)
 {
-    struct crowd *crowd = (struct crowd *)self;
-    if (trials_are_over(crowd->trials)) {
-        stop_all(crowd);
+    struct part_workers *workers = (struct part_workers *)self;
+    if (trials_are_over(workers->trials)) {
+        stop_all(workers);
     }
 }
 
@@ -374,28 +374,29 @@ static uint32_t count_parts(const struct trials *trials,
     return n < 1 ? 1 : n > MOST_PARTS ? MOST_PARTS : (uint32_t)n;
 }
 
-/* Returns the part that reached the goal, or NULL. `parts` are in shared
+/* Returns the part that reached the goal, or NULL. `parts` are shared
  * memory. */
 static const struct part *run_parts(struct trials *trials, struct part *parts,
                                     uint32_t n)
 {
-    uint32_t workers = pool_afford(trials->workers);
-    const struct pool_options options = {.workers = workers > 0 ? workers : 1,
-                                         .ordered = true};
+    uint32_t n_workers = pool_afford(trials->workers);
+    const struct pool_options options = {
+        .workers = n_workers > 0 ? n_workers : 1, .ordered = true};
     const struct pool_limits limits = {.memory_bytes = WORKERS_MEMORY_BYTES};
-    struct crowd crowd = {.client = {.end = take_end, .turn = look_at_clock},
-                          .trials = trials,
-                          .parts = parts,
-                          .n = n};
-    crowd.pool = pool_new(&options, &crowd.client);
+    struct part_workers workers = {
+        .client = {.end = take_end, .turn = look_at_clock},
+        .trials = trials,
+        .parts = parts,
+        .n = n};
+    workers.pool = pool_new(&options, &workers.client);
     for (uint32_t i = 0; i < n; i++) {
         parts[i].base.run = run_part;
         parts[i].trials = trials;
-        pool_submit_work(crowd.pool, &parts[i].base, &limits);
+        pool_submit_work(workers.pool, &parts[i].base, &limits);
     }
-    pool_run(crowd.pool);
-    pool_free(crowd.pool);
-    return crowd.is_decided ? crowd.found : NULL;
+    pool_run(workers.pool);
+    pool_free(workers.pool);
+    return workers.is_decided ? workers.found : NULL;
 }
 
 /* Does the same, and confirms the find. A node that misuses memory may fail
@@ -526,8 +527,7 @@ static cJSON *read_log(FILE *log)
     return tree;
 }
 
-/* Returns the log with the last acts. A node that dies at its start has no
- * log. */
+/* Returns the log with the last acts. A node that dies at once has no log. */
 static cJSON *with_last_acts(cJSON *log, const char *acts)
 {
     char *text = sim_format("[%s]", acts);

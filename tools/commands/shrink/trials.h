@@ -46,8 +46,7 @@ struct trial_result {
     char words[SIM_VIOLATION_TEXT_SIZE]; /* failure_words() */
 };
 
-/* Returns how much there is to read of a run. An action counts as some
- * steps. */
+/* Returns how much of a run there is to read. An action counts as steps. */
 uint64_t trial_weight(uint64_t steps, uint64_t actions);
 
 struct trials {
@@ -84,8 +83,7 @@ struct cJSON *trials_record(struct trials *trials, const struct trial *trial,
                             struct sim_recording *recording,
                             struct trial_result *run);
 
-/* Runs a child to its end; it ends as CHILD_STOPPED once the trials are over.
- */
+/* Runs a child to its end, which is CHILD_STOPPED once the trials are over. */
 void trials_run_child(const struct trials *trials, struct child *child,
                       const struct child_options *options);
 

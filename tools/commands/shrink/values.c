@@ -24,8 +24,7 @@ static bool has_form(const struct place *place, enum sim_form form)
     return place->key.type->form == form;
 }
 
-/* Returns whether it is within a step or a nemesis, which end with the
- * duration. */
+/* Returns whether it is in a step or a nemesis, which end with the duration. */
 static bool is_of_action(const struct place *place)
 {
     return (is_in(place, "faults") || is_in(place, "nemeses")) &&
@@ -43,7 +42,7 @@ static bool is_given(const struct shrink *shrink, const struct place *place)
     return (is_in(place, "initial") && place->depth > 1) ||
            is_named(place, "clock_drift") || is_named(place, "fifo") ||
            ((place->is_of_raft || is_named(place, "timeout")) &&
-            settings_are_delicate(shrink));
+            settings_may_stall(shrink));
 }
 
 /* --- leaving out ---------------------------------------------------------- */
@@ -178,8 +177,7 @@ static const cJSON *find_duration(const cJSON *value, uint64_t *skipped)
     return found;
 }
 
-/* Halves each duration in it, except short ones. Returns whether any
- * changed. */
+/* Halves each duration in it, except short ones. Returns true if any. */
 static bool halve(cJSON *value)
 {
     uint64_t us = 0;
@@ -202,7 +200,7 @@ cJSON *values_fix(const struct shrink *shrink, const struct place *place,
 {
     bool says_when = is_in(place, "nemeses") && place->depth == 3;
     bool may_be_slow =
-        parameter > 0 && !is_of_action(place) && settings_are_delicate(shrink);
+        parameter > 0 && !is_of_action(place) && settings_may_stall(shrink);
     if (!has_form(place, SIM_FORM_DISTRIBUTION) ||
         !cJSON_IsObject(place->item) || says_when || may_be_slow) {
         return NULL;
@@ -222,8 +220,7 @@ cJSON *values_certain(const struct shrink *shrink, const struct place *place,
                : NULL;
 }
 
-/* Returns whether it is a time of a fault. times.c has the moments of a
- * script. */
+/* Returns whether it is a fault's time. times.c has a script's moments. */
 static bool is_fault_time(const struct shrink *shrink,
                           const struct place *place)
 {

@@ -141,22 +141,22 @@ static void add_rule(struct sim_text *words, const cJSON *rule)
 }
 
 /* A description names at most this many steps. */
-#define MAX_TOLD 12
+#define MAX_DESCRIBED 12
 
 static void add_script(struct sim_text *words, const cJSON *scenario)
 {
     const cJSON *lists[] = {get(get(scenario, "network"), "messages"),
                             get(scenario, "faults")};
-    int told = 0;
+    int n_described = 0;
     for (size_t i = 0; i < 2; i++) {
         const cJSON *each;
         cJSON_ArrayForEach(each, lists[i])
         {
-            if (told == MAX_TOLD) {
+            if (n_described == MAX_DESCRIBED) {
                 sim_text_put(words, "; and so on.");
                 return;
             }
-            sim_text_put(words, told++ == 0 ? " " : "; ");
+            sim_text_put(words, n_described++ == 0 ? " " : "; ");
             if (i == 0) {
                 add_rule(words, each);
             } else {
@@ -164,7 +164,7 @@ static void add_script(struct sim_text *words, const cJSON *scenario)
             }
         }
     }
-    sim_text_put(words, told == 0 ? " no fault is needed." : ".");
+    sim_text_put(words, n_described == 0 ? " no fault is needed." : ".");
 }
 
 /* --- the description ------------------------------------------------------ */

@@ -7,8 +7,7 @@
 #include "tools/commands/shrink/shrink.h"
 #include "tools/commands/shrink/tree.h"
 
-/* This many are tried for "random_seed" in a script that nearly always
- * fails. */
+/* This many "random_seed"s are tried in a script that nearly always fails. */
 #define SEEDS_OF_NODES 6u
 
 /* Those that are easiest to read come first. */

@@ -139,8 +139,7 @@ static bool same_name(const char *a, const char *b)
     return a_size == b_size && memcmp(a_name, b_name, a_size) == 0;
 }
 
-/* Refuses two scenarios with one name, because failures are named after
- * them. */
+/* Refuses two scenarios with one name, which their failures would share. */
 static bool check_scenarios(const struct sweep_options *sweep)
 {
     for (uint32_t i = 0; i < sweep->n_scenarios; i++) {
@@ -257,7 +256,7 @@ static void print_end(const struct sweep *sweep, FILE *out)
     }
 }
 
-static enum exit_code judge_idle(const struct sweep *sweep, enum exit_code code)
+static enum exit_code check_idle(const struct sweep *sweep, enum exit_code code)
 {
     if (sweep->options.request.quiet) { /* else the summary has it */
         sweep_print_idle(&sweep->report, sweep->options.out);
@@ -291,7 +290,7 @@ static enum exit_code run_sweep(const struct command *command, bool *failed)
         code = sweep_report_code(&sweep.report);
         *failed = sweep_report_failed(&sweep.report) > 0;
         if (command->sweep.request.strict && sweep.end != DRIVER_INTERRUPTED) {
-            code = judge_idle(&sweep, code);
+            code = check_idle(&sweep, code);
         }
         bool drawn = draw_failures(&sweep, command->pages);
         struct report_files files = command->files;
@@ -347,7 +346,7 @@ static enum exit_code cmd_sweep(const struct command_line *line)
 
 extern const struct help_section sweep_page[];
 
-const struct help_topic help_sweep = {
+const struct help_page help_sweep = {
     .name = "sweep",
     .chapter = '1',
     .purpose = "run many seeds in parallel, isolated from each other",

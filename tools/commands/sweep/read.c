@@ -50,9 +50,9 @@ static char *copy_text(const cJSON *object, const char *key)
 #define HASH_DIGITS "0123456789abcdef"
 
 /* Returns whether it consists of these characters, and fits into `room`. */
-static bool is_word(const char *text, size_t room, const char *letters)
+static bool is_word(const char *text, size_t room, const char *characters)
 {
-    size_t size = strspn(text, letters);
+    size_t size = strspn(text, characters);
     return size > 0 && size < room && text[size] == '\0';
 }
 

@@ -1,5 +1,4 @@
-/* Reads the scenarios of a sweep when it begins, and compares them at its
- * end. */
+/* Reads a sweep's scenarios when it begins, and compares them at its end. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -15,9 +14,9 @@ static bool read_scenario(struct sweep *sweep, uint32_t i)
 {
     const char *path = sweep->options.scenarios[i];
     struct input_text *text = &sweep->texts[i];
-    struct sweep_scenario *told = &sweep->report.scenarios[i];
+    struct sweep_scenario *scenario = &sweep->report.scenarios[i];
     struct sim_hash hash = {0};
-    told->path = sim_strdup(path);
+    scenario->path = sim_strdup(path);
     text->bytes = run_request_read(&sweep->options.request, path, &text->size);
     if (text->bytes == NULL) {
         return false;
@@ -25,11 +24,11 @@ static bool read_scenario(struct sweep *sweep, uint32_t i)
     struct sim_scenario *parsed =
         input_parse(path, text->bytes, text->size, &sweep->options.seeds.first);
     if (parsed != NULL && parsed->shrunk_with != NULL) {
-        told->shrunk_with = sim_strdup(parsed->shrunk_with);
+        scenario->shrunk_with = sim_strdup(parsed->shrunk_with);
     }
     sim_scenario_free(parsed);
     sim_hash_bytes(&hash, (const uint8_t *)text->bytes, text->size);
-    told->hash = sim_hash_value(&hash);
+    scenario->hash = sim_hash_value(&hash);
     return parsed != NULL;
 }
 

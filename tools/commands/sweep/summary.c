@@ -19,8 +19,7 @@
  * bound, 1 - 0.05^(1/N), is a little less for every N. */
 #define RULE_OF_THREE 3u
 
-/* Returns at most `most` ranges, to be freed: "1 to 50, 76 and 3 ranges
- * more". */
+/* Returns up to `most` ranges, to be freed: "1 to 50, 76 and 3 ranges more". */
 static char *ranges_text(const struct ranges *ranges, size_t most)
 {
     struct sim_text text = {0};
@@ -87,8 +86,7 @@ static void print_scenario(const struct sweep_scenario *scenario, bool guided,
     free(seeds);
 }
 
-/* Returns the failure that a sweep one seed at a time would have come to
- * first. */
+/* Returns the failure that one seed at a time would have come to first. */
 static const struct failed_run *first_failure(const struct sweep_report *report)
 {
     const struct failed_run *first = NULL;

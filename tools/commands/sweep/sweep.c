@@ -115,7 +115,7 @@ static void take_failure(struct sweeper *sweeper, size_t item,
         alike_add(&sweeper->alike, scenario->path, &failure.id, failure.seed);
     bool is_surplus = count > options->request.max_alike;
     if (count == options->request.max_alike) {
-        alike_tell_enough(scenario->path, &failure.id);
+        alike_announce_enough(scenario->path, &failure.id);
         driver_renew_workers(driver);
     }
     if (!is_surplus) {
@@ -128,8 +128,7 @@ static void take_failure(struct sweeper *sweeper, size_t item,
     sweep_scenario_add(scenario, failure);
 }
 
-/* Returns a hash of how the batch's runs ended. Reports hold it, so never
- * change it. */
+/* Returns a hash of how the batch's runs ended. Reports hold it: keep it. */
 static struct sweep_digest digest_of(const struct plan_batch *batch)
 {
     struct sim_hash hash = {0};

@@ -153,8 +153,7 @@ static bool check(const struct test *test, const struct command_line *line)
            driver_can_afford(test->plan.n_workers);
 }
 
-/* Returns a hash of the options, in which the order of --allow does not
- * matter. */
+/* Returns a hash of the options. The order of --allow does not matter. */
 static uint64_t hash_settings(const struct test *test)
 {
     const struct arguments *allow = &test->request.allow;
@@ -224,8 +223,7 @@ static void begin(struct test *test)
         .has_lines = true};
 }
 
-/* Prints to stderr what would let the floor fit into --time, if that has ended
- * it. */
+/* Prints what would let the floor fit into --time, if that has ended it. */
 static void advise_on_time(const struct test *test)
 {
     const struct test_verdict *verdict = &test->verdict;
@@ -270,8 +268,7 @@ static enum exit_code go(struct test *test)
                                    : EXIT_BAD_INPUT;
 }
 
-/* Returns whether a kit builds the node, which can take longer than the
- * test. */
+/* Returns whether a kit builds the node, which can outlast the test. */
 static bool is_built(const char *node)
 {
     enum launch_kind kind =
@@ -304,7 +301,7 @@ static enum exit_code cmd_test(const struct command_line *line)
     return code;
 }
 
-const struct help_topic help_test = {
+const struct help_page help_test = {
     .name = "test",
     .chapter = '1',
     .purpose = "test a Raft implementation, and give one verdict",

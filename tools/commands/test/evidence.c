@@ -131,11 +131,11 @@ static void watch_subcommand(struct pool_client *client)
 static char *ask(struct test *test, const char *const *words, const char *saved,
                  uint64_t limit_us, const char *doing)
 {
-    uint64_t patience_us = node_patience_us(test->type) + MAX_SHRINK_US;
+    uint64_t timeout_us = node_patience_us(test->type) + MAX_SHRINK_US;
     struct watched_subcommand command = {
         {.client.turn = watch_subcommand,
          .plan = &test->plan,
-         .silence_us = limit_us < patience_us ? limit_us : patience_us},
+         .silence_us = limit_us < timeout_us ? limit_us : timeout_us},
         test,
         doing};
     struct arguments argv = {0};
@@ -186,8 +186,7 @@ static void explain(struct test *test, struct test_example *example)
     free(output);
 }
 
-/* Returns `path` if the command that was to write it has output. Frees the
- * rest. */
+/* Returns `path` if the command that writes it has output. Frees the rest. */
 static char *if_written(char *path, char *output)
 {
     if (output == NULL) {

@@ -20,10 +20,10 @@
 
 /* This many runs that broke a rule are attacked, each of another scenario. The
  * runs of programs take too long for more than the first. */
-#define MAX_LEADS 8u
+#define MAX_ORIGINS 8u
 
-/* A run that broke the rule. */
-struct lead {
+/* A run that broke the rule, from which attacks begin. */
+struct attack_origin {
     uint64_t place, seed;
     char name[64]; /* its scenario's */
     struct run_breach breach;
@@ -31,41 +31,41 @@ struct lead {
 
 /* A rule that runs have broken. Only the first that a run breaks makes a
  * finding, but it must not hide a later one that does harm. */
-struct test_suspicion {
-    /* The rule that its first run broke first. That finding reports the
+struct test_broken_rule {
+    /* The first rule that its first run broke, whose finding has the
      * attacks. */
     char finding[FAILURE_WHAT_SIZE];
-    struct lead leads[MAX_LEADS];
-    uint32_t n_leads;
+    struct attack_origin origins[MAX_ORIGINS];
+    uint32_t n_origins;
     bool is_over;
 };
 
-struct pursuit {
+struct attack_series {
     struct test_stage stage;
     const char *rule;
     uint64_t n_runs;
     bool has_harmed;
     struct failure harm;
     /* The first run of each staged attack that broke the rule again. */
-    struct lead staged[MAX_LEADS];
+    struct attack_origin staged[MAX_ORIGINS];
     uint32_t n_staged;
 };
 
-/* --- leads ---------------------------------------------------------------- */
+/* --- origins -------------------------------------------------------------- */
 
-/* Adds the run, unless there is no room or its scenario has a lead. */
-static void add_lead(struct lead *leads, uint32_t *count, uint32_t room,
-                     const struct test_source *source, uint64_t seed,
-                     const struct run_breach *breach)
+/* Adds the run, unless there is no room or its scenario has an origin. */
+static void add_origin(struct attack_origin *origins, uint32_t *count,
+                       uint32_t room, const struct test_source *source,
+                       uint64_t seed, const struct run_breach *breach)
 {
-    struct lead lead = {source->place, seed, .breach = *breach};
-    bool is_new = snprintf(lead.name, sizeof lead.name, "%s", source->name) <
-                  (int)sizeof lead.name;
+    struct attack_origin origin = {source->place, seed, .breach = *breach};
+    bool is_new = snprintf(origin.name, sizeof origin.name, "%s",
+                           source->name) < (int)sizeof origin.name;
     for (uint32_t i = 0; i < *count; i++) {
-        is_new = is_new && strcmp(leads[i].name, lead.name) != 0;
+        is_new = is_new && strcmp(origins[i].name, origin.name) != 0;
     }
     if (is_new && *count < room) {
-        leads[(*count)++] = lead;
+        origins[(*count)++] = origin;
     }
 }
 
@@ -83,28 +83,29 @@ static struct test_finding *finding_of(const struct test *test,
     return NULL;
 }
 
-/* Returns the suspicion about a rule, which it adds if there is none. A rule
+/* Returns the record of a rule, which it adds if there is none. A rule
  * that was only seen behind another gets a second one when it makes a finding
  * itself. */
-static struct test_suspicion *suspicion_of(struct test *test, const char *rule,
-                                           const char *first_rule)
+static struct test_broken_rule *
+broken_rule_of(struct test *test, const char *rule, const char *first_rule)
 {
-    for (size_t i = 0; i < test->n_suspicions; i++) {
-        struct test_suspicion *each = &test->suspicions[i];
-        if (strcmp(each->leads[0].breach.rule, rule) == 0 &&
+    for (size_t i = 0; i < test->n_broken_rules; i++) {
+        struct test_broken_rule *each = &test->broken_rules[i];
+        if (strcmp(each->origins[0].breach.rule, rule) == 0 &&
             (strcmp(rule, first_rule) != 0 ||
              strcmp(each->finding, rule) == 0)) {
             return each;
         }
     }
-    test->suspicions =
-        sim_grow(test->suspicions, &test->suspicions_capacity,
-                 test->n_suspicions + 1, sizeof *test->suspicions);
-    struct test_suspicion *suspicion = &test->suspicions[test->n_suspicions++];
-    *suspicion = (struct test_suspicion){.n_leads = 0};
-    memcpy(suspicion->finding, first_rule, sizeof suspicion->finding);
+    test->broken_rules =
+        sim_grow(test->broken_rules, &test->broken_rules_capacity,
+                 test->n_broken_rules + 1, sizeof *test->broken_rules);
+    struct test_broken_rule *broken =
+        &test->broken_rules[test->n_broken_rules++];
+    *broken = (struct test_broken_rule){.n_origins = 0};
+    memcpy(broken->finding, first_rule, sizeof broken->finding);
     finding_of(test, first_rule)->follow_up.is_over = false;
-    return suspicion;
+    return broken;
 }
 
 void test_note_breaches(struct test *test, const struct test_source *source,
@@ -114,11 +115,11 @@ void test_note_breaches(struct test *test, const struct test_source *source,
     for (uint32_t i = 0; i < failure->n_breaches; i++) {
         const struct run_breach *breach = &failure->breaches[i];
         if (!failure_is_rule_allowed(breach->rule, &test->request.allow)) {
-            struct test_suspicion *suspicion =
-                suspicion_of(test, breach->rule, failure->id.rule);
-            add_lead(suspicion->leads, &suspicion->n_leads,
-                     program_is_type(test->type) ? 1 : MAX_LEADS, source,
-                     outcome->seed, breach);
+            struct test_broken_rule *broken =
+                broken_rule_of(test, breach->rule, failure->id.rule);
+            add_origin(broken->origins, &broken->n_origins,
+                       program_is_type(test->type) ? 1 : MAX_ORIGINS, source,
+                       outcome->seed, breach);
         }
     }
 }
@@ -167,7 +168,7 @@ void test_end_follow_ups(struct test *test)
     }
     arguments_free(&test->scratch_files);
     free(test->scratch);
-    free(test->suspicions);
+    free(test->broken_rules);
 }
 
 /* Returns the text of a scenario as the test runs it, to be freed; NULL after
@@ -187,22 +188,23 @@ static char *read_adapted(const struct test *test,
 
 /* --- attacks -------------------------------------------------------------- */
 
-static bool add_grafts_of(struct pursuit *pursuit, const struct lead *lead,
-                          const char *base, const struct test_attack *attack)
+static bool add_grafts_of(struct attack_series *series,
+                          const struct attack_origin *origin, const char *base,
+                          const struct test_attack *attack)
 {
-    struct test *test = pursuit->stage.test;
+    struct test *test = series->stage.test;
     struct test_source source = {test_first_place(TEST_FOLLOW_UP),
                                  .name = attack->name};
     char *plan = read_adapted(test, &source, false);
     bool good = plan != NULL;
     for (uint32_t rival = 0; good && rival < MAX_RIVALS; rival++) {
         char *text =
-            test_attack_graft(base, lead->seed, &lead->breach, plan, rival);
+            test_attack_graft(base, origin->seed, &origin->breach, plan, rival);
         source.file =
             text != NULL ? write_scratch(test, attack->name, text) : NULL;
         good = text == NULL || source.file != NULL;
         if (source.file != NULL) {
-            test_stage_add(&pursuit->stage, source, lead->seed, 1);
+            test_stage_add(&series->stage, source, origin->seed, 1);
         }
         free(text);
     }
@@ -212,35 +214,36 @@ static bool add_grafts_of(struct pursuit *pursuit, const struct lead *lead,
 
 /* Adds the attacks that begin at the breach. If a file cannot be read or
  * written, it gives up the test. */
-static void add_grafts(struct pursuit *pursuit, const struct lead *lead)
+static void add_grafts(struct attack_series *series,
+                       const struct attack_origin *origin)
 {
-    struct test *test = pursuit->stage.test;
-    const struct test_source source = {lead->place, .name = lead->name};
+    struct test *test = series->stage.test;
+    const struct test_source source = {origin->place, .name = origin->name};
     char *base = read_adapted(test, &source, true);
     bool good = base != NULL;
     for (size_t i = 0; good && i < test_n_attacks; i++) {
         const struct test_attack *attack = &test_attacks[i];
         if (attack->stage_nodes == 0 &&
-            test_attack_is_for(attack, pursuit->rule)) {
-            good = add_grafts_of(pursuit, lead, base, attack);
+            test_attack_is_for(attack, series->rule)) {
+            good = add_grafts_of(series, origin, base, attack);
         }
     }
     test->end = good ? test->end : DRIVER_GIVEN_UP;
     free(base);
 }
 
-static void add_staged(struct pursuit *pursuit)
+static void add_staged(struct attack_series *series)
 {
-    uint64_t max_nodes = program_limits(pursuit->stage.test->type).max_nodes;
+    uint64_t max_nodes = program_limits(series->stage.test->type).max_nodes;
     for (size_t i = 0; i < test_n_attacks; i++) {
         const struct test_attack *attack = &test_attacks[i];
         if (attack->stage_nodes > 0 &&
-            (attack->needs & ~pursuit->stage.test->type->features) == 0 &&
+            (attack->needs & ~series->stage.test->type->features) == 0 &&
             (max_nodes == 0 || attack->stage_nodes <= max_nodes) &&
-            test_attack_is_for(attack, pursuit->rule)) {
+            test_attack_is_for(attack, series->rule)) {
             const struct test_source source = {test_first_place(TEST_FOLLOW_UP),
                                                .name = attack->name};
-            test_stage_add(&pursuit->stage, source, 1, STAGED_SEEDS);
+            test_stage_add(&series->stage, source, 1, STAGED_SEEDS);
         }
     }
 }
@@ -251,7 +254,7 @@ static bool take_attack(struct test_stage *self,
                         const struct test_source *source,
                         const struct outcome *outcome)
 {
-    struct pursuit *pursuit = (struct pursuit *)self;
+    struct attack_series *series = (struct attack_series *)self;
     const struct failed_run *failure = outcome->failure;
     struct outcome counted = *outcome;
     enum test_result result =
@@ -259,68 +262,69 @@ static bool take_attack(struct test_stage *self,
     for (uint32_t i = 0; result == TEST_DEVIATES && i < failure->n_breaches;
          i++) {
         if (source->file == NULL &&
-            strcmp(failure->breaches[i].rule, pursuit->rule) == 0) {
-            add_lead(pursuit->staged, &pursuit->n_staged, MAX_LEADS, source,
-                     outcome->seed, &failure->breaches[i]);
+            strcmp(failure->breaches[i].rule, series->rule) == 0) {
+            add_origin(series->staged, &series->n_staged, MAX_ORIGINS, source,
+                       outcome->seed, &failure->breaches[i]);
         }
     }
     if (result == TEST_UNSAFE) {
-        pursuit->has_harmed = true;
-        pursuit->harm = failure->id;
+        series->has_harmed = true;
+        series->harm = failure->id;
     }
     counted.failure = result == TEST_DEVIATES ? NULL : outcome->failure;
-    pursuit->n_runs++;
+    series->n_runs++;
     test_take_run(self->test, source, &counted);
-    return !pursuit->has_harmed;
+    return !series->has_harmed;
 }
 
-/* Attacks from the leads, or on new clusters if `leads` is NULL. Returns
+/* Attacks from the origins, or on new clusters if `origins` is NULL. Returns
  * whether all of these runs were made, or one did harm. */
-static bool attack(struct test *test, struct pursuit *pursuit,
-                   const struct lead *leads, uint32_t count)
+static bool attack(struct test *test, struct attack_series *series,
+                   const struct attack_origin *origins, uint32_t count)
 {
-    if (pursuit->has_harmed) {
+    if (series->has_harmed) {
         return true;
     }
-    pursuit->stage = test_stage_new(test, true);
-    pursuit->stage.take = take_attack;
-    /* A lead may be a long run of a swarm. */
-    pursuit->stage.plan.silence_us = test->plan.silence_us;
-    if (leads == NULL) {
-        add_staged(pursuit);
+    series->stage = test_stage_new(test, true);
+    series->stage.take = take_attack;
+    /* An origin may be a long run of a swarm. */
+    series->stage.plan.silence_us = test->plan.silence_us;
+    if (origins == NULL) {
+        add_staged(series);
     }
     for (uint32_t i = 0; i < count; i++) {
-        add_grafts(pursuit, &leads[i]);
+        add_grafts(series, &origins[i]);
     }
-    return test_stage_run(&pursuit->stage) || pursuit->has_harmed;
+    return test_stage_run(&series->stage) || series->has_harmed;
 }
 
-static void pursue(struct test *test, struct test_suspicion *suspicion)
+static void attack_rule(struct test *test, struct test_broken_rule *broken)
 {
-    struct pursuit pursuit = {.rule = suspicion->leads[0].breach.rule};
-    suspicion->is_over =
-        attack(test, &pursuit, suspicion->leads, suspicion->n_leads) &&
-        attack(test, &pursuit, NULL, 0) &&
-        attack(test, &pursuit, pursuit.staged, pursuit.n_staged);
+    struct attack_series series = {.rule = broken->origins[0].breach.rule};
+    broken->is_over =
+        attack(test, &series, broken->origins, broken->n_origins) &&
+        attack(test, &series, NULL, 0) &&
+        attack(test, &series, series.staged, series.n_staged);
     struct test_follow_up *follow_up =
-        &finding_of(test, suspicion->finding)->follow_up;
-    follow_up->runs += pursuit.n_runs;
-    if (pursuit.has_harmed && follow_up->harm == NULL) {
-        follow_up->harm = sim_strdup(failure_check_name(&pursuit.harm));
+        &finding_of(test, broken->finding)->follow_up;
+    follow_up->runs += series.n_runs;
+    if (series.has_harmed && follow_up->harm == NULL) {
+        follow_up->harm = sim_strdup(failure_check_name(&series.harm));
     }
 }
 
 void test_follow_up(struct test *test)
 {
-    for (size_t i = 0; i < test->n_suspicions; i++) {
-        if (!test->suspicions[i].is_over && test->end == DRIVER_DONE) {
-            pursue(test, &test->suspicions[i]);
+    for (size_t i = 0; i < test->n_broken_rules; i++) {
+        if (!test->broken_rules[i].is_over && test->end == DRIVER_DONE) {
+            attack_rule(test, &test->broken_rules[i]);
         }
-        finding_of(test, test->suspicions[i].finding)->follow_up.is_over = true;
+        finding_of(test, test->broken_rules[i].finding)->follow_up.is_over =
+            true;
     }
-    for (size_t i = 0; i < test->n_suspicions; i++) {
-        if (!test->suspicions[i].is_over) {
-            finding_of(test, test->suspicions[i].finding)->follow_up.is_over =
+    for (size_t i = 0; i < test->n_broken_rules; i++) {
+        if (!test->broken_rules[i].is_over) {
+            finding_of(test, test->broken_rules[i].finding)->follow_up.is_over =
                 false;
         }
     }

@@ -149,8 +149,7 @@ char *test_verdict_json(const struct test_verdict *verdict)
 
 /* --- reading -------------------------------------------------------------- */
 
-/* Returns a copy that is safe to print on one line, or NULL if there is
- * none. */
+/* Returns a copy that is safe to print on one line, or NULL if it is absent. */
 static char *copy_of(const cJSON *object, const char *name)
 {
     const char *text = json_text(object, name);

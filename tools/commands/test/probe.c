@@ -9,8 +9,7 @@
 #define PROBE_NODES 5u
 #define PROBE_SEEDS 2u
 
-/* It runs with the usual timeout, and with one that is this many times
- * longer. */
+/* It runs with the usual timeout, and with one this many times longer. */
 #define PROBE_FACTOR 4u
 
 /* A Raft that cannot elect these leaders would go on for minutes. The limit is
@@ -25,8 +24,7 @@ struct probe {
     uint64_t timeout_us[2];
 };
 
-/* Takes a probe's outcome. A failure is left to the topics, which explain
- * it. */
+/* Takes a probe's outcome. The topics explain a failure better. */
 static bool take_probe(struct test_stage *self,
                        const struct test_source *source,
                        const struct outcome *outcome)

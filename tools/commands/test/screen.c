@@ -1,5 +1,4 @@
-/* A verdict for people. The topics come last, so that they stay on the screen.
- */
+/* A verdict for people. The topics come last, so that they stay on screen. */
 #include <errno.h>
 #include <inttypes.h>
 #include <stdlib.h>

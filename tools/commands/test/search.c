@@ -72,8 +72,7 @@ static uint64_t most_seeds(const struct test *test, uint64_t place,
                                  : TEST_TOPIC_SEEDS;
 }
 
-/* Adds up to `runs` further seeds to the stage, one for each scenario in turn.
- */
+/* Adds up to `runs` more seeds to the stage, one for each scenario in turn. */
 static void add_topics(struct test_stage *stage, struct seed_counts *counts,
                        uint64_t runs, uint32_t batch)
 {

@@ -112,7 +112,7 @@ void test_take_run(struct test *test, const struct test_source *source,
         free(sentence);
     }
     finding.runs[topic] = 1;
-    finding.follow_up.is_over = true; /* unless it raises a new suspicion */
+    finding.follow_up.is_over = true; /* unless it broke a new rule */
     test->progress.n_failed += test_finding_fails(verdict, &finding) ? 1 : 0;
     test_verdict_add(verdict, finding);
     if (finding.result == TEST_DEVIATES) {

@@ -25,8 +25,8 @@ struct test {
     char *folder;    /* where the shipped scenarios are */
     char *scratch;   /* a folder for the scenarios of attacks; or NULL */
     struct arguments scratch_files;
-    struct test_suspicion *suspicions; /* see follow_up.c */
-    size_t n_suspicions, suspicions_capacity;
+    struct test_broken_rule *broken_rules; /* see follow_up.c */
+    size_t n_broken_rules, broken_rules_capacity;
     struct progress progress;
     struct progress_bar bar; /* started with the test */
     enum driver_end end;

@@ -119,8 +119,7 @@ const struct test_finding *test_cause_of(const struct test_verdict *verdict,
 /* Returns the runs with the finding that count against a topic: see `owns`. */
 uint64_t test_finding_runs(const struct test_finding *finding, uint32_t topic);
 
-/* Returns the runs of a topic that failed for this cause; 0 if it is not
- * one. */
+/* Returns a topic's runs that failed for this cause; 0 if it is not one. */
 uint64_t test_cause_runs(const struct test_verdict *verdict,
                          const struct test_finding *cause, uint32_t topic);
 
@@ -165,8 +164,7 @@ enum exit_code test_verdict_code(const struct test_verdict *verdict);
 
 /* --- for people (screen.c) ------------------------------------------------ */
 
-/* Prints the causes, the topics and the verdict. `program` is for the
- * commands. */
+/* Prints the causes, topics and verdict. `program` is for the commands. */
 void test_print(const struct test_verdict *verdict, const char *program,
                 FILE *out);
 

@@ -17,8 +17,8 @@ void run_note(struct run *run, const char *path, const struct input_text *text,
     memcpy(run->state->draws, run->request.draws, DRAWS_SIZE);
 }
 
-static void tell_death(struct run *run, const struct death *death,
-                       bool is_allowed)
+static void print_death(struct run *run, const struct death *death,
+                        bool is_allowed)
 {
     const char *path = run->state->path;
     uint64_t seed = run->state->seed;
@@ -67,7 +67,7 @@ static void tell_death(struct run *run, const struct death *death,
     free(repeat);
 }
 
-bool run_apart(struct run *run, struct died_work *work, enum exit_code *code)
+bool run_isolated(struct run *run, struct died_work *work, enum exit_code *code)
 {
     struct death death;
     if (!died_is_possible(&run->runner)) {
@@ -76,7 +76,7 @@ bool run_apart(struct run *run, struct died_work *work, enum exit_code *code)
         /* Later seeds are not run, and must not seem to have passed. */
         bool is_allowed = !run->many && failure_is_allowed(&death.failure,
                                                            &run->request.allow);
-        tell_death(run, &death, is_allowed);
+        print_death(run, &death, is_allowed);
         *code = is_allowed ? EXIT_AS_EXPECTED : EXIT_BROKEN;
         return false;
     }

@@ -38,7 +38,7 @@ static bool has_results(struct operations *operations)
     return true;
 }
 
-void verdict_judge(struct verdict *verdict, const char *text, size_t size,
+void verdict_check(struct verdict *verdict, const char *text, size_t size,
                    const struct verdict_options *options)
 {
     *verdict = (struct verdict){.operations = operations_new(text, size)};
