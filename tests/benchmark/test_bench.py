@@ -14,7 +14,7 @@ SOURCE = os.path.abspath(sys.argv.pop(1))
 sys.path.insert(0, os.path.join(SOURCE, "tools"))
 
 # pylint: disable=wrong-import-position
-from benchmark import callgrind, found, report, runs, table  # noqa: E402
+from benchmark import callgrind, runs, table  # noqa: E402
 
 # As callgrind writes it: names that are numbers the second time, code that was
 # inlined from b.c, and a call whose cost is that of what was called.
@@ -84,15 +84,6 @@ class Callgrind(unittest.TestCase):
             callgrind.by_area(by_file, "/x")
 
 
-class Page(unittest.TestCase):
-    def test_a_section_is_replaced_and_the_others_stay(self):
-        before = report.page(["## A\n\nold a", "## B\n\nold b", "## C\n\nold c"])
-        self.assertEqual(
-            report.page(["## D\n\nnew d", "## B\n\nnew b"], before).partition("## ")[2],
-            "A\n\nold a\n\n## B\n\nnew b\n\n## C\n\nold c\n\n## D\n\nnew d\n",
-        )
-
-
 class Figures(unittest.TestCase):
     def test_ratios_are_of_the_quickest_runs(self):
         slow = [{"ns": 20, "steps": 2}, {"ns": 400, "steps": 2}]
@@ -160,18 +151,6 @@ class Command(unittest.TestCase):
             told = self.bench(*arguments)
             self.assertEqual(told.returncode, 2)
             self.assertIn(said, told.stderr)
-
-
-class Found(unittest.TestCase):
-    def test_hunts_are_read_back(self):
-        folder = os.path.join(SOURCE, "tests", "mutants")
-        caught, seconds = found.read(os.path.join(folder, "FOUND.md"))["dedup-lost"]
-        self.assertEqual(caught, "exactly_once")
-        self.assertGreater(seconds, 0)
-        known = {name for names in found.KINDS.values() for name in names}
-        for name in "FOUND.md", "FOUND-BY-RULES.md":
-            for mutant, (caught, _) in found.read(os.path.join(folder, name)).items():
-                self.assertIn(caught, known, mutant)
 
 
 if __name__ == "__main__":

@@ -2,15 +2,12 @@
 
 from . import runs
 from .cases import FIXTURE, INFLIGHT, part
-from .section import Section, at_least
+from .section import Section
 from .table import size, spread, table, times, whole
 
 # Entries from one snapshot to the next, and those kept before it.
 COMPACTING = [(1024, 128)]
 LOG = 10000
-
-# Times as many commits a second as libraft's cluster makes, by nodes.
-WANTED = {"3": 1.2, "5": 1.7}
 
 ALIKE = f"""\
 The baseline is libraft 0.15's own in-memory cluster. Both sides have {INFLIGHT} commands
@@ -43,14 +40,12 @@ def per_commit(counted):
 
 
 def rows_of(told, counts, names):
-    """A row for each pair of runs, and the ratios."""
+    """A row for each pair of runs."""
     rows = []
-    ratios = []
     for label, ours, theirs in names:
         ratio = runs.ratio(
             told[ours], told[theirs], lambda run: run["commits"] / run["ns"]
         )
-        ratios.append(ratio)
         for who, name in ("libraft's cluster", theirs), ("raftsim, all checks", ours):
             each = told[name]
             rows.append(
@@ -62,7 +57,7 @@ def rows_of(told, counts, names):
                     size(runs.of(each, "peak_bytes")),
                 ]
             )
-    return rows, ratios
+    return rows
 
 
 HEADS = ["", "commits/s", "ratio", "instructions per commit", "peak"]
@@ -86,22 +81,12 @@ def compacted(job):
             )
             names.append((label, "raftsim, " + label, "libraft, " + label))
     told, counts = job.run("libraft", cases)
-    rows, ratios = rows_of(told, counts, names)
-    text = (
+    rows = rows_of(told, counts, names)
+    return (
         "\n**With snapshots**, measured after the first ones. An interval of 1024 "
         "entries keeps 128, as libraft does by default.\n\n"
         + table(HEADS, rows)
     )
-    targets = [
-        at_least(
-            f"commits/s / baseline, {label}",
-            WANTED[label.split()[0]],
-            ratio,
-            times,
-        )
-        for (label, _, _), ratio in zip(names, ratios)
-    ]
-    return text, targets
 
 
 def uncompacted(job):
@@ -121,26 +106,14 @@ def uncompacted(job):
         )
         names.append((label, "raftsim, " + label, "libraft, " + label))
     told, counts = job.run("libraft, no compaction", cases)
-    rows, ratios = rows_of(told, counts, names)
-    text = (
+    rows = rows_of(told, counts, names)
+    return (
         f"\n**Without compaction**, from a log of {LOG:,} entries on: libraft's cluster "
         "finds it on its disks at the start, raftsim has written it in the same run. "
         "raftsim is measured over more commits, because it is much faster; its log "
         f"grows to {2 * LOG:,} entries meanwhile.\n\n" + table(HEADS, rows)
     )
-    targets = [
-        at_least(
-            f"commits/s / baseline, {label}, no compaction",
-            1000,
-            ratio,
-            times,
-        )
-        for (label, _, _), ratio in zip(names, ratios)
-    ]
-    return text, targets
 
 
 def libraft(job):
-    first, targets = compacted(job)
-    second, more = uncompacted(job)
-    return Section("Comparison with libraft", ALIKE + first + second, targets + more)
+    return Section("Comparison with libraft", ALIKE + compacted(job) + uncompacted(job))

@@ -62,4 +62,4 @@ def bounds(job):
         "that callgrind simulates, with an instruction cache of 32 KiB.\n\n"
         + table(heads, rows)
     )
-    return Section("The library alone, caches and branches", text, [])
+    return Section("The library alone, caches and branches", text)

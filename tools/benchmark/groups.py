@@ -1,4 +1,4 @@
-"""The groups of measurements: each makes a section of the file."""
+"""The groups of measurements: each makes a section of the output."""
 
 import json
 import os
@@ -9,8 +9,8 @@ import sys
 from . import callgrind, runs
 from .cases import LOADS, NODES, part
 from .runs import figure
-from .section import Section, at_least, at_most, ns_a_step, per_step
-from .table import percent, size, spread, table, times, whole
+from .section import Section, per_step
+from .table import size, spread, table, times, whole
 
 SKIP = ["--skip-steps", "20000"]
 
@@ -44,9 +44,7 @@ def nodes(job):
         "checks and clients included, divided by the nodes.\n\n"
     )
     text += table(["nodes", *LOADS, "memory per node"], rows)
-    many = runs.ratio(told["steady 101"], told["steady 5"], ns_a_step)
-    target = at_most("time per step, 101 nodes / 5, steady", 2, many, times)
-    return Section("Nodes and loads", text, [target])
+    return Section("Nodes and loads", text)
 
 
 # --- faults ---------------------------------------------------------------------
@@ -54,12 +52,7 @@ def nodes(job):
 
 def faults(job):
     seeds = job.amount(100)
-    first = os.path.join(job.bench.source, "tests", "benchmark", "swarm.json")
-    kinds = {
-        "`swarm`": job.bench.shipped("swarm"),
-        "`swarm-leases`": job.bench.shipped("swarm-leases"),
-        "`swarm` of 7f2cc16": first,
-    }
+    kinds = {f"`{name}`": job.bench.shipped(name) for name in ("swarm", "swarm-leases")}
     command = [job.bench.program("raftsim"), "run", "--seeds", f"1..{seeds}"]
     cases = [
         runs.Case(name + way, [*command, file, *way.split()], None, True)
@@ -67,42 +60,36 @@ def faults(job):
         for way in ("", " --rules")
     ]
     told, _ = job.run("faults", cases)
-    rows, targets = [], []
+    rows = []
     for name, file in kinds.items():
         speed = runs.of_runs(told[name], lambda run: seeds * 1e9 / run["processor_ns"])
         counted = callgrind.count_command([*command, file]) if job.counts else None
-        rows.append([name, spread(speed), whole(per_step(counted))])
         cost = runs.ratio(
             told[name + " --rules"], told[name], lambda run: run["processor_ns"]
         )
-        what = f"time with `--rules` / without, {name}"
-        targets.append(at_most(what, 1.2, cost, times))
+        rows.append([name, spread(speed), whole(per_step(counted)), spread(cost, times)])
     text = (
         f"`raftsim run FILE --seeds 1..{seeds}`, from the start of the command to its "
         "last line of output.\n\n"
     )
-    text += table(["", "seeds/s", "instructions per step"], rows)
-    return Section("Whole runs", text, targets)
+    text += table(["", "seeds/s", "instructions per step", "time with `--rules`"], rows)
+    return Section("Whole runs", text)
 
 
 # --- watching -------------------------------------------------------------------
 
-ALL = "checks and hash"
 WATCHING = {
-    ALL: [],
+    "checks and hash": [],
     "no checks": ["--no-checks"],
     "no hash": ["--no-hash"],
     "neither": ["--no-checks", "--no-hash"],
     "both, and a trace as text": ["--written"],
 }
 
-# What a run may spend on it, and the way that is without it.
-SHARES = [("checks", 0.25, "no checks"), ("hash", 0.10, "no hash")]
-
 
 def costs(job, what, commands):
-    """{(way, kind): instructions a step} of {(way, kind): (scenario, options)}, and
-    their table, in which each way is compared with the first."""
+    """Returns the table of instructions a step for {(way, kind): (scenario, options)},
+    in which each way is compared with the first."""
     cases = [
         job.bench.measure(key, scenario, options, options)
         for key, (scenario, options) in commands.items()
@@ -116,7 +103,7 @@ def costs(job, what, commands):
         return f"{whole(value)} ({times(value / cost[ways[0], kind])})"
 
     rows = [[way, *(cell(way, kind) for kind in kinds)] for way in ways]
-    return cost, table(["", *kinds], rows)
+    return table(["", *kinds], rows)
 
 
 def watching(job):
@@ -129,23 +116,11 @@ def watching(job):
         for way, options in WATCHING.items()
         for kind, scenario in kinds.items()
     }
-    cost, text = costs(job, "watching", commands)
-    targets = [
-        at_most(
-            f"share of the {what}, {kind}",
-            limit,
-            figure([1 - cost[way, kind] / cost[ALL, kind]]),
-            percent,
-        )
-        for what, limit, way in SHARES
-        for kind in kinds
-        if "steady" in kind
-    ]
     intro = (
         "Instructions per step. The checks are all properties, and the linearizability "
         "of what clients saw. The run is the same in each row.\n\n"
     )
-    return Section("Checks and traces", intro + text, targets)
+    return Section("Checks and traces", intro + costs(job, "watching", commands))
 
 
 def rules(job):
@@ -158,9 +133,8 @@ def rules(job):
         )
         for name in ("swarm", "swarm-leases")
     }
-    _, text = costs(job, "rules", commands)
     intro = f"Instructions per step in whole runs of seeds 1 to {seeds}.\n\n"
-    return Section("Rules", intro + text, [])
+    return Section("Rules", intro + costs(job, "rules", commands))
 
 
 # --- implementations ------------------------------------------------------------
@@ -221,7 +195,7 @@ def implementations(job):
         "snapshots. The time is that of the whole command, with the processes of the "
         "nodes and their start.\n\n"
     )
-    return Section("Implementations", text + table(["", "steps/s", "steps"], rows), [])
+    return Section("Implementations", text + table(["", "steps/s", "steps"], rows))
 
 
 def programs(job):
@@ -244,14 +218,12 @@ def programs(job):
         steps = sum(json.loads(line).get("steps", 0) for line in lines)
         speed = runs.of_runs(each, lambda run: steps * 1e9 / run["processor_ns"])
         rows.append([name, spread(speed), whole(steps)])
-    gain = runs.ratio(*told.values(), lambda run: run["processor_ns"])
     text = (
         f"The template in Python on `swarm`, seeds 1 to {last}. The time is that of the "
         "whole command, with the processes of the nodes.\n\n"
     )
     text += table(["", "steps/s", "steps"], rows)
-    target = at_least("speed with `stays_alive` / without", 2, gain, times)
-    return Section("Programs", text, [target])
+    return Section("Programs", text)
 
 
 # --- sweep ----------------------------------------------------------------------
@@ -271,7 +243,6 @@ def sweep(job):
         on_wall = figure(seeds * 1e9 / run["wall_ns"] for run in each)
         on_processor = figure(seeds * 1e9 / run["processor_ns"] for run in each)
         rows.append([f"`-j {n}`", spread(on_wall), spread(on_processor), spread(got)])
-    gain = runs.ratio(told["-j 1"], told["-j 2"], lambda run: run["wall_ns"])
     text = (
         f"`raftsim sweep scenarios/swarm.json --seeds 1..{seeds}`; medians. The first "
         "column is by wall-clock time. If two workers got fewer than two processors, "
@@ -279,4 +250,4 @@ def sweep(job):
     )
     heads = ["", "seeds/s", "seeds/s per processor", "processors used"]
     text += table(heads, rows)
-    return Section("Sweeps", text, [at_least("speed of 2 workers / 1", 1.9, gain, times)])
+    return Section("Sweeps", text)

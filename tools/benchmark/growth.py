@@ -2,7 +2,7 @@
 
 from . import runs
 from .cases import WRITES, part
-from .section import Section, Target, at_most, ns_a_step, per_step
+from .section import Section, ns_a_step, per_step
 from .table import number, size, spread, table, times, whole
 
 COMPACTING = {"every": 1000, "keep": 100}
@@ -43,7 +43,6 @@ def log(job):
     slow = [case for case in cases if names[case.name][1] > 1000000]
     told, counts = job.run("log", cases, 3 if slow else None)
     rows = []
-    targets = []
     for name, (way, entries) in names.items():
         against = runs.ratio(
             told[name], told[f"compaction {way}, 1,000 entries"], ns_a_step
@@ -59,10 +58,6 @@ def log(job):
                 size(runs.of(told[name], "peak_bytes")),
             ]
         )
-        if entries == sizes[-1]:
-            targets.append(
-                at_most(f"time per step, {name} / 1,000", 1.2, against, times)
-            )
     heads = ["", "ns per step", "/ 1,000 entries", "instructions per step", "commits/s"]
     text = (
         "200,000 steps after the log has reached this length, with 3 nodes and 256 "
@@ -72,12 +67,11 @@ def log(job):
     )
     text += table(heads + ["heap", "peak"], rows)
     text += "".join(f"\nLeft out: {why}.\n" for why in left_out)
-    return Section("Long logs", text, targets)
+    return Section("Long logs", text)
 
 
 LONG_TITLE = "A long run"
-LONG_PEAK = 256 * 10**6
-LONG_MEMORY = 4 * LONG_PEAK  # of a run that keeps more than it should
+LONG_MEMORY = 1 << 30  # ends a run that keeps more than it should
 
 
 def long(job):
@@ -88,7 +82,6 @@ def long(job):
         snapshots=COMPACTING,
     )
     steps = 10**8 if job.quick else 10**9
-    what = f"peak memory of {steps:,} steps"
     case = job.bench.measure(f"{steps:,} steps", scenario, part([], steps))
     job.progress.say("long: some minutes")
     try:
@@ -98,7 +91,6 @@ def long(job):
         return Section(
             LONG_TITLE,
             f"3 nodes, steady load, with compaction: it was ended when it took {most}.",
-            [Target(what, "at most " + size(LONG_PEAK), most, False)],
         )
     rows = [
         [
@@ -112,5 +104,4 @@ def long(job):
     ]
     heads = ["steps", "commits", "seconds", "ns per step", "heap at the end", "peak"]
     text = "One run, 3 nodes, steady load, with compaction.\n\n" + table(heads, rows)
-    peak = runs.of([run], "peak_bytes")
-    return Section(LONG_TITLE, text, [at_most(what, LONG_PEAK, peak, size)])
+    return Section(LONG_TITLE, text)

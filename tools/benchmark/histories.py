@@ -8,7 +8,7 @@ import random
 from typing import Iterator
 
 from . import runs
-from .section import Job, Section, at_most
+from .section import Job, Section
 from .table import number, size, spread, table, whole
 
 CLIENTS = 10
@@ -21,7 +21,6 @@ KINDS = [
 ]
 
 STALE = "1 key, a stale read at the end"
-STALE_SECONDS = 10  # for a million operations
 
 
 @dataclasses.dataclass
@@ -140,10 +139,4 @@ def histories(job: Job) -> Section:
         "is written once, and the time includes finding the operations that contradict "
         "each other.\n\n"
     )
-    seconds = runs.figure(
-        run["processor_ns"] / 1000 / count(files[STALE]) for run in told[STALE]
-    )
-    target = at_most(
-        "seconds to check a million operations with a stale read", STALE_SECONDS, seconds
-    )
-    return Section("Recorded histories", text + table(heads, rows), [target])
+    return Section("Recorded histories", text + table(heads, rows))

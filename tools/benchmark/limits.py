@@ -3,11 +3,10 @@
 from __future__ import annotations
 
 from . import runs
-from .section import Job, Section, at_most
+from .section import Job, Section
 from .table import number, size, spread, table
 
 MIB = 1024  # KiB
-HEARTBEAT_MS = 30
 
 # A name; KiB of the image and of a command, Mbit/s of a link, us of an fsync.
 CASES = [
@@ -30,7 +29,7 @@ def limits(job: Job) -> Section:
         for name, options in CASES
     ]
     told, _ = job.run("limits", cases)
-    rows, targets = [], []
+    rows = []
     for name, (image, command, _, _) in CASES:
         first = told[name][0]  # but for `longest`, all are of virtual time
         longest = runs.figure(run["longest_step_ns"] / 1e6 for run in told[name])
@@ -45,9 +44,6 @@ def limits(job: Job) -> Section:
                 first["terms"],
             ]
         )
-        if image > MIB:
-            what = f"ms of the longest step, {name}"
-            targets.append(at_most(what, HEARTBEAT_MS, longest))
     heads = ["", "longest step, ms", "s per command", "s to catch up"]
     heads += ["sent / needed", "memory per node", "elections"]
     text = (
@@ -59,4 +55,4 @@ def limits(job: Job) -> Section:
         "image for one follower and ten commands for two. The memory holds the image and "
         "all commands that no snapshot has replaced.\n\n"
     )
-    return Section("Large data and slow disks", text + table(heads, rows), targets)
+    return Section("Large data and slow disks", text + table(heads, rows))

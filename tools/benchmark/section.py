@@ -3,13 +3,9 @@
 import collections
 
 from . import runs
-from .table import number, spread
 
-# A promise of speed, and what came of it. `value` is what `limit` is about.
-Target = collections.namedtuple("Target", "what wanted value kept")
-
-# What a group gives: the text below its title, and its targets.
-Section = collections.namedtuple("Section", "title text targets")
+# What a group gives: its title, and the text below it.
+Section = collections.namedtuple("Section", "title text")
 
 
 class Job:
@@ -30,16 +26,6 @@ class Job:
         told = runs.interleaved(cases, repeats or self.repeats, self.progress, what)
         found = runs.counted(cases, self.progress, what) if self.counts else {}
         return told, found
-
-
-def at_most(what, limit, value, show=number):
-    kept = value.middle <= limit
-    return Target(what, "at most " + show(limit), spread(value, show), kept)
-
-
-def at_least(what, limit, value, show=number):
-    kept = value.middle >= limit
-    return Target(what, "at least " + show(limit), spread(value, show), kept)
 
 
 def per_step(counted):

@@ -41,4 +41,4 @@ def profile(job):
         "counts for the file in which it is written. The swarms are whole runs, from the "
         "scenario's text to the summary.\n\n"
     )
-    return Section("Profile", text + table(["", *kinds], rows), [])
+    return Section("Profile", text + table(["", *kinds], rows))
