@@ -110,3 +110,14 @@ A control that refuses its work ends `shrink` as soon as it has a failure to wor
   <file>
   $ raftsim help --complete -- shrink --rul | cut -f 1
   --rules
+
+## The command that reproduces a failure has each option that can change its end
+
+  $ raftsim run good.json --seeds 1..3 --rules --max-virtual-time 1.5ms | pick reproduce
+  To reproduce the first failure: raftsim run good.json --seed 1 --rules --max-virtual-time 1500us
+  [1]
+
+## The table of options names the commands that take each
+
+  $ raftsim help --table | pick '^. .--allow' | cut -d '|' -f 2,3
+   `--allow CHECK` | test, run, sweep 

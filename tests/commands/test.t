@@ -76,7 +76,7 @@ The lines of causes, without the numbers that depend on the swarms.
   "floor":{"runs":51,"made":1
   "floor":{"runs":97,"made":1
   [1]
-  $ unwrap <../tools/manual/failures.md | pick -o 'That is [0-9]+ runs for a Raft without features, and [0-9]+'
+  $ unwrap <../tools/manual/verdict.md | pick -o 'That is [0-9]+ runs for a Raft without features, and [0-9]+'
   That is 51 runs for a Raft without features, and 97
 
 ## A budget that ends before the floor is no pass, and its advice works

@@ -1,8 +1,12 @@
 #!/usr/bin/env python3
-"""Each finding in etcd's library names all that its scenario uses.
+"""Checks that each finding in etcd's library names all that its scenario uses.
+
+    check_findings.py [FOLDER]
 
 A setting, a rule for messages or a fault that is not known here is an error, so that
-a new scenario cannot rest on something that the table does not say.
+a new scenario cannot rest on something that its description does not say.
+
+With a FOLDER, it prints the list of findings for the README.md there instead.
 """
 
 import json
@@ -45,18 +49,29 @@ def used(scenario):
         yield from item
 
 
+def print_list(folder):
+    for file in sorted(folder.rglob("*.json")):
+        name = file.relative_to(folder)
+        description = json.loads(file.read_text("utf-8"))["description"]
+        text = re.sub(r"\b((github|groups)\.\S+)", r"<https://\1>", description)
+        text = re.sub(r"\b([\w.]+\(\))", r"`\1`", text)
+        print(f"- [{name.with_suffix('')}]({name}): {text}")
+
+
 def main():
-    page = (FOLDER / "README.md").read_text("utf-8")
-    needs = dict(re.findall(r"^\| \[.*?\]\((.*?\.json)\) \|[^|]*\|([^|]*)\|", page, re.M))
+    if len(sys.argv) > 1:
+        print_list(Path(sys.argv[1]))
+        return 0
     files = sorted(FOLDER.rglob("*.json"))
     problems = set()
     for file in files:
         name = str(file.relative_to(FOLDER))
         scenario = json.loads(file.read_text("utf-8"))
+        needs = scenario["description"].partition("Needs: ")[2]
         words = [WORDS.get(key, f"the unknown {key}") for key in used(scenario)]
         for word in words + ["two voters"] * (scenario["nodes"] == 2):
-            if name not in needs or word not in needs[name]:
-                problems.add(f"{name}: the table does not name {word or 'it'}")
+            if not needs or word not in needs:
+                problems.add(f"{name}: the description does not name {word or 'it'}")
     print("\n".join(sorted(problems)) or f"{len(files)} findings name what they need")
     return 1 if problems or not files else 0
 

@@ -13,7 +13,8 @@ generated has a row in GENERATED_FILES.
 An example is a command in a console block, after "$ ", whose first word is in RUN; a line
 that ends with "|" or "\\" continues. If there is output below it, the command has to
 print the same on standard output, where a line "..." stands for any number of lines. If
-not, it has to succeed with the small budget that cheaply() gives it.
+not, it has to succeed with the small budget that cheaply() gives it; the tutorial runs as
+it stands.
 
 Not run are other commands and what follows them in their block, and those with adapters
 that are not built.
@@ -34,10 +35,9 @@ import re
 import subprocess
 import sys
 import tempfile
-from collections.abc import Iterator
 from pathlib import Path
 
-from pages import Example, examples, pages, prose
+from pages import Example, commands, examples, is_for_users, pages, prose
 
 GENERATED_FILES = {
     "scenarios/schema/scenario.schema.json": "raftsim help schema",
@@ -48,7 +48,7 @@ TUTORIAL = Path("tools/manual/tutorial.md")
 ELLIPSIS = "..."
 SEEDS = 2  # of a command without output
 FOLDERS = "raft", "scenarios", "sim", "tests", "tools"
-RUN = re.compile(r"(raftsim|build/\S*/raftsim\S*|cc|cp|export|mkdir|sed) ")
+RUN = re.compile(r"(raftsim|build/\S*/raftsim\S*|cat|cc|cp|export|mkdir|sed) ")
 ADAPTERS = "libraft", "etcd"
 COMMIT = (
     "git init -q . && git -c user.name=x -c user.email=x@example.org "
@@ -91,16 +91,6 @@ def check_generated(file: Path, update: bool) -> tuple[int, int]:
     return count, 1
 
 
-def commands(example: Example) -> Iterator[tuple[str, list[str]]]:
-    """Those of a console block, with the lines below each."""
-    for part in re.split(r"^\$ ", example.text, flags=re.M)[1:]:
-        lines = part.rstrip("\n").split("\n")
-        n = 1
-        while n < len(lines) and lines[n - 1].endswith(("\\", "|")):
-            n += 1
-        yield "\n".join(lines[:n]), lines[n:]
-
-
 def is_run(command: str, build: Path) -> bool:
     begins = RUN.match(command)
     if begins is None:
@@ -136,7 +126,7 @@ def cheaply(command: str) -> str:
 
 def fails(command: str, tree: Path) -> str | None:
     """Returns what a command without output says if it fails."""
-    done = run(cheaply(command), tree)
+    done = run(command, tree)
     if done.returncode == 0 or re.search("^UNDECIDED: 1 run", done.stdout, re.M):
         return None
     return f"exit code {done.returncode}\n{done.stdout}{done.stderr}"
@@ -189,7 +179,7 @@ def check_command(
 ) -> str | None:
     """Returns what is wrong with an example, unless an update has mended it."""
     if not wanted:
-        return fails(command, tree)
+        return fails(command if page == TUTORIAL else cheaply(command), tree)
     done = run(command, tree)
     got = done.stdout.rstrip("\n").split("\n")
     if matches(wanted, got):
@@ -212,7 +202,7 @@ def check_page(page: Path, raftsim: Path, update: bool) -> tuple[int, int]:
     build = raftsim.parent.parent
     with tempfile.TemporaryDirectory() as folder:
         tree = Path(folder)
-        if page != TUTORIAL:
+        if not is_for_users(page):
             for name in FOLDERS:
                 (tree / name).symlink_to(Path(name).resolve())
             (tree / "build").symlink_to(build)

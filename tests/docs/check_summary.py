@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Checks that tools/manual/failures.md explains each line of the summary of a run.
+"""Checks that tools/manual/output.md explains each line of the summary of a run.
 
     check_summary.py RAFTSIM TICK.so
 
@@ -13,7 +13,7 @@ import subprocess
 import sys
 from pathlib import Path
 
-PAGE = Path("tools/manual/failures.md")
+PAGE = Path("tools/manual/output.md")
 OVERLOAD = """{"description": "More than the cluster can take.", "duration": "1s",
 "network": {"drop": "20%"}, "expect": {"progress_within": "500ms"},
 "workload": {"clients": 300, "rate": "max", "timeout": "20ms"}}"""

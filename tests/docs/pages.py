@@ -40,6 +40,21 @@ def examples(text: str) -> Iterator[Example]:
         yield Example(line, block[2].strip(), block[3], name[1] if name else None)
 
 
+def commands(example: Example) -> Iterator[tuple[str, list[str]]]:
+    """Yields the commands of a console block, each with the lines below it."""
+    for part in re.split(r"^\$ ", example.text, flags=re.M)[1:]:
+        lines = part.rstrip("\n").split("\n")
+        n = 1
+        while n < len(lines) and lines[n - 1].endswith(("\\", "|")):
+            n += 1
+        yield "\n".join(lines[:n]), lines[n:]
+
+
+def is_for_users(page: Path) -> bool:
+    """Returns whether a page, given from the top of the tree, is part of the manual."""
+    return page == Path("README.md") or page.parent == Path("tools/manual")
+
+
 def prose(text: str) -> str:
     """What is not in a fenced block."""
     return FENCE.sub("", text)

@@ -18,6 +18,7 @@ import sys
 import tempfile
 
 HERE = pathlib.Path(__file__).resolve().parent
+TUTORIAL = "tools/manual/tutorial.md"
 
 
 class Installed:
@@ -81,9 +82,22 @@ def check_scenarios(at: Installed) -> None:
 
 
 def check_links(at: Installed) -> None:
-    """No link of the guides is dead."""
+    """No link of the guides is dead, and no page of a release is gone."""
     folder = at.find("share/doc/raftsim/guide").resolve()
     at.run(sys.executable, str(HERE.parent / "docs/check_links.py"), str(folder))
+    for page in (HERE.parent / "released/pages.txt").read_text("utf-8").split():
+        at.expect(f"{page}, which a release installed", True, (folder / page).is_file())
+
+
+def check_tutorial(at: Installed) -> None:
+    """Its commands print what it shows, in an empty folder."""
+    done = subprocess.run(
+        [sys.executable, "tests/docs/check_readme.py", at.raftsim, TUTORIAL],
+        cwd=HERE.parents[1], env=at.environment, capture_output=True, text=True,
+        check=False,
+    )
+    if done.returncode != 0:
+        at.problems.append(done.stdout + done.stderr)
 
 
 def examples(page: str) -> str:
@@ -210,6 +224,7 @@ def main() -> int:
         check_files(at, pathlib.Path(build, "left-out.txt").read_text("utf-8"))
         check_scenarios(at)
         check_links(at)
+        check_tutorial(at)
         check_names(at)
         check_examples(at)
         check_nodes(at)

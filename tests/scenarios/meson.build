@@ -53,16 +53,6 @@ if libraft.found()
   )
 endif
 
-if libraft.found() and libraft.version().version_compare('<0.16')
-  test('libraft_compared', find_program('compared.sh'), args: raftsim,
-    depends: libraft_node,
-    is_parallel: false,
-    suite: ['scenarios_long', 'long'],
-    timeout: 0,
-    workdir: source,
-  )
-endif
-
 # The command with a raft/ that counts its branches. Without optimization, each
 # condition in the source is one branch each way.
 gcov = find_program('gcov', required: false)

@@ -7,7 +7,7 @@ It prints one line of JSON: the first property that the run broke and the step,
 or null. It is naive where the simulator is clever: each node's log is a whole
 list, in memory and on disk, nothing is ever dropped, and whole lists are compared
 with each other. What the properties say is in tools/manual/checks.md; what the
-records are, in tools/manual/output.md.
+records are, in tools/manual/traces.md.
 
 Where one record breaks several properties, the first counts, in this order: the
 term; if the node leads, its vote, that it is the only leader, its log; the log;

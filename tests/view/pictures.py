@@ -7,16 +7,20 @@ BUILD has the mutants and the playground.
 """
 
 import base64
+import os
 import pathlib
 import subprocess
 import sys
 import tempfile
 
 sys.dont_write_bytecode = True
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "docs"))
 
 # pylint: disable=wrong-import-position
 import browser  # noqa: E402
+import check_readme  # noqa: E402
 import labels  # noqa: E402
+import pages  # noqa: E402
 
 TOP = pathlib.Path(__file__).resolve().parents[2]
 
@@ -50,6 +54,25 @@ def show_failure(page, build, folder):
     save(page, "timeline.png")
 
 
+def show_tutorial(page, build, folder):
+    """The failure of the tutorial, by its own commands up to `raftsim view`."""
+    text = (TOP / check_readme.TUTORIAL).read_text("utf-8")
+    os.environ["PATH"] = f"{build / 'tools'}:{os.environ['PATH']}"
+    os.environ["XDG_STATE_HOME"] = folder
+    for example in pages.examples(text):
+        if example.language == "diff":
+            check_readme.save(example, pathlib.Path(folder, example.file))
+        for command, _ in pages.commands(example):
+            check_readme.run(command, folder)
+        if "$ raftsim view" in example.text:
+            break
+    page.open(pathlib.Path(folder, "elections-1.html").as_uri())
+    page.wait_for("document.querySelector('.card') !== null")
+    page.press("s")
+    labels.resize(page, 1100, 480)
+    save(page, "../manual/tutorial.png")
+
+
 def show_playground(page, build):
     """An election after a crash of the leader."""
     page.open((build / "tools/view/playground/playground.html").as_uri())
@@ -75,6 +98,7 @@ def main():
             labels.resize(page, 1240, 800)
             show_failure(page, build, folder)
             show_playground(page, build)
+            show_tutorial(page, build, folder)
     finally:
         page.close()
 

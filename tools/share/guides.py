@@ -3,7 +3,7 @@
 
 guides.py TOP
 
-They are README.md and whatever its links lead to, directly or through other pages.
+They are all pages of the tree, and whatever their links lead to.
 A folder stands for its README.md, or without one for the files in it.
 """
 
@@ -27,6 +27,8 @@ def files_of(path: Path) -> list[Path]:
 def reached(top: Path) -> set[Path]:
     found: set[Path] = set()
     waiting = [top / "README.md"]
+    for folder in "raft", "scenarios", "sim", "tests", "tools":
+        waiting += (top / folder).rglob("*.md")
     while waiting:
         file = waiting.pop()
         if file in found or not file.is_relative_to(top):

@@ -57,6 +57,42 @@ foreach file : guides.stdout().strip().split('\n')
     )
   endif
 endforeach
+
+# Pages that earlier releases installed, by the page of the manual that replaces
+# them. Each is installed as a link to that.
+moved = {
+  'adapters': ['tools/nodes/ADAPTERS'],
+  'checks': ['sim/PROPERTIES'],
+  'ci': ['tools/SWEEPS'],
+  'format': ['scenarios/FORMAT'],
+  'install': ['tools/INSTALL'],
+  'measure': ['tools/MEASURE'],
+  'mit-lab': ['tools/nodes/go/LAB'],
+  'protocol': ['tools/nodes/PROTOCOL'],
+  'README': ['tools/OPTIONS'],
+  'results': ['tests/mutants/DRAWN', 'tests/mutants/FOUND',
+    'tests/mutants/FOUND-BY-RULES', 'tests/mutants/FOUND-BY-TEST',
+    'tests/mutants/SURVIVORS', 'tools/benchmark/RESULTS', 'tools/nodes/COMPARED',
+    'tools/nodes/etcd/COMPARED'],
+  'traces': ['tests/TRACE'],
+}
+foreach page, paths : moved
+  foreach path : paths
+    link = 'tools/manual' / page + '.md'
+    foreach folder : fs.parent(path).split('/')
+      link = '..' / link
+    endforeach
+    install_data(
+      configure_file(input: 'moved.md.in', output: path.underscorify(),
+        configuration: {'LINK': link}),
+      rename: path + '.md',
+      install_dir: guide_directory,
+      install_mode: 'rw-r--r--',
+      install_tag: 'runtime',
+    )
+  endforeach
+endforeach
+
 install_symlink('guide',
   pointing_to: '../../raftsim',
   install_dir: get_option('datadir') / 'doc' / 'raftsim',

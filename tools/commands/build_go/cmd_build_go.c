@@ -78,8 +78,8 @@ static const struct help_line description[] = {
     {"import \"raftsim\"", NULL},
     {"func init() { raftsim.Run(raftsim.Options{}, start) }", NULL},
     {"func start(n *raftsim.Node) raftsim.Raft { ... }", NULL},
-    {NULL, "The guide has a whole example and the library's interface, in "
-           "tools/manual/go.md under " RAFTSIM_GUIDES "."},
+    {NULL, "go.md in the manual has a whole example and the library's "
+           "interface. 'raftsim help' says where it is installed."},
     {0},
 };
 

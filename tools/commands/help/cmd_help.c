@@ -81,7 +81,8 @@ static void print_overview_more(const struct help_format *format, FILE *out)
         {RAFTSIM_SCENARIOS, "The shipped scenarios."},
         {RAFTSIM_SCENARIOS "/schema/scenario.schema.json",
          "The JSON Schema of the format."},
-        {RAFTSIM_GUIDES "/README.md", "The guide, which leads to its pages."},
+        {RAFTSIM_GUIDES "/tools/manual/README.md",
+         "The index of the manual, whose pages are beside it."},
         {RAFTSIM_GUIDES "/playground.html",
          "The playground: the simulator in a page for the browser."},
     };

@@ -70,7 +70,7 @@ static const struct help_line writing[] = {
     {"sim/node.h", "the interface, and the contract that the simulator checks"},
     {"sim/answers.h", "helps to put the outputs of a step together, also for "
                       "libraries that wait for their disk"},
-    {NULL, "tools/manual/adapters.md is a guide that begins with a toy Raft. "
+    {NULL, "adapters.md in the manual begins with a toy Raft. "
            "'raftsim help' says where it is installed."},
     {NULL, NULL},
 };

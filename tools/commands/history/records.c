@@ -1,4 +1,4 @@
-/* Reads the calls and answers in a trace (tools/manual/output.md). */
+/* Reads the calls and answers in a trace (tools/manual/traces.md). */
 #include "tools/commands/history/formats.h"
 
 /* Returns the note on an operation's number, which is set while it is open. */

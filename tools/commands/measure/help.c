@@ -65,6 +65,22 @@ static const struct help_line exit_status[] = {
     {NULL, NULL},
 };
 
+static const struct help_line json[] = {
+    {NULL, "--json writes one object with command, scenario, description, "
+           "first_seed, last_seed, complete and rows. A row has:"},
+    {"settings", "the value of each varied key; beside it are node and lacks"},
+    {"runs", "their number, and those of failed and unrecovered"},
+    {"QUANTITY",
+     "to_leader_ms, to_answer_ms, latency_ms, commits_per_second and "
+     "needless_elections. Each has samples and censored; median, median_low, "
+     "median_high, p99, worst and mean, or null; lower_bounds, which names "
+     "those that are one; worst_seed and worst_command; with --beside, beside. "
+     "A column of --csv joins both names: to_leader_ms_median."},
+    {"failures", "for each kind: what and runs, and for the first one seed, "
+                 "problem, repeat and saved"},
+    {NULL, NULL},
+};
+
 static const struct help_line examples[] = {
     {NULL, "Which election timeout for five servers in three regions?"},
     {"raftsim measure recipes/three-regions --html regions.html \\", NULL},
@@ -80,11 +96,8 @@ static const struct help_line examples[] = {
 };
 
 const struct help_section measure_help[] = {
-    {"DESCRIPTION", description},
-    {"KEYS AND VALUES", keys},
-    {"FIGURES", figures},
-    {"EXIT STATUS", exit_status},
-    {"ENVIRONMENT", help_environment},
-    {"EXAMPLES", examples},
-    {NULL, NULL},
+    {"DESCRIPTION", description}, {"KEYS AND VALUES", keys},
+    {"FIGURES", figures},         {"JSON OUTPUT", json},
+    {"EXIT STATUS", exit_status}, {"ENVIRONMENT", help_environment},
+    {"EXAMPLES", examples},       {NULL, NULL},
 };

@@ -46,6 +46,42 @@ static const struct help_line description[] = {
     {NULL, NULL},
 };
 
+static const struct help_line json[] = {
+    {NULL, "Most fields are named after the lines of the summary. These are "
+           "not:"},
+    {"node, substituted", "--node or 'builtin'; each substituted library"},
+    {"shrunk_with", "that key of the scenario, if it has it"},
+    {"drawn", "'drew': each value by its path"},
+    {"lacks, is_without", "'lacks': required, optional; with joint_consensus "
+                          "for 'joint'"},
+    {"leaderless_us", "'availability', with observed_us, recoveries, "
+                      "longest_recovery_us, and their sum recovery_us"},
+    {"unrecovered", "faults without a recovery at the end; unrecovered_us is "
+                    "the time since the oldest"},
+    {"wishes", "'requests' made; wishes_true are completed (a transfer: when "
+               "its target leads), and wishes_refused rejected"},
+    {"proposals", "commands of 'clients', with proposals_answered"},
+    {"reads", "the sum of reads_by_lease, reads_by_read_index and "
+              "reads_by_followers; beside it are reads_through_log, "
+              "reads_refused and reads_timed_out"},
+    {"latencies", "by operation; longest_without_us is 'no answer for'"},
+    {"latencies_by_node", "how long clients waited at each node, for an "
+                          "answer or a refusal, or in vain (unanswered)"},
+    {"overloaded_waits", "the waits of 'backlog'; backlog is the number of "
+                         "entries at the last one"},
+    {"situations", "how often each coverage point was reached"},
+    {"properties", "their table; partly marks those that raftsim helps keep"},
+    {"not_tested", "reads, answers, state_machine, apply_order"},
+    {"rules_off", "each with name, kind and reason"},
+    {"breaches", "the first breach of up to eight safety rules: rule, time_us "
+                 "and node"},
+    {"violation", "headline is its first line, and text the paragraph"},
+    {"remarks", "each with a permanent id, a pointer into the scenario and a "
+                "text; if --strict fails a single run for them, verdict is "
+                "tested_nothing"},
+    {NULL, NULL},
+};
+
 static const struct help_line examples[] = {
     {NULL, "Run a shipped scenario with seed 7:"},
     {"raftsim run leader-crash --seed 7", NULL},
@@ -61,9 +97,7 @@ static const struct help_line examples[] = {
 };
 
 const struct help_section run_page[] = {
-    {"DESCRIPTION", description},
-    {"EXIT STATUS", help_run_exit},
-    {"ENVIRONMENT", help_environment},
-    {"EXAMPLES", examples},
-    {NULL, NULL},
+    {"DESCRIPTION", description},   {"JSON OUTPUT", json},
+    {"EXIT STATUS", help_run_exit}, {"ENVIRONMENT", help_environment},
+    {"EXAMPLES", examples},         {NULL, NULL},
 };
