@@ -97,7 +97,8 @@ static void check_applied(struct sim_checker *checker, enum sim_property self,
 
 /* --- the table ------------------------------------------------------------ */
 
-/* A new row goes at the end, and needs no constant. */
+/* A new row goes at the end, and needs no constant. If the property has to
+ * remember something, struct sim_checker gets fields for it. */
 static const struct {
     const char
         *name; /* scenarios and saved failures hold it: it never changes */

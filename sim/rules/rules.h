@@ -7,7 +7,11 @@
  * whatever happens to it.
  *
  * Each rule is one row, in the file of its topic. A step breaks at most one
- * rule: the first, because the later ones may only follow from it.
+ * rule: the first, because the later ones may only follow from it. So a new row
+ * goes after the rules whose breach would break it too. Its function says how
+ * the rule was broken, and adds exhibits for the viewer. A rule about safety is
+ * asked only at steps that the topic's is_at_stake() lets through. If the steps
+ * of some nodes do not show whether they keep it, `off_with` names the reasons.
  */
 #ifndef SIM_RULES_H
 #define SIM_RULES_H
