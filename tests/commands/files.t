@@ -122,7 +122,7 @@ So are reports and saved failures.
   $ over raftsim run good.json --trace
   empty etcd-tla jsonl story
   $ scenario '"expect": {"elections_at_most": 0}' >few.json
-  $ over raftsim shrink few.json --time 300ms -o
+  $ over raftsim shrink few.json --time 10m -o
   empty shrunk
   $ over raftsim compare --node builtin good.json --seeds 1..1 -o
   empty

@@ -148,7 +148,7 @@ The control fails in the same way.
 
 ## It sums up when a worker refuses
 
-  $ found a; mutant z progress 'sleep 1; echo I refuse >&2; exit 2'
+  $ found a; mutant z progress 'until grep -q "^a: found" err; do sleep 0.02; done; echo I refuse >&2; exit 2'
   $ loud_hunt -o t.md >out 2>err
   [2]
   $ pick -o '^GIVEN UP.*|^a 2 of 2 progress ' <out

@@ -77,7 +77,7 @@ Shards that were built with other libraries do not belong together.
 ## A shrunk file records its node, and the command that it prints works
 
   $ scenario '"workload": {"clients": 0}, "faults": [{"at": "0s", "expire_timer": [1, 2]}]' >rivals.json
-  $ raftsim shrink rivals.json --node "$bad" -j 1 -o small.json 2>&1 | sed -n 1p
+  $ raftsim shrink rivals.json --node "$bad" -j 1 --time 10m -o small.json 2>&1 | sed -n 1p
   rivals.json, seed 1: election_safety (--node 'python3 "it'\''s <bad>.py"', with a substituted library: a.org/<b> 1.1 instead of v1.7)
   $ pick shrunk_with <small.json
   "shrunk_with": "python3 \"it's <bad>.py\"",

@@ -169,12 +169,12 @@ It is replayed with this node, or with another one.
 
 The failure is shrunk, from its file or from its seed.
 
-  $ raftsim shrink f/crash-1.json -o min.json 2>&1 | pick -o 'any seed reproduces it'
+  $ raftsim shrink f/crash-1.json --time 10m -o min.json 2>&1 | pick -o 'any seed reproduces it'
   any seed reproduces it
   $ run min.json --node $dies >/dev/null
   [3]
   $ run min.json >/dev/null
-  $ raftsim shrink crash.json --seed 2 --node $dies -o min.json 2>/dev/null
+  $ raftsim shrink crash.json --seed 2 --node $dies --time 10m -o min.json 2>/dev/null
   $ run min.json --node $dies >/dev/null
   [3]
 

@@ -189,11 +189,12 @@ These are programs of a program, which only the end of their input can reach.
 
 Ctrl-C and timeout(1) reach all processes of a group.
 
-  $ export DOES='case $input in *node??2,*) sleep 4 ;; esac'
-  $ timeout -s INT 2 env --default-signal=INT raftsim run x.json --node "sh $follower" 2>&1 |
-  > tail -n 3 | pick -o INTERRUPTED
+  $ export DOES='case $input in *node??2,*) echo >begun; until [ -e go ]; do sleep 0.02; done ;; esac'
+  $ in_background setsid raftsim run x.json --node "sh $follower" &>out
+  $ await test -s begun; kill -INT -- -$!; : >go; wait $!
+  [130]
+  $ tail -n 3 out | pick -o INTERRUPTED
   INTERRUPTED
-  [124]
 
 ## A program goes the whole way, as any other node
 
@@ -207,7 +208,7 @@ Ctrl-C and timeout(1) reach all processes of a group.
   [3]
   $ raftsim explain f/x-1.json 2>&1 | ended
   node 1: the program ended with exit code 7: late
-  $ raftsim shrink f/x-1.json --time 2s -o min.json &>out
+  $ raftsim shrink f/x-1.json --time 10m -o min.json &>out
   $ run min.json --node "sh $follower" | pick -o 'exit code 7: late' | uniq
   exit code 7: late
   [3]

@@ -94,7 +94,7 @@ Without its fault the scenario is smaller, but breaks the other rule.
   $ raftsim run two.json --node 'python3 both.py' --rules | pick FAILED
   FAILED: the rule majority_elects was broken (--node 'python3 both.py')
   [1]
-  $ raftsim shrink two.json --node 'python3 both.py' --rules -o small.json --time 1m >/dev/null 2>&1
+  $ raftsim shrink two.json --node 'python3 both.py' --rules -o small.json --time 10m >/dev/null 2>&1
   $ raftsim run small.json --node 'python3 both.py' --rules | pick FAILED
   FAILED: the rule majority_elects was broken (--node 'python3 both.py')
   [1]

@@ -169,9 +169,11 @@ What came from standard input cannot be read again by a command alone.
 
 ## It can be interrupted between short runs
 
-  $ timeout --preserve-status -k 9 -s INT 1 raftsim run good.json --until-failure | pick -o 'runs as expected'
-  runs as expected
+  $ in_background raftsim run good.json --until-failure >out
+  $ await has_worked $!; interrupt
   [130]
+  $ pick -o 'as expected' <out
+  as expected
 
 ## It can be quiet
 
@@ -188,15 +190,17 @@ What came from standard input cannot be read again by a command alone.
 
 The bar stays on the last line until the end, so it is there when the command is killed.
 
-  $ last_line() {
-  >   { script -qec "timeout -s KILL 2 $*" /dev/null || true; } | tr '\r' '\n' |
-  >   sed '/^$/d; /Killed/d' | tail -n 1 | cut -c 1-80
-  > }
-  $ last_line raftsim run good.json --seeds 1..99999999 | grep -c ' runs, '
+The two that print nothing start first, and so have had as much time for a bar.
+
+  $ many='raftsim run good.json --seeds 1..99999999'
+  $ $many &>piped & piped=$!
+  $ for kind in quiet loud; do
+  >   script -qec "echo \$\$ >$kind.pid; exec $many $([ $kind = loud ] || echo -q)" /dev/null >$kind &
+  >   await test -s $kind.pid
+  > done
+  $ await grep -q ' runs, .* runs, ' loud; { kill -KILL $piped $(cat quiet.pid loud.pid); wait; } 2>/dev/null
+  $ tr '\r' '\n' <loud | sed '/^$/d; /Killed/d' | tail -n 1 | grep -c ' runs, '
   1
-  $ last_line raftsim run -q good.json --seeds 1..99999999 | grep -c ' runs, '
+  $ cat quiet piped | grep -c ' runs, '
   0
   [1]
-  $ timeout --foreground -s KILL 2 raftsim run good.json --seeds 1..99999999 2>&1 | wc -c
-  0
-  [137]

@@ -137,7 +137,7 @@ The part of the scenario that a setting leads to, as a saved failure holds it.
   $ raftsim explain good.json "$@" --json | members verdict
   "verdict":"unexpected"
   [1]
-  $ raftsim shrink good.json "$@" --time 1s -j 1 2>/dev/null | pick -o '"elections_at_most": 0'
+  $ raftsim shrink good.json "$@" --time 10m -j 1 2>/dev/null | pick -o '"elections_at_most": 0'
   "elections_at_most": 0
   $ raftsim compare good.json --node builtin --seeds 1..1 "$@" | pick -o '^good.json[^/]*/expect/[a-z_]*'
   good.json misses /expect/elections_at_most

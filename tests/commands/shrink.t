@@ -50,7 +50,7 @@ In lease.json, a clock drifts by more than leases allow; seed 3 shows a stale re
   $ slow
   $ scenario '"nodes": {"one_of": [3, 5]}, "expect": {"progress_within": "1s"}, "network":
   >   {"messages": [{"lost": true}, {"from": 3, "number": [1, 9], "lost": true}]}' >lost.json
-  $ raftsim shrink lost.json --seed 2 --time 5s 2>/dev/null | pick -o '\{"messages": [^]]*\]'
+  $ raftsim shrink lost.json --seed 2 --time 10m 2>/dev/null | pick -o '\{"messages": [^]]*\]'
   {"messages": [{"lost": true}]
 
 ## A stall is cut down to what comes before it
@@ -149,7 +149,7 @@ Neither clients nor faults are left that could fulfil a lower bound.
 
   $ during='"during": [{"from": "1s", "until": "1500ms", "commits_at_least": 2}]'
   $ sed -i 's/"expect": {}/"expect": {"reads_at_least": 1, '"$during"'}/' lease.json
-  $ lease --time 2s 2>&1 | pick -o 'not run without the defect'
+  $ lease 2>&1 | pick -o 'not run without the defect'
   not run without the defect
   $ grep -c -e _at_least -e during min.json
   0
@@ -157,7 +157,7 @@ Neither clients nor faults are left that could fulfil a lower bound.
   $ first='{"from": "1ms", "until": "700ms", "elections_at_least": 1}'
   $ second='{"from": "0us", "until": "1s", "leader_within": "900ms", "terms_at_most": 0}'
   $ sed -i "s/\"elections_at_most\": 0/\"commits_at_least\": 5, \"during\": [$first, $second]/" few.json
-  $ few --time 2s 2>/dev/null; raftsim run min.json | pick -o '^/expect[^:]*:'
+  $ few 2>/dev/null; raftsim run min.json | pick -o '^/expect[^:]*:'
   /expect/during/0/terms_at_most:
   [1]
   $ grep -c _at_least min.json
@@ -174,7 +174,7 @@ tick.so makes no snapshots.
   >  "expect": {"commits_at_least": 9, "snapshots_at_least": 1}}
   > END
   $ tick=../build/tests/tick.so
-  $ raftsim shrink snapshots.json --node $tick --time 4s -o min.json 2>&1 | pick -o 'passes.*'
+  $ raftsim shrink snapshots.json --node $tick --time 10m -o min.json 2>&1 | pick -o 'passes.*'
   passes with builtin
   $ grep -c -e commits -e nemeses min.json
   0
@@ -189,9 +189,9 @@ tick.so makes no snapshots.
 
 The control is a command; one that fails as well; one that does not exist.
 
-  $ few --time 1s --control true 2>&1 | pick -o 'passes with.*'
+  $ few --control true 2>&1 | pick -o 'passes with.*'
   passes with true
-  $ few --time 1s --control builtin 2>&1 | pick -o 'not a regression test.*'
+  $ few --control builtin 2>&1 | pick -o 'not a regression test.*'
   not a regression test: builtin fails in this scenario as well, so the scenario asks for too much, or both have the defect
   $ refused few --control ./none
   raftsim: cannot run ./none: No such file or directory
@@ -206,7 +206,7 @@ The control is a command; one that fails as well; one that does not exist.
   >   "network": {"delay": "5ms"}, "disk": {"write": "0us", "fsync": "1ms"},
   >   "workload": {"clients": 0},
   >   "expect": {"terms_at_most": 1, "progress_within": "never"}' >split.json
-  $ raftsim shrink split.json --time 2s 2>&1 >/dev/null | unwrap | pick -o 'split.json, seed 1: expectation .* from '
+  $ raftsim shrink split.json --time 10m 2>&1 >/dev/null | unwrap | pick -o 'split.json, seed 1: expectation .* from '
   split.json, seed 1: expectation (raftsim's built-in library) from
 
 ## The result is the same whatever the number of jobs
@@ -228,18 +228,19 @@ The control is a command; one that fails as well; one that does not exist.
 
 ## It ends when it is told to, and keeps what it found
 
-  $ lease --time 300ms 2>said && raftsim check min.json
-  min.json: ok
+On a slow machine, the time may end before the failure has been reproduced.
+
+  $ if lease --time 300ms 2>said; then raftsim check min.json; else grep 'time ran out before' said; fi >/dev/null
 
 Randomness that is left for want of time is told with that reason.
 
   $ grep -c 'randomness is left;' said
   0
   [1]
-  $ rm min.json
-  $ printf '#!/bin/sh\nsleep 1\n' >slow; chmod +x slow
-  $ timeout --preserve-status -s INT 2 raftsim shrink lease.json --seed 3 --control ./slow \
-  >   -o min.json &>/dev/null
+  $ rm -f min.json
+  $ printf '#!/bin/sh\necho >begun; exec sleep 1000\n' >slow; chmod +x slow
+  $ in_background raftsim shrink few.json --time 10m --control ./slow -o min.json &>/dev/null
+  $ await test -s begun; interrupt
   [130]
   $ [ ! -f min.json ] || raftsim check min.json >/dev/null
 

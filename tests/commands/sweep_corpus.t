@@ -169,7 +169,7 @@ Then it runs and saves nothing.
   $ refused raftsim sweep good.json --seeds 1..2 --corpus c --command ./w | pick -A 1 refused
   raftsim: ./w: refused its work (exit code 2):
   I refuse
-  $ replaying 21 'echo $$ >begun; exec sleep 100'
+  $ replaying 21 'echo $$ >begun; exec sleep 1000'
   $ in_background raftsim sweep good.json --seeds 1..2 --corpus c --command ./w >out 2>&1
   $ await test -s begun; interrupt
   [130]

@@ -135,7 +135,10 @@ These run batch after batch. Whatever kills one, the node did not.
   "scenario":"good.json" "seed":"4"
   "scenario":"good.json" "seed":"5"
   "scenario":"some.json" "seed":"1"
-  $ sweep good.json --seeds 1..500 --json whole >/dev/null
-  $ raftsim sweep good.json --seeds 1..500 --json r &>out &
-  $ await grep -q . /proc/$!/task/$!/children; sleep 0.05
-  $ kill -SEGV $(cat /proc/$!/task/$!/children); wait $!; cmp whole r
+  $ raftsim sweep good.json --seeds 1..99999999 -j 1 --json r &>out &
+  $ killed() { worker=$(cat /proc/$!/task/$!/children); has_worked $worker && kill -SEGV $worker; }
+  $ await killed; await test ! -e /proc/${worker% }; await killed; interrupt TERM
+  [130]
+  $ members failed <r | uniq; pick -o '"done":[^]]*\]\]' <r
+  "failed":0
+  "done":\[\["1","\d+"\]\] (re)

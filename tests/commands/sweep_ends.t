@@ -67,9 +67,9 @@ Here it waits for the last steps of one that died.
 
 A script that runs it with '&' and is interrupted ends alone.
 
-  $ worker 30 'echo >begun; sleep 0.5; pass'
+  $ worker 30 'echo >begun; until [ -e go ]; do sleep 0.02; done; pass'
   $ raftsim sweep good.json --seeds 1..60 --command ./worker >out 2>err &
-  $ await test -s begun; interrupt && tail -n 1 out
+  $ await test -s begun; kill -INT $!; : >go; wait $! && tail -n 1 out
   60 of 60 runs as expected (raftsim's built-in library)
 
 ## Without a terminal, a short sweep tells only how long it took
@@ -80,20 +80,18 @@ A script that runs it with '&' and is interrupted ends alone.
 ## A sweep that is killed loses no failure that it told
 
 Each has left a whole file before. The sweep is killed $KILLS times, at random moments
-between its start and some dozen failures.
+after its first failure.
 
   $ sed -i s/43/50/ some.json
   $ start() { : >out; raftsim sweep some.json --seeds 1..100000000 -j 3 -f $1 >out 2>err & }
-  $ began=$(date +%s%3N); start first; await test -s out; interrupt KILL 2>/dev/null
-  [137]
-  $ longest_ms=$((8 * ($(date +%s%3N) - began))) told=0 RANDOM=1
-  $ for i in $(seq ${KILLS:=10}); do
-  >   start failures-$i; sleep $((RANDOM % longest_ms))e-3; interrupt KILL
+  $ told=0 RANDOM=1 KILLS=${KILLS:-10}
+  $ for i in $(seq $KILLS); do
+  >   start failures-$i; await test -s out; sleep $((RANDOM % 100))e-3; interrupt KILL
   >   while IFS=: read -r run _; do
   >     [ -s "failures-$i/some-${run#some.json, seed }.json" ] || echo "lost: $run"
   >     told=$((told + 1))
   >   done <out
   > done 2>/dev/null
-  $ [ $told -gt $((KILLS / 5)) ]
+  $ [ $told -ge $KILLS ]
   $ python3 -c 'import glob, json
   > for file in glob.glob("failures-*/*.json"): json.load(open(file))["seed"]'

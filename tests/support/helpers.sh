@@ -82,10 +82,18 @@ interrupt() { # [SIGNAL]
     wait $!
 }
 
-# Whether the process is gone whose number is in the file.
+# Waits for the end of the process whose number is in the file. It fails after minutes.
 has_ended() { # FILE
-    sleep 0.2
-    ! kill -0 "$(cat "$1")" 2>/dev/null
+    for _ in {1..6000}; do
+        kill -0 "$(cat "$1")" 2>/dev/null || return 0
+        sleep 0.02
+    done
+    return 1
+}
+
+# Succeeds once the process has had a tenth of a second of processor time.
+has_worked() { # PID
+    awk '{ exit $14 + $15 < 10 }' "/proc/$1/stat"
 }
 
 # Leaves a case out under sanitizers, which need more address space than a limit
