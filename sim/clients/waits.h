@@ -133,7 +133,7 @@ void sim_clients_judge_waits(struct sim_clients *clients,
 struct sim_request_end {
     uint64_t since_us; /* its first attempt */
     uint64_t asked_us; /* the attempt that was answered is no older */
-    bool is_session;   /* it is no operation */
+    bool is_session;   /* it is not an operation */
     bool is_answered;
 };
 

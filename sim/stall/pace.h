@@ -12,10 +12,9 @@
 #include "sim/clients/waits.h"
 #include "sim/world/cluster.h"
 
-/* If the slowest part makes up half of the wait or more, fills in `reason`,
- * `nodes` and `takes_us`, and returns true. `faulty`: nodes whose disks a fault
- * disturbed for most of the wait; `absent`: those that were down for a part of
- * it, so that the others had to do. */
+/* Returns true, and fills in `reason`, `nodes` and `takes_us`, if the slowest
+ * part makes up half of the wait or more. A fault disturbed the disks of
+ * `faulty` for most of the wait; `absent` were down for a part of it. */
 bool sim_pace_explains(const struct sim_cluster *cluster,
                        const struct sim_set *faulty,
                        const struct sim_set *absent, struct sim_wait *wait);
