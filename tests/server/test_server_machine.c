@@ -48,7 +48,7 @@ static void check(struct machine *machine, enum raft_verdict verdict,
         .size = (uint32_t)commands.size,
     };
     struct slice answers = machine_apply(machine, 9, &entry);
-    struct reader reader = {.at = answers.bytes, .left = answers.size};
+    struct byte_reader reader = {.at = answers.bytes, .left = answers.size};
     struct slice answer = read_slice(&reader);
     cr_assert_eq(reader.left, 0);
     cr_assert_eq(answer.size, strlen(wanted), "%.*s is not %s",

@@ -256,7 +256,7 @@ static struct raft_view view(const struct world *world, raft_id id)
     return view;
 }
 
-/* Of the servers that are there, or RAFT_NONE. */
+/* Returns the leader among the servers that are there, or RAFT_NONE. */
 static raft_id leader(const struct world *world)
 {
     for (raft_id id = 1; id < AWAY; id++) {

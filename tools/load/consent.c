@@ -24,8 +24,8 @@
 /* In place of a folder: the node counts in all. */
 #define ANYWHERE ""
 
-/* Of the built-in node, or of an adapter or a kit that is installed. A bare
- * word can also be a script or a folder that came with the file. */
+/* Returns whether it names the built-in node, or an installed adapter or kit. A
+ * bare word can also be a script or a folder that came with the file. */
 static bool is_name(const char *node)
 {
     char *plain = sim_strdup(node);

@@ -19,7 +19,7 @@ void batch_number(struct buffer *batch, uint64_t number)
     buffer_add_64(batch, number);
 }
 
-struct batch_command batch_read(struct reader *reader)
+struct batch_command batch_read(struct byte_reader *reader)
 {
     struct batch_command command = {.kind = read_8(reader)};
     command.flags = read_8(reader);
@@ -34,7 +34,7 @@ struct batch_command batch_read(struct reader *reader)
 struct batch_command batch_read_inner(struct batch_command *transaction)
 {
     struct slice bytes = read_slice(&transaction->arguments);
-    struct reader reader = {.at = bytes.bytes, .left = bytes.size};
+    struct byte_reader reader = {.at = bytes.bytes, .left = bytes.size};
     struct batch_command command = batch_read(&reader);
     if (reader.failed || reader.left > 0) {
         transaction->arguments.failed = true;
@@ -51,7 +51,7 @@ bool batch_gives_value(const struct batch_command *command)
 
 struct batch_needs batch_needs_of(struct slice command)
 {
-    struct reader reader = {.at = command.bytes, .left = command.size};
+    struct byte_reader reader = {.at = command.bytes, .left = command.size};
     struct batch_command outer = batch_read(&reader);
     if (outer.kind != BATCH_TRANSACTION) {
         return (struct batch_needs){1, batch_gives_value(&outer) ? 1 : 0};
@@ -78,7 +78,7 @@ bool batch_add_needs(struct batch_needs *needs, struct batch_needs more)
 /* Whether a command has the arguments of its kind, and may stand here. */
 static bool fits(const struct batch_command *command, bool is_inner)
 {
-    struct reader arguments = command->arguments;
+    struct byte_reader arguments = command->arguments;
     uint32_t n = command->n_arguments;
     size_t first = read_slice(&arguments).size;
     size_t second = n > 1 ? read_slice(&arguments).size : 0;
@@ -115,7 +115,7 @@ static bool transaction_fits(struct batch_command *transaction)
 
 bool batch_is_known(struct slice batch)
 {
-    struct reader reader = {.at = batch.bytes, .left = batch.size};
+    struct byte_reader reader = {.at = batch.bytes, .left = batch.size};
     uint32_t format = read_32(&reader);
     bool is_known = format >= 1 && format <= BATCH_FORMAT && reader.left > 0;
     while (reader.left > 0 && is_known) {

@@ -50,11 +50,11 @@ struct batch_command {
     uint8_t kind;
     uint8_t flags;
     uint32_t n_arguments;
-    struct reader arguments;
+    struct byte_reader arguments;
 };
 
 /* The next command of a batch. */
-struct batch_command batch_read(struct reader *reader);
+struct batch_command batch_read(struct byte_reader *reader);
 
 /* The next command of a transaction. */
 struct batch_command batch_read_inner(struct batch_command *transaction);

@@ -143,7 +143,7 @@ void buffer_free(struct buffer *buffer)
 }
 
 /* The next `size` bytes, or NULL. */
-static const uint8_t *take(struct reader *reader, size_t size)
+static const uint8_t *take(struct byte_reader *reader, size_t size)
 {
     if (reader->failed || size > reader->left) {
         reader->failed = true;
@@ -155,25 +155,25 @@ static const uint8_t *take(struct reader *reader, size_t size)
     return bytes;
 }
 
-uint8_t read_8(struct reader *reader)
+uint8_t read_8(struct byte_reader *reader)
 {
     const uint8_t *bytes = take(reader, 1);
     return bytes == NULL ? 0 : bytes[0];
 }
 
-uint32_t read_32(struct reader *reader)
+uint32_t read_32(struct byte_reader *reader)
 {
     const uint8_t *bytes = take(reader, 4);
     return bytes == NULL ? 0 : raft__get32(bytes);
 }
 
-uint64_t read_64(struct reader *reader)
+uint64_t read_64(struct byte_reader *reader)
 {
     const uint8_t *bytes = take(reader, 8);
     return bytes == NULL ? 0 : raft__get64(bytes);
 }
 
-struct slice read_slice(struct reader *reader)
+struct slice read_slice(struct byte_reader *reader)
 {
     size_t size = read_32(reader);
     const uint8_t *bytes = take(reader, size);

@@ -66,15 +66,15 @@ void buffer_free(struct buffer *buffer);
 
 /* Reads what was written with buffer_add...(). Beyond the end, everything is 0
  * and `failed` is set: it is enough to look at the end. */
-struct reader {
+struct byte_reader {
     const uint8_t *at;
     size_t left;
     bool failed;
 };
 
-uint8_t read_8(struct reader *reader);
-uint32_t read_32(struct reader *reader);
-uint64_t read_64(struct reader *reader);
-struct slice read_slice(struct reader *reader);
+uint8_t read_8(struct byte_reader *reader);
+uint32_t read_32(struct byte_reader *reader);
+uint64_t read_64(struct byte_reader *reader);
+struct slice read_slice(struct byte_reader *reader);
 
 #endif

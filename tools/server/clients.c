@@ -27,7 +27,7 @@
 
 /* --- the end -------------------------------------------------------------- */
 
-static bool is_closed(const struct client *client)
+static bool is_closed(const struct kv_client *client)
 {
     return client->of_all.queue == NULL;
 }
@@ -37,13 +37,13 @@ static void on_close(uv_handle_t *handle)
     memory_resize(handle->data, 0);
 }
 
-static void forget_guest(struct client *client)
+static void forget_guest(struct kv_client *client)
 {
     client->server->clients.n_guests -= client->guest_since_us != 0 ? 1 : 0;
     client->guest_since_us = 0;
 }
 
-void clients_close(struct client *client)
+void clients_close(struct kv_client *client)
 {
     struct clients *clients = &client->server->clients;
     forget_guest(client);
@@ -56,7 +56,7 @@ void clients_close(struct client *client)
 }
 
 /* Closed at once, because its file is needed. */
-static void refuse(struct client *client)
+static void refuse(struct kv_client *client)
 {
     resp_error(&client->connection.out, "ERR max number of clients reached");
     connection_send(&client->connection);
@@ -65,9 +65,9 @@ static void refuse(struct client *client)
 
 /* --- memory --------------------------------------------------------------- */
 
-static struct client *heaviest(const struct clients *clients)
+static struct kv_client *heaviest(const struct clients *clients)
 {
-    struct client *found = queue_first(&clients->all);
+    struct kv_client *found = queue_first(&clients->all);
     for (const struct queue_place *place = clients->all.first; place != NULL;
          place = place->after) {
         found = place->client->weight > found->weight ? place->client : found;
@@ -77,7 +77,7 @@ static struct client *heaviest(const struct clients *clients)
 
 /* Links of other servers weigh nothing: the cluster must not lose them to its
  * clients, and a frame has a limit of its own. */
-static void weigh(struct client *client)
+static void weigh(struct kv_client *client)
 {
     struct clients *clients = &client->server->clients;
     size_t weight = client->peer != RAFT_NONE
@@ -88,7 +88,7 @@ static void weigh(struct client *client)
     clients->weight += weight - client->weight;
     client->weight = weight;
     while (clients->weight > CLIENTS_MAX_BYTES) {
-        struct client *victim = heaviest(clients);
+        struct kv_client *victim = heaviest(clients);
         server_say(client->server,
                    "closed a client that held %zu KiB, because all clients "
                    "together may hold %zu MiB",
@@ -97,14 +97,14 @@ static void weigh(struct client *client)
     }
 }
 
-static bool needs_to_send(const struct client *client)
+static bool needs_to_send(const struct kv_client *client)
 {
     return connection_unsent(&client->connection) > 0 ||
            client->requests.need == REQUESTS_ROOM;
 }
 
 /* How much may be read from it now. */
-static size_t room_to_read(const struct client *client, bool can_send)
+static size_t room_to_read(const struct kv_client *client, bool can_send)
 {
     const struct connection *connection = &client->connection;
     if (connection->is_at_end) {
@@ -130,7 +130,7 @@ static size_t room_to_read(const struct client *client, bool can_send)
 
 /* --- serving -------------------------------------------------------------- */
 
-void clients_touch(struct client *client)
+void clients_touch(struct kv_client *client)
 {
     if (client->of_busy.queue == NULL) {
         queue_add(&client->server->clients.busy, &client->of_busy);
@@ -140,7 +140,7 @@ void clients_touch(struct client *client)
 
 static void on_event(uv_poll_t *poll, int status, int events)
 {
-    struct client *client = poll->data;
+    struct kv_client *client = poll->data;
     bool has_failed = status < 0; /* what came before that still counts */
     if (has_failed || (events & UV_READABLE) != 0) {
         connection_read(&client->connection,
@@ -150,7 +150,7 @@ static void on_event(uv_poll_t *poll, int status, int events)
     clients_touch(client);
 }
 
-static void take_frames(struct client *client)
+static void take_frames(struct kv_client *client)
 {
     struct connection *connection = &client->connection;
     struct slice unread = connection_unread(connection);
@@ -166,7 +166,7 @@ static void take_frames(struct client *client)
 
 /* Closing a socket with unread bytes resets the connection, and the client may
  * lose its last answers. So the client is the one to close. */
-static bool is_over(struct client *client)
+static bool is_over(struct kv_client *client)
 {
     struct connection *connection = &client->connection;
     if (client->requests.need != REQUESTS_END) {
@@ -180,7 +180,7 @@ static bool is_over(struct client *client)
     return connection->is_at_end;
 }
 
-static void serve(struct client *client)
+static void serve(struct kv_client *client)
 {
     struct connection *connection = &client->connection;
     if (!requests_take(client)) {
@@ -210,7 +210,7 @@ void clients_serve(struct server *server)
 {
     struct queue *busy = &server->clients.busy;
     while (busy->first != NULL) {
-        struct client *client = queue_first(busy);
+        struct kv_client *client = queue_first(busy);
         queue_leave(&client->of_busy);
         serve(client);
     }
@@ -221,7 +221,7 @@ void clients_serve(struct server *server)
 void clients_add(struct server *server, int socket)
 {
     struct clients *clients = &server->clients;
-    struct client *client = memory_new(sizeof *client);
+    struct kv_client *client = memory_new(sizeof *client);
     if (!connection_open(&client->connection, &server->loop, socket)) {
         memory_resize(client, 0);
         return;
@@ -290,20 +290,20 @@ void clients_open(struct server *server, int socket)
 /* --- time ----------------------------------------------------------------- */
 
 /* Whether the client has taken nothing for long. */
-static bool is_still(const struct client *client)
+static bool is_still(const struct kv_client *client)
 {
     return uv_now(&client->server->loop) - client->connection.sent_ms >=
            SERVER_PATIENCE_US / 1000;
 }
 
 /* Neither side reads. If the client is waiting to send, that lasts for ever. */
-static bool is_in_stalemate(const struct client *client)
+static bool is_in_stalemate(const struct kv_client *client)
 {
     return !is_closed(client) && client->connection.events == UV_WRITABLE &&
            !client->connection.is_at_end && is_still(client);
 }
 
-static void end_stalemate(struct client *client)
+static void end_stalemate(struct kv_client *client)
 {
     serve(client); /* the system does not report a little room */
     if (is_in_stalemate(client)) {
@@ -314,7 +314,7 @@ static void end_stalemate(struct client *client)
     }
 }
 
-static void look_at(struct client *client, uint64_t now_us)
+static void look_at(struct kv_client *client, uint64_t now_us)
 {
     const struct connection *connection = &client->connection;
     if (client->guest_since_us != 0 &&
@@ -335,7 +335,7 @@ void clients_tick(struct server *server)
     uint64_t now_us = server_now_us();
     /* Once around, without a pointer to the next, which may get closed. */
     for (size_t n = clients->count; n > 0 && clients->count > 0; n--) {
-        struct client *client = queue_first(&clients->all);
+        struct kv_client *client = queue_first(&clients->all);
         queue_add(&clients->all, &client->of_all);
         look_at(client, now_us);
     }

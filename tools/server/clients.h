@@ -28,7 +28,7 @@
 
 struct server;
 
-struct client {
+struct kv_client {
     struct server *server;
     struct connection connection;
     struct requests requests;
@@ -62,7 +62,7 @@ void clients_add(struct server *server, int socket);
 
 /* Something has happened to it: it is weighed now, which may close it or
  * others, and served in this round of the loop. */
-void clients_touch(struct client *client);
+void clients_touch(struct kv_client *client);
 
 /* Serves those that were touched. */
 void clients_serve(struct server *server);
@@ -77,6 +77,6 @@ void clients_leave(struct server *server);
 bool clients_are_waiting(const struct server *server);
 
 /* Its struct stays until the end of this round of the loop. */
-void clients_close(struct client *client);
+void clients_close(struct kv_client *client);
 
 #endif

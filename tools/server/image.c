@@ -47,7 +47,7 @@ void machine_image(const struct machine *machine, struct buffer *out)
     }
 }
 
-static void load_servers(struct machine *machine, struct reader *reader)
+static void load_servers(struct machine *machine, struct byte_reader *reader)
 {
     size_t n = read_32(reader);
     if (reader->failed || n > reader->left / SERVER_SIZE) {
@@ -67,7 +67,7 @@ static void load_servers(struct machine *machine, struct reader *reader)
     }
 }
 
-static void load_sessions(struct machine *machine, struct reader *reader)
+static void load_sessions(struct machine *machine, struct byte_reader *reader)
 {
     size_t n = read_32(reader);
     if (reader->failed || n > reader->left / 20) {
@@ -88,7 +88,7 @@ static void load_sessions(struct machine *machine, struct reader *reader)
 
 void machine_load(struct machine *machine, struct slice image)
 {
-    struct reader reader = {.at = image.bytes, .left = image.size};
+    struct byte_reader reader = {.at = image.bytes, .left = image.size};
     machine_free(machine);
     if (image.size == 0) {
         return;

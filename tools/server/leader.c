@@ -73,7 +73,7 @@ void leader_propose(struct server *server, raft_id from, uint32_t lane,
 void leader_receive(struct server *server, raft_id from, uint8_t kind,
                     struct slice frame)
 {
-    struct reader reader = {.at = frame.bytes, .left = frame.size};
+    struct byte_reader reader = {.at = frame.bytes, .left = frame.size};
     uint32_t lane = read_32(&reader);
     if (reader.failed || lane >= WRITES_LANES) {
         return;

@@ -178,7 +178,7 @@ static void refuse_entry(uint64_t index)
 static void apply_batch(struct machine *machine, uint64_t index,
                         struct slice batch)
 {
-    struct reader reader = {.at = batch.bytes, .left = batch.size};
+    struct byte_reader reader = {.at = batch.bytes, .left = batch.size};
     struct buffer *out = &machine->answers;
     size_t room = BATCH_MAX_VALUE_BYTES;
     uint32_t format = read_32(&reader);

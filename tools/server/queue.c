@@ -11,7 +11,7 @@ void queue_add(struct queue *queue, struct queue_place *place)
     queue->last = place;
 }
 
-struct client *queue_first(const struct queue *queue)
+struct kv_client *queue_first(const struct queue *queue)
 {
     return queue->first == NULL ? NULL : queue->first->client;
 }

@@ -3,7 +3,7 @@
 #ifndef SERVER_QUEUE_H
 #define SERVER_QUEUE_H
 
-struct client;
+struct kv_client;
 
 /* All zero is an empty one. */
 struct queue {
@@ -13,7 +13,7 @@ struct queue {
 
 /* Part of a client; in one queue at a time. */
 struct queue_place {
-    struct client *client;
+    struct kv_client *client;
     struct queue *queue; /* NULL: it is in none */
     struct queue_place *before;
     struct queue_place *after;
@@ -23,7 +23,7 @@ struct queue_place {
 void queue_add(struct queue *queue, struct queue_place *place);
 
 /* NULL if the queue is empty. */
-struct client *queue_first(const struct queue *queue);
+struct kv_client *queue_first(const struct queue *queue);
 
 /* Does nothing if the place is in no queue. */
 void queue_leave(struct queue_place *place);

@@ -7,7 +7,7 @@
 
 #define PAUSE_US ((uint64_t)20000)
 
-uint64_t reads_wait(struct server *server, struct client *client)
+uint64_t reads_wait(struct server *server, struct kv_client *client)
 {
     queue_add(&server->reads.waiting, &client->requests.of_waiting);
     return server->reads.asked + 1;

@@ -26,7 +26,7 @@ struct reads {
 };
 
 /* The client waits for requests_permit(). Gives the number of its question. */
-uint64_t reads_wait(struct server *server, struct client *client);
+uint64_t reads_wait(struct server *server, struct kv_client *client);
 
 /* Whether the state machine is new enough for a client with this question. That
  * lasts until the disk fails, which sets the state machine back. */

@@ -11,7 +11,7 @@
 
 #define NOT_APPLIED "TRYAGAIN the command was not applied: %s"
 
-void requests_open(struct client *client, uint64_t id)
+void requests_open(struct kv_client *client, uint64_t id)
 {
     client->requests = (struct requests){
         .dialogue = {.id = id, .protocol = RESP_2},
@@ -23,13 +23,13 @@ void requests_open(struct client *client, uint64_t id)
 /* --- taking up ------------------------------------------------------------ */
 
 /* The position after all that was read. */
-static uint64_t end_of_input(const struct client *client)
+static uint64_t end_of_input(const struct kv_client *client)
 {
     return client->connection.n_taken +
            connection_unread(&client->connection).size;
 }
 
-static bool ends_before(const struct client *client,
+static bool ends_before(const struct kv_client *client,
                         const struct resp_request *request, uint64_t position)
 {
     return client->connection.n_taken + request->size <= position;
@@ -38,19 +38,20 @@ static bool ends_before(const struct client *client,
 /* These functions return whether the request is done with. If it is not, they
  * have changed nothing but what the client needs. */
 
-static bool stop(struct client *client, enum requests_need need)
+static bool stop(struct kv_client *client, enum requests_need need)
 {
     client->requests.need = need;
     return false;
 }
 
-static bool refuse(struct client *client)
+static bool refuse(struct kv_client *client)
 {
     resp_error(&client->connection.out, NOT_APPLIED, client->requests.refusal);
     return true;
 }
 
-static bool take_read(struct client *client, const struct resp_request *request)
+static bool take_read(struct kv_client *client,
+                      const struct resp_request *request)
 {
     struct requests *requests = &client->requests;
     struct buffer *out = &client->connection.out;
@@ -71,7 +72,7 @@ static bool take_read(struct client *client, const struct resp_request *request)
 }
 
 /* The first of a run, which always has room. */
-static bool take_write(struct client *client,
+static bool take_write(struct kv_client *client,
                        const struct resp_request *request, struct slice command)
 {
     if (ends_before(client, request, client->requests.refused_until)) {
@@ -82,7 +83,8 @@ static bool take_write(struct client *client,
     return true;
 }
 
-static bool take_link(struct client *client, const struct resp_request *request)
+static bool take_link(struct kv_client *client,
+                      const struct resp_request *request)
 {
     client->peer =
         peers_greet(client->server, request->arguments + 2,
@@ -92,7 +94,7 @@ static bool take_link(struct client *client, const struct resp_request *request)
     return true;
 }
 
-static bool take_command(struct client *client,
+static bool take_command(struct kv_client *client,
                          const struct resp_request *request,
                          struct buffer *made)
 {
@@ -125,7 +127,7 @@ static void say_http(struct server *server)
 }
 
 /* All earlier requests are answered. */
-static bool take_first(struct client *client, enum resp_status status,
+static bool take_first(struct kv_client *client, enum resp_status status,
                        const struct resp_request *request, struct buffer *made)
 {
     struct connection *connection = &client->connection;
@@ -150,7 +152,7 @@ static bool take_first(struct client *client, enum resp_status status,
 }
 
 /* A run has begun: only another write can join it. */
-static bool take_further(struct client *client, enum resp_status status,
+static bool take_further(struct kv_client *client, enum resp_status status,
                          const struct resp_request *request,
                          struct buffer *made)
 {
@@ -161,7 +163,7 @@ static bool take_further(struct client *client, enum resp_status status,
            stop(client, REQUESTS_CLUSTER);
 }
 
-static void begin_to_wait(struct client *client)
+static void begin_to_wait(struct kv_client *client)
 {
     struct requests *requests = &client->requests;
     struct server *server = client->server;
@@ -179,7 +181,7 @@ static void begin_to_wait(struct client *client)
     }
 }
 
-bool requests_take(struct client *client)
+bool requests_take(struct kv_client *client)
 {
     struct requests *requests = &client->requests;
     struct connection *connection = &client->connection;
@@ -216,7 +218,7 @@ bool requests_take(struct client *client)
 
 /* --- the end of waiting --------------------------------------------------- */
 
-static void go_on(struct client *client)
+static void go_on(struct kv_client *client)
 {
     struct requests *requests = &client->requests;
     assert(requests->need == REQUESTS_CLUSTER);
@@ -226,12 +228,12 @@ static void go_on(struct client *client)
     clients_touch(client);
 }
 
-void requests_permit(struct client *client)
+void requests_permit(struct kv_client *client)
 {
     go_on(client);
 }
 
-void requests_answer(struct client *client, struct reader *answers)
+void requests_answer(struct kv_client *client, struct byte_reader *answers)
 {
     struct buffer *out = &client->connection.out;
     for (uint32_t i = 0; i < client->requests.run.n_commands; i++) {
@@ -248,7 +250,7 @@ void requests_answer(struct client *client, struct reader *answers)
 
 /* What has come behind the failed requests has waited as well, and is refused
  * with them. */
-void requests_fail(struct client *client, const char *why)
+void requests_fail(struct kv_client *client, const char *why)
 {
     struct requests *requests = &client->requests;
     requests->refusal = why;
@@ -266,7 +268,7 @@ void requests_fail(struct client *client, const char *why)
     go_on(client);
 }
 
-void requests_tick(struct client *client, uint64_t now_us)
+void requests_tick(struct kv_client *client, uint64_t now_us)
 {
     const struct requests *requests = &client->requests;
     uint64_t since_us = requests->since_us;
@@ -288,7 +290,7 @@ size_t requests_weight(const struct requests *requests)
            dialogue_weight(&requests->dialogue);
 }
 
-void requests_free(struct client *client)
+void requests_free(struct kv_client *client)
 {
     queue_leave(&client->requests.of_waiting);
     buffer_free(&client->requests.run.commands);

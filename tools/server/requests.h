@@ -41,26 +41,26 @@ struct requests {
 };
 
 /* `id`: a number that no other connection to this server has had. */
-void requests_open(struct client *client, uint64_t id);
+void requests_open(struct kv_client *client, uint64_t id);
 
 /* Takes up requests until something is needed. False if the client is a guest
  * (clients.h), and not a server. */
-bool requests_take(struct client *client);
+bool requests_take(struct kv_client *client);
 
 /* The three ways in which waiting ends. Each takes the client out of its queue
  * and touches it. `answers` is at the first answer to its run; `why` stays
  * valid for ever. */
-void requests_permit(struct client *client);
-void requests_answer(struct client *client, struct reader *answers);
-void requests_fail(struct client *client, const char *why);
+void requests_permit(struct kv_client *client);
+void requests_answer(struct kv_client *client, struct byte_reader *answers);
+void requests_fail(struct kv_client *client, const char *why);
 
 /* For a client that waits: gives up if that takes too long. */
-void requests_tick(struct client *client, uint64_t now_us);
+void requests_tick(struct kv_client *client, uint64_t now_us);
 
 /* Bytes of its buffers. */
 size_t requests_weight(const struct requests *requests);
 
 /* Writes that were sent to the leader may still be applied. */
-void requests_free(struct client *client);
+void requests_free(struct kv_client *client);
 
 #endif

@@ -85,7 +85,7 @@ void succession_begin(struct server *server, raft_id dead)
 
 void succession_receive(struct server *server, raft_id from, struct slice frame)
 {
-    struct reader reader = {.at = frame.bytes, .left = frame.size};
+    struct byte_reader reader = {.at = frame.bytes, .left = frame.size};
     raft_id dead = read_64(&reader);
     uint64_t term = read_64(&reader);
     if (!reader.failed) {

@@ -31,7 +31,7 @@ void writes_clear(struct writes_run *run)
     *run = (struct writes_run){.commands = run->commands};
 }
 
-void writes_wait(struct server *server, struct client *client)
+void writes_wait(struct server *server, struct kv_client *client)
 {
     queue_add(&server->writes.lanes[client->requests.lane].waiting,
               &client->requests.of_waiting);
@@ -193,11 +193,11 @@ static bool is_sent(const struct writes_lane *lane, uint64_t session,
  */
 static void applied(struct writes_lane *lane, struct slice answers)
 {
-    struct reader reader = {.at = answers.bytes, .left = answers.size};
+    struct byte_reader reader = {.at = answers.bytes, .left = answers.size};
     uint32_t n_read = 0;
     lane->moved_us = server_now_us();
     while (lane->sent.first != NULL) {
-        struct client *client = queue_first(&lane->sent);
+        struct kv_client *client = queue_first(&lane->sent);
         for (; n_read < client->requests.run.n_before; n_read++) {
             read_slice(&reader);
         }
@@ -225,7 +225,7 @@ void writes_applied(struct server *server, const struct raft_entry *entry,
 
 void writes_receive(struct server *server, uint8_t kind, struct slice frame)
 {
-    struct reader reader = {.at = frame.bytes, .left = frame.size};
+    struct byte_reader reader = {.at = frame.bytes, .left = frame.size};
     uint32_t place = read_32(&reader);
     if (reader.failed || place >= WRITES_LANES) {
         return;

@@ -49,7 +49,7 @@ bool writes_extend(struct writes_run *run, struct slice command);
 void writes_clear(struct writes_run *run);
 
 /* The client waits with its run for requests_answer() or requests_fail(). */
-void writes_wait(struct server *server, struct client *client);
+void writes_wait(struct server *server, struct kv_client *client);
 
 /* A command of the server itself, whose answer is dropped. So is the command,
  * if the first lane is busy. */

@@ -119,8 +119,8 @@ class Source:
             yield at, semicolon - 1, "", "drop"
 
     def end_of_statement(self, at: int) -> int | None:
-        """Of one that begins here, and without which the function is still C: a
-        call, an assignment, or a jump without a value."""
+        """Returns the end of a statement here without which the function is still C:
+        a call, an assignment, or a jump without a value. Else returns None."""
         word, following = self.words[at], self.words[at + 1]
         start = self.tokens[at].start()
         begins_line = self.text[self.text.rfind("\n", 0, start):start].isspace()

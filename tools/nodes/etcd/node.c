@@ -18,11 +18,11 @@
 
 static struct {
     pid_t process; /* that has loaded it */
-    void (*create)(struct etcd_node *node,
+    void (*create)(struct etcd_adapter *node,
                    const struct sim_node_options *options,
                    const struct sim_image *image);
-    void (*step)(struct etcd_node *node, const struct etcd_input *input);
-    void (*destroy)(struct etcd_node *node);
+    void (*step)(struct etcd_adapter *node, const struct etcd_input *input);
+    void (*destroy)(struct etcd_adapter *node);
 } library;
 
 static void fail(const char *path, const char *problem)
@@ -85,7 +85,7 @@ static void load(void)
 static struct sim_node *create(const struct sim_node_options *options,
                                const struct sim_image *image)
 {
-    struct etcd_node *self = (struct etcd_node *)calloc(1, sizeof *self);
+    struct etcd_adapter *self = (struct etcd_adapter *)calloc(1, sizeof *self);
     if (self == NULL) {
         return NULL;
     }
@@ -102,7 +102,7 @@ static struct sim_node *create(const struct sim_node_options *options,
 
 static void destroy(struct sim_node *node)
 {
-    struct etcd_node *self = (struct etcd_node *)node;
+    struct etcd_adapter *self = (struct etcd_adapter *)node;
     library.destroy(self);
     self->functions->destroy(self->machine);
     sim_answers_free(&self->answers);
@@ -159,7 +159,7 @@ static enum sim_node_status step(struct sim_node *node,
                                  const struct sim_input *input,
                                  struct sim_outputs *outputs)
 {
-    struct etcd_node *self = (struct etcd_node *)node;
+    struct etcd_adapter *self = (struct etcd_adapter *)node;
     struct etcd_input call = flat(input);
     sim_answers_begin(&self->answers);
     library.step(self, &call);
@@ -169,13 +169,13 @@ static enum sim_node_status step(struct sim_node *node,
 
 static void inspect(const struct sim_node *node, struct sim_view *view)
 {
-    *view = ((const struct etcd_node *)node)->view;
+    *view = ((const struct etcd_adapter *)node)->view;
 }
 
 static void members(const struct sim_node *node,
                     struct sim_configuration *configuration)
 {
-    *configuration = ((const struct etcd_node *)node)->members;
+    *configuration = ((const struct etcd_adapter *)node)->members;
 }
 
 /* --- the table ------------------------------------------------------------ */

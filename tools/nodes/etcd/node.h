@@ -18,7 +18,7 @@
 extern const struct sim_node_type raftsim_node_type;
 
 /* What both halves know of a node. The half in Go fills in all but `base`. */
-struct etcd_node {
+struct etcd_adapter {
     struct sim_node base;
     struct sim_answers answers;
     struct sim_view view;
@@ -56,7 +56,7 @@ static inline void etcd_append(struct sim_answers *answers, uint64_t term,
     sim_answers_append(answers, &entry);
 }
 
-static inline void etcd_apply(struct etcd_node *node, uint64_t term,
+static inline void etcd_apply(struct etcd_adapter *node, uint64_t term,
                               uint64_t index, enum sim_entry_kind kind,
                               const uint8_t *data, uint32_t size)
 {
@@ -87,7 +87,7 @@ static inline void etcd_snapshot(struct sim_answers *answers, uint64_t term,
     sim_answers_snapshot(answers, &snapshot, drop_before);
 }
 
-static inline void etcd_restore(struct etcd_node *node, uint64_t term,
+static inline void etcd_restore(struct etcd_adapter *node, uint64_t term,
                                 uint64_t index, const uint8_t *image,
                                 size_t size)
 {
@@ -96,12 +96,12 @@ static inline void etcd_restore(struct etcd_node *node, uint64_t term,
     node->functions->restore(node->machine, image, size);
 }
 
-static inline size_t etcd_image_size(const struct etcd_node *node)
+static inline size_t etcd_image_size(const struct etcd_adapter *node)
 {
     return node->functions->image_size(node->machine);
 }
 
-static inline void etcd_image(const struct etcd_node *node, uint8_t *bytes)
+static inline void etcd_image(const struct etcd_adapter *node, uint8_t *bytes)
 {
     node->functions->image(node->machine, bytes);
 }

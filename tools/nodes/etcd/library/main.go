@@ -40,7 +40,7 @@ func crash() {
 }
 
 //export EtcdCreate
-func EtcdCreate(out *C.struct_etcd_node, options *C.struct_sim_node_options,
+func EtcdCreate(out *C.struct_etcd_adapter, options *C.struct_sim_node_options,
 	image *C.struct_sim_image) {
 	defer crash()
 	number++
@@ -49,13 +49,13 @@ func EtcdCreate(out *C.struct_etcd_node, options *C.struct_sim_node_options,
 }
 
 //export EtcdStep
-func EtcdStep(out *C.struct_etcd_node, input *C.struct_etcd_input) {
+func EtcdStep(out *C.struct_etcd_adapter, input *C.struct_etcd_input) {
 	defer crash()
 	nodes[out.number].step(input)
 }
 
 //export EtcdDestroy
-func EtcdDestroy(out *C.struct_etcd_node) {
+func EtcdDestroy(out *C.struct_etcd_adapter) {
 	delete(nodes, out.number)
 }
 

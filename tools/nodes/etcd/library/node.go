@@ -15,7 +15,7 @@ import (
 const electionTicks = 10
 
 type node struct {
-	out     *C.struct_etcd_node // in C's memory
+	out     *C.struct_etcd_adapter // in C's memory
 	answers *C.struct_sim_answers
 	config  raft.Config
 	storage *disk
@@ -43,7 +43,7 @@ type node struct {
 	snapshotsSentAt map[uint64]uint64 // the tick, by receiver
 }
 
-func newNode(out *C.struct_etcd_node, options *C.struct_sim_node_options,
+func newNode(out *C.struct_etcd_adapter, options *C.struct_sim_node_options,
 	image *C.struct_sim_image) *node {
 	n := &node{
 		out:             out,

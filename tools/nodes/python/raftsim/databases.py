@@ -34,7 +34,7 @@ NOW = {"current_timestamp": "datetime", "current_date": "date", "current_time": 
 
 
 class Access:
-    """Of all connections to a file."""
+    """The state that all connections to a file share."""
 
     def __init__(self) -> None:
         self.is_written = self.is_synced_now = False
