@@ -112,6 +112,7 @@ def run(command: str, tree: Path) -> subprocess.CompletedProcess[str]:
 
 def cheaply(command: str) -> str:
     """Returns the command with a budget of a few runs, and none of wall-clock time."""
+    command = command.partition(" #")[0]
     if re.match(r"raftsim test\b", command):
         return re.sub(r"--(time|runs) \S+", "", command) + " --runs 1"
     command = re.sub(r"--time \S+|--until-failure", "", command)
