@@ -30,11 +30,6 @@ void sim_expect_watch(struct sim_expect_tracker *tracker,
     }
 }
 
-uint64_t expect__answers_at_least(const struct stretch *stretch)
-{
-    return stretch->answers != NULL ? stretch->answers->at_least : 0;
-}
-
 void expect__judge_answered_within(struct sim_expect_tracker *tracker,
                                    const struct stretch *stretch,
                                    uint64_t end_us)

@@ -112,9 +112,6 @@ struct sim_words expect__in_words(const char *name);
 
 /* --- answers.c ----------------------------------------------------- */
 
-/* Returns the least number of answers; 0 if any number will do. */
-uint64_t expect__answers_at_least(const struct stretch *stretch);
-
 /* Notes the longest wait if it was too long. */
 void expect__judge_answered_within(struct sim_expect_tracker *tracker,
                                    const struct stretch *stretch,
@@ -127,10 +124,6 @@ void expect__tell_wait(struct missed *missed);
 
 /* Returns the count at this offset of the sample. */
 uint64_t expect__count(const struct sim_expect_sample *sample, size_t field);
-
-/* Returns whether the node's log begins as expected. */
-bool expect__log_fits(const struct sim_log_tree *tree,
-                      const struct sim_expect_log *log, const sim_tip *tips);
 
 /* Returns whether the voters by the leader's log are those of the window. */
 bool expect__voters_fit(const struct sim_expect_window *window,

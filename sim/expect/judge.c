@@ -262,6 +262,8 @@ void expect__judge(struct sim_expect_tracker *tracker,
                    const struct sim_expect_sample *sample)
 {
     const struct sim_expect_window *window = stretch->window;
+    uint64_t answers =
+        stretch->answers != NULL ? stretch->answers->at_least : 0;
     const struct count counts[] = {
         {"commit", window->commits_at_least, window->commits_at_most,
          COUNT(commits), SIM_TOPIC_FEW_COMMITS, SIM_TOPIC_MANY_COMMITS},
@@ -273,8 +275,8 @@ void expect__judge(struct sim_expect_tracker *tracker,
          COUNT(installs), SIM_TOPIC_FEW_INSTALLS, SIM_TOPIC_MANY_INSTALLS},
         {"read", window->reads_at_least, SIM_UNLIMITED, COUNT(reads),
          SIM_TOPIC_FEW_READS, SIM_TOPIC_NONE},
-        {"answer", expect__answers_at_least(stretch), SIM_UNLIMITED,
-         COUNT(answers), SIM_TOPIC_FEW_ANSWERS, SIM_TOPIC_NONE},
+        {"answer", answers, SIM_UNLIMITED, COUNT(answers),
+         SIM_TOPIC_FEW_ANSWERS, SIM_TOPIC_NONE},
         {"write_error", window->write_errors_at_least, SIM_UNLIMITED,
          COUNT(write_errors), SIM_TOPIC_FEW_WRITE_ERRORS, SIM_TOPIC_NONE},
         {"torn_record", window->torn_records_at_least, SIM_UNLIMITED,

@@ -21,8 +21,8 @@ bool expect__voters_fit(const struct sim_expect_window *window,
            sim_set_equal(&seen->voters, &window->voters);
 }
 
-bool expect__log_fits(const struct sim_log_tree *tree,
-                      const struct sim_expect_log *log, const sim_tip *tips)
+static bool log_fits(const struct sim_log_tree *tree,
+                     const struct sim_expect_log *log, const sim_tip *tips)
 {
     sim_tip tip = tips[log->node];
     if (tip == SIM_NO_TIP ||
@@ -53,8 +53,7 @@ bool expect__is_true(const struct late *late, const struct sim_log_tree *tree,
     case LATE_VOTERS:
         return expect__voters_fit(late->window, sample);
     case LATE_LOG:
-        return expect__log_fits(tree, &late->window->logs[late->log],
-                                sample->tips);
+        return log_fits(tree, &late->window->logs[late->log], sample->tips);
     }
     return false;
 }

@@ -1,10 +1,6 @@
 /* What had no effect: for the remarks at the end of a run. */
 #include "sim/faults/faults_internal.h"
 
-#include <stdio.h>
-
-#define POINTER_SIZE 32u
-
 /* --- steps ---------------------------------------------------------------- */
 
 /* Returns the kind of remark for an idle step. What healing and requests find
@@ -37,16 +33,15 @@ static void remark_step(struct sim_faults *faults, uint32_t i, bool whole,
 {
     const struct sim_fault *fault = faults__step(faults, i);
     const char *name = sim_action_name(fault->action.kind);
-    char pointer[POINTER_SIZE];
-    snprintf(pointer, sizeof pointer, "/faults/%u", (unsigned)i);
+    struct sim_words pointer = sim_words("/faults/%u", (unsigned)i);
     if (faults->steps[i].state == STEP_HAPPENED) {
         const char *idle = why_step_was_idle(faults, i);
         if (idle != NULL) {
-            sim_remarks_add(remarks, kind_of(fault), pointer,
+            sim_remarks_add(remarks, kind_of(fault), pointer.text,
                             "the step \"%s\" had no effect: %s", name, idle);
         }
     } else if (whole && fault->optional) {
-        sim_remarks_add(remarks, SIM_REMARK_OPTIONAL, pointer,
+        sim_remarks_add(remarks, SIM_REMARK_OPTIONAL, pointer.text,
                         "the optional step \"%s\" %s: %s", name,
                         sim_action_missed(&fault->action),
                         sim_faults_reason(faults, i));
@@ -64,31 +59,30 @@ static void remark_nemesis(const struct sim_faults *faults, uint32_t i,
     const char *idle = state->struck ? sim_injector_why_idle(faults->injector,
                                                              &nemesis->action)
                                      : state->idle;
-    char pointer[POINTER_SIZE];
     char event[SIM_TRIGGER_TEXT_SIZE];
-    snprintf(pointer, sizeof pointer, "/nemeses/%u", (unsigned)i);
+    struct sim_words pointer = sim_words("/nemeses/%u", (unsigned)i);
     if (!nemesis->enabled) {
-        sim_remarks_add(remarks, SIM_REMARK_LEFT_OUT, pointer,
+        sim_remarks_add(remarks, SIM_REMARK_LEFT_OUT, pointer.text,
                         "this nemesis was left out of the run");
     } else if (state->struck && idle == NULL) {
         return;
     } else if (idle != NULL) {
-        sim_remarks_add(remarks, SIM_REMARK_NEVER_STRUCK, pointer,
+        sim_remarks_add(remarks, SIM_REMARK_NEVER_STRUCK, pointer.text,
                         "the nemesis \"%s\" never struck: %s", name, idle);
     } else if (!nemesis->has_trigger) {
-        sim_remarks_add(remarks, SIM_REMARK_NEVER_STRUCK, pointer,
+        sim_remarks_add(remarks, SIM_REMARK_NEVER_STRUCK, pointer.text,
                         "the nemesis \"%s\" never struck: its first turn would "
                         "have come after its end",
                         name);
     } else if (state->met) {
-        sim_remarks_add(remarks, SIM_REMARK_NEVER_STRUCK, pointer,
+        sim_remarks_add(remarks, SIM_REMARK_NEVER_STRUCK, pointer.text,
                         "the nemesis \"%s\" never struck: its event happened, "
                         "but its \"odds\" or \"after\" left no turn",
                         name);
     } else {
         struct sim_text text = sim_text_in(event, sizeof event);
         sim_trigger_describe(&text, &nemesis->trigger);
-        sim_remarks_add(remarks, SIM_REMARK_NEVER_STRUCK, pointer,
+        sim_remarks_add(remarks, SIM_REMARK_NEVER_STRUCK, pointer.text,
                         "the nemesis \"%s\" never struck: %s never happened "
                         "in its time",
                         name, event);

@@ -2,7 +2,7 @@
  * silent, and the cluster has to show that it works, in one liveness check
  * after the other.
  *
- * Every run has the last requests (last_requests.h). With "keeps_promises"
+ * Every run has the last requests (last_requests.c). With "keeps_promises"
  * there are more checks:
  *   - each request that a node has taken is answered, with no other to push it;
  *   - each feature that the nodes declare works, at every node that offers it;
@@ -22,7 +22,10 @@
 #ifndef SIM_AUDIT_H
 #define SIM_AUDIT_H
 
-#include "sim/liveness/last_requests.h"
+#include "sim/faults/faults.h"
+#include "sim/liveness/majority.h"
+#include "sim/stall/stall.h"
+#include "sim/stall/turn.h"
 
 /* The owner sets the pointers; the other fields begin as zero. */
 struct sim_audit {
@@ -33,7 +36,6 @@ struct sim_audit {
     struct sim_tolerance *tolerance;
     struct sim_set reliable; /* the nodes that checks may count on */
     bool is_whole;           /* all are, and nothing is broken */
-    struct sim_last_requests last_requests;
     bool goes_on;
     struct sim_question missed; /* why a check failed; all zero: none */
 
@@ -57,6 +59,12 @@ struct sim_audit {
     struct sim_action request; /* the latest one to the operator */
     uint64_t refusals;         /* the operator's count before it */
 
+    /* The last requests: */
+    bool is_asking; /* the probe waits for an answer */
+    enum sim_probe_request asked;
+    uint64_t asked_us;
+    uint64_t deadline_number;
+
     /* Results that later checks use: */
     uint32_t subject;   /* the node that leaves the members and comes back */
     uint32_t paced_by;  /* the leader when `healed_us` was measured */
@@ -70,5 +78,8 @@ void sim_audit_begin(struct sim_audit *audit);
 
 /* Advances the audit after an event, and reports a failure to the checker. */
 void sim_audit_look(struct sim_audit *audit);
+
+/* Handles the SIM_DEADLINE_OF_REQUEST of this number. */
+void sim_audit_deadline(struct sim_audit *audit, uint64_t number);
 
 #endif

@@ -93,18 +93,6 @@ static enum liveness_state all_are_answered(struct sim_audit *audit)
                                                        : CHECK_WAITS;
 }
 
-static void begin_last_requests(struct sim_audit *audit)
-{
-    sim_last_requests_begin(&audit->last_requests);
-}
-
-static enum liveness_state last_requests_are_answered(struct sim_audit *audit)
-{
-    sim_last_requests_look(&audit->last_requests);
-    audit->elections = audit->cluster->counts.elections;
-    return audit->last_requests.go_on ? CHECK_WAITS : CHECK_PASSED;
-}
-
 /* --- single requests, without a retry ------------------------------------- */
 
 static void ask_node(struct sim_audit *audit, enum sim_probe_request request,
@@ -535,8 +523,8 @@ const struct liveness_check audit__checks[] = {
     {"answer all requests that it had taken", .is_for = is_member,
      .state = all_are_answered, .violation = SIM_CHECK_REQUEST_NOT_ANSWERED,
      .outlasts_leader = true},
-    {.attempt = begin_last_requests,
-     .state = last_requests_are_answered,
+    {.attempt = audit__ask_last_requests,
+     .state = audit__last_requests_state,
      .outlasts_leader = true,
      .in_every_run = true},
     {"commit a single command", .applies = knows_leaders, .attempt = write_once,

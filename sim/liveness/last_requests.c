@@ -1,5 +1,13 @@
-#include "sim/liveness/last_requests.h"
+/* The last requests of a run: does every kind of request get its answer?
+ *
+ * In this check of the audit, the probe asks for one thing after the other: a
+ * session, a write and a read in it, and the other reads that the nodes offer.
+ * Each has to be answered within the scenario's progress_within. While older
+ * entries are still being committed, a request waits behind them, and its time
+ * begins anew.
+ */
 #include "sim/base/text.h"
+#include "sim/liveness/audit_checks.h"
 
 #include <inttypes.h>
 
@@ -22,87 +30,89 @@ static bool is_offered(const struct sim_cluster *cluster,
     return true;
 }
 
-static void set_deadline(struct sim_last_requests *last)
+static void set_deadline(struct sim_audit *audit)
 {
-    struct sim_cluster *cluster = last->cluster;
-    last->number++;
-    sim_turn_look(&last->turn, cluster);
+    struct sim_cluster *cluster = audit->cluster;
+    audit->deadline_number++;
+    sim_turn_look(&audit->turn, cluster);
     sim_event_queue_push(
         cluster->queue,
         cluster->now_us + cluster->scenario->expect.progress_within_us,
-        SIM_QUEUE_DEADLINE, SIM_DEADLINE_OF_REQUEST, last->number);
+        SIM_QUEUE_DEADLINE, SIM_DEADLINE_OF_REQUEST, audit->deadline_number);
 }
 
 /* Asks for `request`, or for the next one after it that the nodes offer. */
-static void ask(struct sim_last_requests *last, enum sim_probe_request request)
+static void ask(struct sim_audit *audit, enum sim_probe_request request)
 {
-    struct sim_cluster *cluster = last->cluster;
+    struct sim_cluster *cluster = audit->cluster;
     while (!is_offered(cluster, request)) {
         request++;
     }
-    last->request = request;
-    last->asked_us = cluster->now_us;
-    last->turn = sim_turn_take(cluster);
-    last->go_on = request < SIM_PROBE_REQUEST_COUNT;
-    if (!last->go_on) {
+    audit->asked = request;
+    audit->asked_us = cluster->now_us;
+    audit->turn = sim_turn_take(cluster);
+    audit->is_asking = request < SIM_PROBE_REQUEST_COUNT;
+    if (!audit->is_asking) {
         return;
     }
     struct sim_client_action action;
     sim_cluster_report(cluster, &(struct sim_world_event){
                                     .kind = SIM_WORLD_LAST_REQUEST,
                                     .words = sim_probe_request_name(request)});
-    sim_clients_probe_ask(last->clients, cluster->now_us, request, &action);
+    sim_clients_probe_ask(audit->clients, cluster->now_us, request, &action);
     sim_cluster_carry_out(cluster, &action);
-    set_deadline(last);
+    set_deadline(audit);
 }
 
-void sim_last_requests_begin(struct sim_last_requests *last)
+void audit__ask_last_requests(struct sim_audit *audit)
 {
-    ask(last, SIM_PROBE_SESSION);
+    ask(audit, SIM_PROBE_SESSION);
 }
 
-void sim_last_requests_look(struct sim_last_requests *last)
+enum liveness_state audit__last_requests_state(struct sim_audit *audit)
 {
-    if (last->go_on && sim_clients_probe_done(last->clients)) {
+    if (audit->is_asking && sim_clients_probe_done(audit->clients)) {
         /* Sessions that clients had asked for can close the probe's. */
-        bool lost = sim_cluster_can(last->cluster, SIM_FEATURE_SESSIONS) &&
-                    !sim_clients_probe_has_session(last->clients);
-        ask(last, lost ? SIM_PROBE_SESSION : last->request + 1);
+        bool lost = sim_cluster_can(audit->cluster, SIM_FEATURE_SESSIONS) &&
+                    !sim_clients_probe_has_session(audit->clients);
+        ask(audit, lost ? SIM_PROBE_SESSION : audit->asked + 1);
     }
+    audit->elections = audit->cluster->counts.elections;
+    return audit->is_asking ? CHECK_WAITS : CHECK_PASSED;
 }
 
-void sim_last_requests_deadline(struct sim_last_requests *last, uint64_t number)
+void sim_audit_deadline(struct sim_audit *audit, uint64_t number)
 {
-    struct sim_cluster *cluster = last->cluster;
+    struct sim_cluster *cluster = audit->cluster;
     char words[320];
     struct sim_text text = sim_text_in(words, sizeof words);
-    if (!last->go_on || number != last->number) {
+    if (!audit->is_asking || number != audit->deadline_number) {
         return;
     }
-    if (sim_turn_is_awaited(&last->turn, cluster)) {
-        set_deadline(last);
+    if (sim_turn_is_awaited(&audit->turn, cluster)) {
+        set_deadline(audit);
         return;
     }
-    last->go_on = false;
-    if (last->tolerance->is_demanded &&
-        !sim_majority_tolerates_faults(last->tolerance)) {
+    audit->is_asking = false;
+    if (audit->tolerance->is_demanded &&
+        !sim_majority_tolerates_faults(audit->tolerance)) {
         return;
     }
     sim_text_put(&text, "after the run, with ");
-    sim_tolerance_add_faults(&text, last->tolerance);
+    sim_tolerance_add_faults(&text, audit->tolerance);
     sim_text_add(&text, ", a client asked %s at %s and got no answer in time.",
-                 sim_probe_request_name(last->request),
-                 sim_seconds(last->asked_us).text);
-    bool reads = last->request == SIM_PROBE_READ ||
-                 last->request == SIM_PROBE_READ_LEASE;
-    last->missed = (struct sim_question){
+                 sim_probe_request_name(audit->asked),
+                 sim_seconds(audit->asked_us).text);
+    bool reads =
+        audit->asked == SIM_PROBE_READ || audit->asked == SIM_PROBE_READ_LEASE;
+    audit->missed = (struct sim_question){
         .topic = reads ? SIM_TOPIC_FEW_READS : SIM_TOPIC_FEW_COMMITS,
-        .time = {last->asked_us, cluster->now_us},
+        .time = {audit->asked_us, cluster->now_us},
         .count = 1,
         .stalls = true};
     sim_checker_set_time(cluster->checker, cluster->step, cluster->now_us);
     sim_show_words(sim_checker_new_evidence(cluster->checker),
                    "a client asked in vain",
-                   sim_probe_request_name(last->request));
+                   sim_probe_request_name(audit->asked));
     sim_checker_unserved(cluster->checker, SIM_CHECK_CLIENTS_NOT_SERVED, words);
 }

@@ -39,25 +39,20 @@ struct sim_served sim_served_new(struct sim_cluster *cluster,
     };
 }
 
-/* Updates the state, and returns whether it has changed. */
+/* Returns whether anything has changed since the last call. Counts only rise,
+ * so their sum changes with each of them. */
 static bool take_state(struct sim_served *served)
 {
-    const struct sim_cluster *cluster = served->cluster;
-    struct sim_served_state old = served->state;
-    struct sim_served_state now = {
-        .faults = sim_faults_count(served->faults),
-        .starts = cluster->counts.restarts,
-        .crashes = cluster->counts.crashes,
-        .changes = cluster->counts.changes,
-        .configurations = cluster->counts.configurations,
-        .granted = sim_operator_count(served->op).came_true,
-        .n_running = cluster->n_running,
-    };
-    served->state = now;
-    return now.faults != old.faults || now.starts != old.starts ||
-           now.crashes != old.crashes || now.changes != old.changes ||
-           now.configurations != old.configurations ||
-           now.granted != old.granted || now.n_running != old.n_running;
+    const struct sim_cluster_counts *counts = &served->cluster->counts;
+    uint64_t changes = sim_faults_count(served->faults) + counts->restarts +
+                       counts->crashes + counts->changes +
+                       counts->configurations +
+                       sim_operator_count(served->op).came_true;
+    bool has_changed = changes != served->seen_changes ||
+                       served->cluster->n_running != served->seen_running;
+    served->seen_changes = changes;
+    served->seen_running = served->cluster->n_running;
+    return has_changed;
 }
 
 static void fail(struct sim_served *served, enum sim_check check,

@@ -18,12 +18,6 @@
 #include "sim/liveness/majority.h"
 #include "sim/stall/stall.h"
 
-/* The time begins anew when any of these changes. */
-struct sim_served_state {
-    uint64_t faults, starts, crashes, changes, configurations, granted;
-    uint32_t n_running;
-};
-
 struct sim_served {
     struct sim_cluster *cluster;
     const struct sim_clients *clients;
@@ -33,8 +27,9 @@ struct sim_served {
     bool on;
     uint64_t patience_us; /* after this, leaders have to stay */
     uint64_t within_us;   /* after this, clients have to have answers */
-    struct sim_served_state state;
-    uint64_t since_us; /* the last change of `state` */
+    uint64_t seen_changes;
+    uint32_t seen_running;
+    uint64_t since_us; /* the last change of either */
     uint64_t next_look_us;
     bool counts_elections;      /* patience_us is over */
     uint64_t elections;         /* the count at that time */

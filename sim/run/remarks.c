@@ -1,11 +1,8 @@
 /* Finds the parts of a scenario that a finished run did not test
  * (sim/base/remarks.h). */
-#include <stdio.h>
 #include <string.h>
 
 #include "sim/run/internal.h"
-
-#define POINTER_SIZE 32u
 
 static void remark_clients(const struct sim_simulation *simulation,
                            struct sim_remarks *remarks)
@@ -24,14 +21,13 @@ static void remark_script(const struct sim_simulation *simulation,
 {
     const struct sim_scenario *scenario = simulation->scenario;
     for (uint32_t i = 0; i < scenario->n_faults; i++) {
-        char pointer[POINTER_SIZE];
         if (!sim_clients_was_heard(simulation->clients, i + 1,
                                    scenario->duration_us)) {
-            snprintf(pointer, sizeof pointer, "/faults/%u", (unsigned)i);
+            struct sim_words pointer = sim_words("/faults/%u", (unsigned)i);
             sim_remarks_add(remarks,
                             scenario->faults[i].optional ? SIM_REMARK_OPTIONAL
                                                          : SIM_REMARK_NOT_HEARD,
-                            pointer,
+                            pointer.text,
                             "no server answered the client of this step within "
                             "the \"duration\"");
         }
@@ -59,11 +55,10 @@ static void remark_chances(const struct sim_simulation *simulation,
                         "no write failed");
     }
     for (uint32_t i = 0; i < scenario->n_rules; i++) {
-        char pointer[POINTER_SIZE];
         if (!sim_network_has_used(simulation->cluster->network, i)) {
-            snprintf(pointer, sizeof pointer, "/network/messages/%u",
-                     (unsigned)i);
-            sim_remarks_add(remarks, SIM_REMARK_NEVER_STRUCK, pointer,
+            struct sim_words pointer =
+                sim_words("/network/messages/%u", (unsigned)i);
+            sim_remarks_add(remarks, SIM_REMARK_NEVER_STRUCK, pointer.text,
                             "no message matched this rule");
         }
     }

@@ -87,16 +87,6 @@ static bool loses_unsynced(const struct sim_cluster *cluster)
            (storage == SIM_STORAGE_FILES && cluster->scenario->loses_unsynced);
 }
 
-static void note_stored(struct sim_cluster *cluster, uint32_t node)
-{
-    sim_tip tip = cluster->machines[node].tip;
-    cluster__note(
-        cluster, &(struct sim_happening){
-                     .kind = SIM_EVENT_STORED,
-                     .node = node,
-                     .index = sim_log_tree_position(cluster->tree, tip).index});
-}
-
 void cluster__take_data(struct sim_cluster *cluster,
                         const struct sim_observation *seen)
 {
@@ -116,7 +106,7 @@ void cluster__take_data(struct sim_cluster *cluster,
     if (sim_observation_has(seen, SIM_OUTPUT_WRITE)) {
         observers__disk(cluster, node);
         if (!sim_disk_has_unfinished(machine->disk)) {
-            note_stored(cluster, node);
+            cluster__note_stored(cluster, node, machine->tip);
         }
     }
 }
@@ -129,6 +119,6 @@ void cluster__walk_syncs(struct sim_cluster *cluster, uint32_t node)
         cluster->counts.writes++;
         machine->durable_write_id = write.id;
         sim_store_sync(machine->store, write.id);
-        note_stored(cluster, node);
+        cluster__note_stored(cluster, node, machine->tip);
     }
 }
