@@ -14,13 +14,13 @@ void sim_expect_watch(struct sim_expect_tracker *tracker,
     for (const struct sim_expect_answers *answers = scenario->expect_answers;
          answers != NULL; answers = answers->next) {
         const struct sim_expect_window *window = answers->window;
-        struct stretch *stretch =
-            &tracker->stretches[window == &expect->whole
-                                    ? 0
-                                    : window - expect->during + 1];
-        stretch->answers = answers;
+        struct window_state *state =
+            &tracker->windows[window == &expect->whole
+                                  ? 0
+                                  : window - expect->during + 1];
+        state->answers = answers;
         if (answers->within_us > 0) {
-            stretch->watched =
+            state->watched =
                 sim_clients_watch(clients, window->from_us,
                                   window->until_us < scenario->duration_us
                                       ? window->until_us
@@ -30,28 +30,28 @@ void sim_expect_watch(struct sim_expect_tracker *tracker,
     }
 }
 
-void expect__judge_answered_within(struct sim_expect_tracker *tracker,
-                                   const struct stretch *stretch,
+void expect__check_answered_within(struct sim_expect_tracker *tracker,
+                                   const struct window_state *state,
                                    uint64_t end_us)
 {
-    if (stretch->watched == 0) {
+    if (state->watched == 0) {
         return;
     }
-    uint64_t within_us = stretch->answers->within_us;
+    uint64_t within_us = state->answers->within_us;
     struct sim_wait_counts counts =
-        sim_clients_count_waits(tracker->clients, stretch->watched, end_us);
+        sim_clients_count_waits(tracker->clients, state->watched, end_us);
     const struct sim_wait *wait =
-        sim_clients_longest_wait(tracker->clients, stretch->watched, end_us);
+        sim_clients_longest_wait(tracker->clients, state->watched, end_us);
     if (wait->waited_us <= within_us) {
         /* An operation that was given up will never be answered. */
-        wait = sim_clients_longest_given_up(tracker->clients, stretch->watched);
+        wait = sim_clients_longest_given_up(tracker->clients, state->watched);
         if (wait->waited_us == 0) {
             return;
         }
     }
     struct sim_question question = {
         .topic = SIM_TOPIC_SLOW_ANSWER, .wait = wait, .waits = counts};
-    expect__note(tracker, stretch, "/answered_within", question, NULL,
+    expect__note(tracker, state, "/answered_within", question, NULL,
                  "expected an answer to each operation within %s, but %" PRIu64
                  " of %" PRIu64 " missed that; %s: ",
                  sim_duration(within_us).text, counts.late, counts.all,
@@ -69,7 +69,7 @@ void sim_expect_follow_waits(struct sim_expect_tracker *tracker,
     }
 }
 
-void expect__tell_wait(struct missed *missed)
+void expect__add_wait(struct missed *missed)
 {
     char wait[SIM_WAIT_TEXT_SIZE];
     size_t used = strlen(missed->miss.text);

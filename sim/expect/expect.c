@@ -7,9 +7,10 @@
 
 #include "sim/base/memory.h"
 
-static struct stretch *begun(const struct sim_expect_tracker *tracker, size_t i)
+static struct window_state *begun(const struct sim_expect_tracker *tracker,
+                                  size_t i)
 {
-    return &tracker->stretches[tracker->cursor.begun[i]];
+    return &tracker->windows[tracker->cursor.begun[i]];
 }
 
 /* Returns when the next sample is needed: at once, while a miss is watched. */
@@ -17,9 +18,9 @@ static uint64_t next_edge(const struct sim_expect_tracker *tracker)
 {
     uint64_t next_us = tracker->n_awaited > 0 ? 0 : tracker->opens_us;
     for (size_t i = 0; i < tracker->cursor.n_begun; i++) {
-        const struct stretch *stretch = begun(tracker, i);
-        if (stretch->phase == OPEN && stretch->window->until_us < next_us) {
-            next_us = stretch->window->until_us;
+        const struct window_state *state = begun(tracker, i);
+        if (state->phase == OPEN && state->window->until_us < next_us) {
+            next_us = state->window->until_us;
         }
     }
     return next_us;
@@ -32,18 +33,18 @@ struct sim_expect_tracker *sim_expect_new(const struct sim_expect *expect,
     tracker->expect = expect;
     tracker->tree = tree;
     tracker->count = expect->n_during + 1;
-    tracker->stretches = sim_calloc(tracker->count, sizeof *tracker->stretches);
+    tracker->windows = sim_calloc(tracker->count, sizeof *tracker->windows);
     for (uint32_t i = 0; i < tracker->count; i++) {
-        struct stretch *stretch = &tracker->stretches[i];
+        struct window_state *state = &tracker->windows[i];
         if (i == 0) {
-            stretch->window = &expect->whole;
-            snprintf(stretch->pointer, sizeof stretch->pointer, "/expect");
+            state->window = &expect->whole;
+            snprintf(state->pointer, sizeof state->pointer, "/expect");
         } else {
-            stretch->window = &expect->during[i - 1];
-            snprintf(stretch->pointer, sizeof stretch->pointer,
+            state->window = &expect->during[i - 1];
+            snprintf(state->pointer, sizeof state->pointer,
                      "/expect/during/%" PRIu32, i - 1);
         }
-        sim_timetable_add(&tracker->by_start, stretch->window->from_us);
+        sim_timetable_add(&tracker->by_start, state->window->from_us);
     }
     return tracker;
 }
@@ -53,7 +54,7 @@ void sim_expect_free(struct sim_expect_tracker *tracker)
     if (tracker != NULL) {
         sim_timetable_free(&tracker->by_start);
         sim_timetable_cursor_free(&tracker->cursor);
-        free(tracker->stretches);
+        free(tracker->windows);
         free(tracker);
     }
 }
@@ -65,29 +66,29 @@ uint64_t sim_expect_next_us(const struct sim_expect_tracker *tracker)
 
 /* --- time ---------------------------------------------------------------- */
 
-static void open_stretch(struct sim_expect_tracker *tracker,
-                         struct stretch *stretch,
-                         const struct sim_expect_sample *sample)
+static void open_window(struct sim_expect_tracker *tracker,
+                        struct window_state *state,
+                        const struct sim_expect_sample *sample)
 {
-    stretch->phase = OPEN;
-    stretch->start = *sample;
-    stretch->had_leader = sample->leader != SIM_NONE;
-    stretch->leader_after_us = 0;
-    tracker->leaderless += !stretch->had_leader;
-    stretch->awaits_election = sim_expect_new_leader_us(stretch->window) > 0;
-    tracker->n_awaiting += stretch->awaits_election;
+    state->phase = OPEN;
+    state->start = *sample;
+    state->had_leader = sample->leader != SIM_NONE;
+    state->leader_after_us = 0;
+    tracker->leaderless += !state->had_leader;
+    state->awaits_election = sim_expect_new_leader_us(state->window) > 0;
+    tracker->n_awaiting += state->awaits_election;
 }
 
-static void close_stretch(struct sim_expect_tracker *tracker,
-                          struct stretch *stretch, uint64_t now_us,
-                          const struct sim_expect_sample *sample)
+static void close_window(struct sim_expect_tracker *tracker,
+                         struct window_state *state, uint64_t now_us,
+                         const struct sim_expect_sample *sample)
 {
-    uint64_t until_us = stretch->window->until_us;
-    expect__judge(tracker, stretch, until_us < now_us ? until_us : now_us,
+    uint64_t until_us = state->window->until_us;
+    expect__check(tracker, state, until_us < now_us ? until_us : now_us,
                   sample);
-    stretch->phase = CLOSED;
-    tracker->leaderless -= !stretch->had_leader;
-    tracker->n_awaiting -= stretch->awaits_election;
+    state->phase = CLOSED;
+    tracker->leaderless -= !state->had_leader;
+    tracker->n_awaiting -= state->awaits_election;
 }
 
 /* Opens and closes all windows whose edge is not after `now_us`. */
@@ -99,14 +100,14 @@ static void pass_edges(struct sim_expect_tracker *tracker, uint64_t now_us,
     tracker->opens_us =
         sim_timetable_advance(&tracker->by_start, cursor, now_us);
     for (size_t i = 0; i < cursor->n_begun; i++) {
-        struct stretch *stretch = begun(tracker, i);
-        if (stretch->phase == AHEAD) {
-            open_stretch(tracker, stretch, sample);
+        struct window_state *state = begun(tracker, i);
+        if (state->phase == AHEAD) {
+            open_window(tracker, state, sample);
         }
-        if (stretch->phase == OPEN && now_us >= stretch->window->until_us) {
-            close_stretch(tracker, stretch, now_us, sample);
+        if (state->phase == OPEN && now_us >= state->window->until_us) {
+            close_window(tracker, state, now_us, sample);
         }
-        if (stretch->phase == OPEN) {
+        if (state->phase == OPEN) {
             cursor->begun[kept++] = cursor->begun[i];
         }
     }
@@ -118,11 +119,11 @@ static void note_first_leader(struct sim_expect_tracker *tracker,
 {
     tracker->leaderless = 0;
     for (size_t i = 0; i < tracker->cursor.n_begun; i++) {
-        struct stretch *stretch = begun(tracker, i);
-        if (stretch->phase == OPEN && !stretch->had_leader) {
-            stretch->had_leader = true;
-            stretch->leader_after_us = now_us - stretch->window->from_us;
-            stretch->first_leader = leader;
+        struct window_state *state = begun(tracker, i);
+        if (state->phase == OPEN && !state->had_leader) {
+            state->had_leader = true;
+            state->leader_after_us = now_us - state->window->from_us;
+            state->first_leader = leader;
         }
     }
 }
@@ -131,12 +132,12 @@ static void note_election(struct sim_expect_tracker *tracker, uint64_t now_us,
                           const struct sim_expect_sample *sample)
 {
     for (size_t i = 0; i < tracker->cursor.n_begun; i++) {
-        struct stretch *stretch = begun(tracker, i);
-        if (stretch->phase == OPEN && stretch->awaits_election &&
-            sample->elections > stretch->start.elections) {
-            stretch->awaits_election = false;
-            stretch->elected_after_us = now_us - stretch->window->from_us;
-            stretch->elected = sample->leader;
+        struct window_state *state = begun(tracker, i);
+        if (state->phase == OPEN && state->awaits_election &&
+            sample->elections > state->start.elections) {
+            state->awaits_election = false;
+            state->elected_after_us = now_us - state->window->from_us;
+            state->elected = sample->leader;
             tracker->n_awaiting--;
         }
     }
@@ -146,10 +147,10 @@ static void note_lost_leader(struct sim_expect_tracker *tracker,
                              uint64_t now_us)
 {
     for (size_t i = 0; i < tracker->cursor.n_begun; i++) {
-        struct stretch *stretch = begun(tracker, i);
-        if (stretch->phase == OPEN && stretch->window->has_leader &&
-            stretch->window->leader == tracker->leader) {
-            stretch->led_until_us = now_us;
+        struct window_state *state = begun(tracker, i);
+        if (state->phase == OPEN && state->window->has_leader &&
+            state->window->leader == tracker->leader) {
+            state->led_until_us = now_us;
         }
     }
 }
@@ -202,17 +203,16 @@ void sim_expect_end(struct sim_expect_tracker *tracker, uint64_t now_us,
     tracker->ended_us = now_us;
     tracker->n_before = tracker->n_missed;
     for (size_t i = 0; i < tracker->cursor.n_begun; i++) {
-        struct stretch *stretch = begun(tracker, i);
-        if (stretch->phase == OPEN &&
-            stretch->window->until_us == SIM_UNLIMITED) {
-            close_stretch(tracker, stretch, now_us, sample);
+        struct window_state *state = begun(tracker, i);
+        if (state->phase == OPEN && state->window->until_us == SIM_UNLIMITED) {
+            close_window(tracker, state, now_us, sample);
         }
     }
     tracker->healed = heals;
     tracker->next_us = next_edge(tracker);
 }
 
-static void judge_violation(struct sim_expect_tracker *tracker,
+static void check_violation(struct sim_expect_tracker *tracker,
                             const struct sim_violation *violation)
 {
     const struct sim_expect *expect = tracker->expect;
@@ -220,7 +220,7 @@ static void judge_violation(struct sim_expect_tracker *tracker,
         (violation != NULL && violation->property == expect->property)) {
         return;
     }
-    expect__note(tracker, &tracker->stretches[0], "/violation",
+    expect__note(tracker, &tracker->windows[0], "/violation",
                  (struct sim_question){.topic = SIM_TOPIC_NO_VIOLATION}, NULL,
                  "expected a violation of %s, saw %s",
                  sim_property_name(expect->property),
@@ -238,20 +238,20 @@ static bool is_cut_short(const struct sim_expect_tracker *tracker,
 }
 
 /* Notes the windows whose end the run did not reach. */
-static void judge_cut_short(struct sim_expect_tracker *tracker, uint64_t now_us)
+static void check_cut_short(struct sim_expect_tracker *tracker, uint64_t now_us)
 {
     uint32_t first = tracker->n_missed;
     for (uint32_t i = 0; i < tracker->count; i++) {
-        const struct stretch *stretch = &tracker->stretches[i];
-        bool ahead = stretch->phase == AHEAD;
-        if (stretch->phase != CLOSED) {
+        const struct window_state *state = &tracker->windows[i];
+        bool ahead = state->phase == AHEAD;
+        if (state->phase != CLOSED) {
             expect__note(
-                tracker, stretch, ahead ? "/from" : "/until",
+                tracker, state, ahead ? "/from" : "/until",
                 (struct sim_question){.topic = SIM_TOPIC_NONE}, NULL,
                 "the run ended at %s, before this time window %s at %s",
                 sim_duration(now_us).text, ahead ? "begins" : "ends",
-                sim_duration(ahead ? stretch->window->from_us
-                                   : stretch->window->until_us)
+                sim_duration(ahead ? state->window->from_us
+                                   : state->window->until_us)
                     .text);
         }
     }
@@ -268,18 +268,18 @@ uint32_t sim_expect_finish(struct sim_expect_tracker *tracker, uint64_t now_us,
     sim_expect_advance(tracker, now_us, sample);
     if (!tracker->ended) {
         sim_expect_end(tracker, now_us, sample, false);
-        judge_cut_short(tracker, now_us);
+        check_cut_short(tracker, now_us);
     }
     if (is_cut_short(tracker, violation)) {
         tracker->n_missed = tracker->n_before;
     }
-    judge_violation(tracker, violation);
+    check_violation(tracker, violation);
     for (uint32_t i = 0; i < tracker->n_missed; i++) {
         struct missed *missed = &tracker->missed[i];
-        expect__tell(&missed->late, missed->miss.text,
-                     sizeof missed->miss.text);
+        expect__add_lateness(&missed->late, missed->miss.text,
+                             sizeof missed->miss.text);
         if (missed->miss.question.wait != NULL) {
-            expect__tell_wait(missed);
+            expect__add_wait(missed);
         }
         misses[i] = missed->miss;
     }
@@ -321,24 +321,23 @@ first_fault_after(const struct sim_scenario *scenario, uint64_t elected_us,
 /* Notes a "new_leader_within" that was met before the faults that it is about.
  */
 static void remark_first_election(const struct sim_scenario *scenario,
-                                  const struct stretch *stretch,
+                                  const struct window_state *state,
                                   struct sim_remarks *remarks)
 {
-    const struct sim_expect_window *window = stretch->window;
-    if (stretch->phase == AHEAD || sim_expect_new_leader_us(window) == 0 ||
-        stretch->awaits_election || stretch->start.elections > 0) {
+    const struct sim_expect_window *window = state->window;
+    if (state->phase == AHEAD || sim_expect_new_leader_us(window) == 0 ||
+        state->awaits_election || state->start.elections > 0) {
         return;
     }
-    const struct sim_fault *fault =
-        first_fault_after(scenario, window->from_us + stretch->elected_after_us,
-                          window->until_us);
+    const struct sim_fault *fault = first_fault_after(
+        scenario, window->from_us + state->elected_after_us, window->until_us);
     if (fault == NULL) {
         return;
     }
     bool is_timed = fault->trigger.kind == SIM_TRIGGER_AT;
     sim_remarks_add(
         remarks, SIM_REMARK_TRUE_BEFORE,
-        sim_words("%s/new_leader_within", stretch->pointer).text,
+        sim_words("%s/new_leader_within", state->pointer).text,
         "the first election met this, before /faults/%u; to require one after "
         "it, write \"during\": [{\"from\": \"%s\", \"new_leader_within\": "
         "\"%s\"}]",
@@ -352,16 +351,16 @@ void sim_expect_remark(const struct sim_expect_tracker *tracker,
                        struct sim_remarks *remarks)
 {
     for (uint32_t i = 0; i < tracker->count; i++) {
-        const struct stretch *stretch = &tracker->stretches[i];
-        remark_first_election(scenario, stretch, remarks);
-        if (stretch->phase != AHEAD && stretch->window->has_leader_within &&
-            stretch->start.leader != SIM_NONE) {
-            sim_remarks_add(
-                remarks, SIM_REMARK_TRUE_BEFORE,
-                sim_words("%s/leader_within", stretch->pointer).text,
-                "node %" PRIu32 " already led when this time window began; to "
-                "require an election, use \"new_leader_within\"",
-                stretch->start.leader);
+        const struct window_state *state = &tracker->windows[i];
+        remark_first_election(scenario, state, remarks);
+        if (state->phase != AHEAD && state->window->has_leader_within &&
+            state->start.leader != SIM_NONE) {
+            sim_remarks_add(remarks, SIM_REMARK_TRUE_BEFORE,
+                            sim_words("%s/leader_within", state->pointer).text,
+                            "node %" PRIu32
+                            " already led when this time window began; to "
+                            "require an election, use \"new_leader_within\"",
+                            state->start.leader);
         }
     }
 }

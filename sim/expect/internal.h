@@ -43,7 +43,7 @@ struct late {
 enum phase { AHEAD, OPEN, CLOSED };
 
 /* What was seen of one time window. */
-struct stretch {
+struct window_state {
     const struct sim_expect_window *window;
     const struct sim_expect_answers *answers; /* NULL: it expects none */
     char pointer[32]; /* "/expect" or "/expect/during/1" */
@@ -72,7 +72,7 @@ struct sim_expect_tracker {
     const struct sim_expect *expect;
     const struct sim_log_tree *tree;
     struct sim_clients *clients;
-    struct stretch *stretches; /* the whole run, then /expect/during */
+    struct window_state *windows; /* the whole run, then /expect/during */
     uint32_t count;
     struct sim_timetable by_start;
     struct sim_timetable_cursor cursor; /* lists those that are open */
@@ -97,14 +97,14 @@ struct sim_expect_tracker {
  * about the whole window, unless it has an end. `late` says how the miss may
  * still come true, and is NULL if it cannot. */
 void expect__note(struct sim_expect_tracker *tracker,
-                  const struct stretch *stretch, const char *key,
+                  const struct window_state *state, const char *key,
                   struct sim_question question, const struct late *late,
                   const char *format, ...)
     __attribute__((format(printf, 6, 7)));
 
 /* Checks a window against the state at its end, `end_us`. */
-void expect__judge(struct sim_expect_tracker *tracker,
-                   const struct stretch *stretch, uint64_t end_us,
+void expect__check(struct sim_expect_tracker *tracker,
+                   const struct window_state *state, uint64_t end_us,
                    const struct sim_expect_sample *sample);
 
 /* Returns a key's name as words: "write error". */
@@ -113,12 +113,12 @@ struct sim_words expect__in_words(const char *name);
 /* --- answers.c ----------------------------------------------------- */
 
 /* Notes the longest wait if it was too long. */
-void expect__judge_answered_within(struct sim_expect_tracker *tracker,
-                                   const struct stretch *stretch,
+void expect__check_answered_within(struct sim_expect_tracker *tracker,
+                                   const struct window_state *state,
                                    uint64_t end_us);
 
 /* Completes the text of such a note, once the wait is over or the run is. */
-void expect__tell_wait(struct missed *missed);
+void expect__add_wait(struct missed *missed);
 
 /* --- late.c -------------------------------------------------------- */
 
@@ -138,6 +138,6 @@ struct sim_words expect__seconds(uint64_t time_us);
 
 /* Appends to `text` when the miss came true, if it did: "; node 3 became leader
  * at 2.31 s, 0.31 s too late". */
-void expect__tell(const struct late *late, char *text, size_t size);
+void expect__add_lateness(const struct late *late, char *text, size_t size);
 
 #endif

@@ -94,7 +94,7 @@ static struct sim_words what_came(const struct late *late)
     return (struct sim_words){""};
 }
 
-void expect__tell(const struct late *late, char *text, size_t size)
+void expect__add_lateness(const struct late *late, char *text, size_t size)
 {
     size_t used = strlen(text);
     if (used >= size) {

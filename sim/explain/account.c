@@ -115,8 +115,8 @@ static void add_faults(struct why_account *account, uint64_t until_us)
         bool ends =
             kind == SIM_WORLD_FAULT_END || kind == SIM_WORLD_SCENARIO_END;
         if (kind == SIM_WORLD_REQUEST_LOST || kind == SIM_WORLD_LAST_REQUEST ||
-            kind == SIM_WORLD_LAST_REQUESTS || kind == SIM_WORLD_TRIAL ||
-            (answer && answer_lost)) {
+            kind == SIM_WORLD_LAST_REQUESTS ||
+            kind == SIM_WORLD_LIVENESS_CHECK || (answer && answer_lost)) {
             continue;
         }
         answer_lost = answer_lost || answer;

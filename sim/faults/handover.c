@@ -28,9 +28,9 @@ bool sim_handover_look(struct sim_handover *handover,
         cluster->machines[leader].view.hard_state.term <= handover->term) {
         return false;
     }
-    bool wished = handover->to != SIM_NONE ? leader == handover->to
-                                           : leader != handover->from;
+    bool requested = handover->to != SIM_NONE ? leader == handover->to
+                                              : leader != handover->from;
     bool in_time = cluster->now_us <= handover->until_us;
     handover->until_us = 0;
-    return wished && in_time;
+    return requested && in_time;
 }

@@ -21,7 +21,7 @@ static const char *why_step_was_idle(const struct sim_faults *faults,
 {
     const struct faults_step *step = &faults->steps[i];
     const struct sim_action *action = &faults__step(faults, i)->action;
-    if (step->wish > 0 && sim_operator_was_idle(faults->op, step->wish)) {
+    if (step->request > 0 && sim_operator_was_idle(faults->op, step->request)) {
         return sim_action_type(action)->idle;
     }
     return step->idle != NULL ? step->idle

@@ -3,7 +3,7 @@
  *   injector.c  the life of a fault: it is applied, lasts, and is undone
  *   handlers.c  what each action does, and what is left when it ends
  *   stop.c      machines that stop cleanly
- *   felt.c      whether a fault made a difference
+ *   effect.c    whether a fault made a difference
  */
 #ifndef SIM_INJECTOR_INTERNAL_H
 #define SIM_INJECTOR_INTERNAL_H
@@ -18,7 +18,7 @@ struct fault_use {
 
 /* The effect of all faults of one action. */
 struct fault_note {
-    bool felt;        /* one made a difference */
+    bool had_effect;  /* one made a difference */
     const char *idle; /* why the latest did not; NULL: it did, or there is none
                        */
 };

@@ -8,51 +8,51 @@
 #include "sim/faults/targets.h"
 
 /* The nodes that a request names. */
-struct sim_wish_targets {
+struct sim_plan_targets {
     struct sim_set nodes;
     struct sim_set by; /* their replacements */
     uint32_t first;    /* the first one named, or SIM_NONE */
 };
 
-struct sim_wish_targets sim_wish_targets(const struct sim_node_list *nodes,
+struct sim_plan_targets sim_plan_targets(const struct sim_node_list *nodes,
                                          const struct sim_node_list *by);
 
 /* Room for a request in words, its NUL included. */
-#define SIM_WISH_TEXT_SIZE 96u
+#define SIM_PLAN_TEXT_SIZE 96u
 
 /* Appends "add 3 as voter". A long list of nodes is cut with "...". */
-void sim_wish_describe(struct sim_text *text, const struct sim_action *action,
-                       const struct sim_wish_targets *targets);
+void sim_plan_describe(struct sim_text *text, const struct sim_action *action,
+                       const struct sim_plan_targets *targets);
 
 /* Returns the members that `action` (SIM_ACTION_ADD to SIM_ACTION_MEMBERS)
  * makes of these, without old voters. A node that cannot get its new role keeps
- * the old one (see sim_wish_obstacle()). A new member has its priority of
+ * the old one (see sim_plan_obstacle()). A new member has its priority of
  * `initial`. A node of `witnesses` stays a witness, because it is unknown which
  * payloads its log lacks; it comes back as one where "replace" or "members"
  * make it a voter. */
-struct sim_configuration sim_wish_goal(const struct sim_action *action,
-                                       const struct sim_wish_targets *targets,
+struct sim_configuration sim_plan_goal(const struct sim_action *action,
+                                       const struct sim_plan_targets *targets,
                                        const struct sim_configuration *members,
                                        const struct sim_configuration *initial,
                                        const struct sim_set *witnesses);
 
 /* Returns the change to propose next on the way from `members`, which are not
  * joint, to `goal`, which is another configuration; `*joint` says how. */
-struct sim_configuration sim_wish_next(const struct sim_action *action,
+struct sim_configuration sim_plan_next(const struct sim_action *action,
                                        const struct sim_configuration *goal,
                                        const struct sim_configuration *members,
                                        bool catch_up, bool *joint);
 
 /* A node that does not get the requested role, and the reason. */
-struct sim_wish_obstacle {
+struct sim_plan_obstacle {
     uint32_t node; /* SIM_NONE: there is no obstacle */
     const char *why;
 };
 
 /* Returns the first such target, once the members are the `goal`. That is
  * final, because only requests change members, and there is one at a time. */
-struct sim_wish_obstacle sim_wish_obstacle(
-    const struct sim_action *action, const struct sim_wish_targets *targets,
+struct sim_plan_obstacle sim_plan_obstacle(
+    const struct sim_action *action, const struct sim_plan_targets *targets,
     const struct sim_configuration *goal, const struct sim_set *witnesses);
 
 /* Returns whether there is a voter that stores commands. */

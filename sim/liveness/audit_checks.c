@@ -383,7 +383,8 @@ static void request(struct sim_audit *audit, enum sim_action_kind kind)
     audit->request = (struct sim_action){
         .kind = kind, .joint = joint ? SIM_JOINT_ALWAYS : SIM_JOINT_NEVER};
     audit->refusals = sim_operator_count(audit->op).refused;
-    audit->mark = sim_operator_wish(audit->op, &audit->request, &reach, false);
+    audit->mark =
+        sim_operator_request(audit->op, &audit->request, &reach, false);
 }
 
 static void demote(struct sim_audit *audit)
@@ -411,11 +412,11 @@ static void add_subject(struct sim_audit *audit)
  * was not committed; then it is requested again. */
 static enum liveness_state is_changed(struct sim_audit *audit)
 {
-    enum sim_wish_state state = sim_operator_state(audit->op, audit->mark);
-    if (state == SIM_WISH_UNDER_WAY) {
+    enum sim_operator_state state = sim_operator_state(audit->op, audit->mark);
+    if (state == SIM_OPERATOR_PENDING) {
         return CHECK_WAITS;
     }
-    if (state != SIM_WISH_TRUE ||
+    if (state != SIM_OPERATOR_DONE ||
         audit->cluster->counts.elections != audit->attempt_elections) {
         return CHECK_AGAIN;
     }

@@ -47,7 +47,7 @@ static bool take_state(struct sim_served *served)
     uint64_t changes = sim_faults_count(served->faults) + counts->restarts +
                        counts->crashes + counts->changes +
                        counts->configurations +
-                       sim_operator_count(served->op).came_true;
+                       sim_operator_count(served->op).done;
     bool has_changed = changes != served->seen_changes ||
                        served->cluster->n_running != served->seen_running;
     served->seen_changes = changes;

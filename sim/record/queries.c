@@ -74,8 +74,8 @@ bool sim_rec_assumes(const struct sim_recorder *rec, uint32_t node,
     return type != NULL && (type->assumes & what) != 0;
 }
 
-bool sim_rec_is_apart(const struct sim_recorder *rec,
-                      const struct rec_message *sent)
+bool sim_rec_is_bare_heartbeat(const struct sim_recorder *rec,
+                               const struct rec_message *sent)
 {
     return sim_rec_assumes(rec, sent->from, SIM_ASSUMES_HEARTBEATS_APART) &&
            sent->message.kind == SIM_MESSAGE_APPEND_REQUEST &&

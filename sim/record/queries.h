@@ -133,8 +133,8 @@ bool sim_rec_assumes(const struct sim_recorder *rec, uint32_t node,
                      uint32_t what);
 
 /* Returns whether it is a heartbeat that names no place in the log. */
-bool sim_rec_is_apart(const struct sim_recorder *rec,
-                      const struct rec_message *sent);
+bool sim_rec_is_bare_heartbeat(const struct sim_recorder *rec,
+                               const struct rec_message *sent);
 
 /* Returns the first message that the record or a later one made, or else the
  * number of messages. They are in the order in which they were made. */

@@ -165,7 +165,7 @@ static uint64_t covered(const struct sim_recorder *rec, uint32_t record)
     if (message->kind == SIM_MESSAGE_INSTALL_REQUEST) {
         return message->place.index;
     }
-    if (sim_rec_is_apart(rec, sent)) {
+    if (sim_rec_is_bare_heartbeat(rec, sent)) {
         return message->commit_index;
     }
     if (message->kind != SIM_MESSAGE_APPEND_REQUEST ||

@@ -306,7 +306,8 @@ static bool withholds_entries(const struct rule_step *s)
          i < rec->n_messages && rec->messages[i].made == s->record; i++) {
         const struct rec_message *sent = &rec->messages[i];
         if (sent->message.kind == SIM_MESSAGE_APPEND_REQUEST &&
-            sent->message.n_entries == 0 && !sim_rec_is_apart(rec, sent) &&
+            sent->message.n_entries == 0 &&
+            !sim_rec_is_bare_heartbeat(rec, sent) &&
             sent->message.place.index < end_for(rec, s->record, sent->to) &&
             repeats_in_vain(s, i)) {
             return true;

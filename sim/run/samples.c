@@ -6,7 +6,7 @@
 #include "sim/base/memory.h"
 
 /* The leader that was elected last. */
-struct office {
+struct leadership {
     uint32_t node; /* SIM_NONE: it no longer leads */
     uint32_t life;
     uint64_t term;       /* 0: there was none yet */
@@ -24,9 +24,9 @@ struct sim_sampler {
     const struct sim_injector *injector;
     const struct sim_faults *faults;
     struct sim_samples *samples;
-    uint64_t seen_changes, seen_damages;
+    uint64_t seen_changes, seen_disruptions;
     bool has_begun; /* there was a leader, or an answer */
-    struct office office;
+    struct leadership leadership;
     uint64_t *faults_us; /* without an answer since, oldest first */
     size_t n_faults, capacity;
     uint64_t unanswered_us; /* when a client last gave up waiting */
@@ -62,7 +62,7 @@ static void begin(struct sim_sampler *sampler)
     if (!sampler->has_begun) {
         sampler->has_begun = true;
         sampler->n_faults = 0;
-        sampler->office.struck_us = SIM_NEVER;
+        sampler->leadership.struck_us = SIM_NEVER;
     }
 }
 
@@ -122,19 +122,19 @@ static bool passes(const struct sim_network *network, uint32_t from,
 static bool leader_reaches_majority(const struct sim_sampler *sampler)
 {
     const struct sim_cluster *cluster = sampler->cluster;
-    const struct office *office = &sampler->office;
-    uint32_t leader = office->node;
+    const struct leadership *leadership = &sampler->leadership;
+    uint32_t leader = leadership->node;
     struct sim_set reached = {0};
     if (!runs(cluster, leader) ||
-        cluster->machines[leader].lives != office->life ||
+        cluster->machines[leader].lives != leadership->life ||
         sim_injector_is_stopping(sampler->injector, leader)) {
         return false;
     }
     sim_set_add(&reached, leader);
     for (uint32_t node = 1; node <= cluster->n; node++) {
         bool has_left =
-            office->struck_us != SIM_NEVER &&
-            cluster->machines[node].view.hard_state.term > office->term;
+            leadership->struck_us != SIM_NEVER &&
+            cluster->machines[node].view.hard_state.term > leadership->term;
         if (node != leader && runs(cluster, node) && !has_left &&
             passes(cluster->network, leader, node,
                    SIM_MESSAGE_APPEND_REQUEST) &&
@@ -155,49 +155,50 @@ static uint64_t term_of_leader(const struct sim_cluster *cluster)
 
 static void strike(struct sim_sampler *sampler)
 {
-    if (sampler->office.struck_us == SIM_NEVER) {
-        sampler->office.struck_us = sampler->cluster->now_us;
+    if (sampler->leadership.struck_us == SIM_NEVER) {
+        sampler->leadership.struck_us = sampler->cluster->now_us;
     }
 }
 
-static void look_at_office(struct sim_sampler *sampler)
+static void look_at_leadership(struct sim_sampler *sampler)
 {
     const struct sim_cluster *cluster = sampler->cluster;
-    struct office *office = &sampler->office;
-    const struct sim_machine *machine = &cluster->machines[office->node];
-    bool stays = term_of_leader(cluster) == office->term;
+    struct leadership *leadership = &sampler->leadership;
+    const struct sim_machine *machine = &cluster->machines[leadership->node];
+    bool stays = term_of_leader(cluster) == leadership->term;
     if (!leader_reaches_majority(sampler)) {
-        if (office->struck_us == SIM_NEVER) {
-            office->last_index = machine->view.last.index;
+        if (leadership->struck_us == SIM_NEVER) {
+            leadership->last_index = machine->view.last.index;
         }
         strike(sampler);
     } else if (stays) {
-        office->struck_us = SIM_NEVER;
+        leadership->struck_us = SIM_NEVER;
     }
     if (!stays) {
-        office->was_needless =
-            office->struck_us == SIM_NEVER &&
-            cluster->handed_term <= office->term &&
-            sim_set_has(&machine->members.voters, office->node);
-        office->node = SIM_NONE;
-        office->lost_us = cluster->now_us;
+        leadership->was_needless =
+            leadership->struck_us == SIM_NEVER &&
+            cluster->handed_term <= leadership->term &&
+            sim_set_has(&machine->members.voters, leadership->node);
+        leadership->node = SIM_NONE;
+        leadership->lost_us = cluster->now_us;
     }
 }
 
 static void note_election(struct sim_sampler *sampler)
 {
     const struct sim_cluster *cluster = sampler->cluster;
-    struct office *office = &sampler->office;
+    struct leadership *leadership = &sampler->leadership;
     begin(sampler);
-    if (office->struck_us != SIM_NEVER) {
-        add(sampler, SIM_SAMPLED_TO_LEADER, office->struck_us, false);
+    if (leadership->struck_us != SIM_NEVER) {
+        add(sampler, SIM_SAMPLED_TO_LEADER, leadership->struck_us, false);
     }
-    sampler->samples->needless_elections += office->was_needless ? 1 : 0;
-    *office = (struct office){.node = cluster->leader,
-                              .life = cluster->machines[cluster->leader].lives,
-                              .term = term_of_leader(cluster),
-                              .struck_us = SIM_NEVER};
-    look_at_office(sampler);
+    sampler->samples->needless_elections += leadership->was_needless ? 1 : 0;
+    *leadership =
+        (struct leadership){.node = cluster->leader,
+                            .life = cluster->machines[cluster->leader].lives,
+                            .term = term_of_leader(cluster),
+                            .struck_us = SIM_NEVER};
+    look_at_leadership(sampler);
 }
 
 /* --- the run -------------------------------------------------------------- */
@@ -212,24 +213,24 @@ static void note_fault(struct sim_sampler *sampler)
                                       n + 1, sizeof *sampler->faults_us);
         sampler->faults_us[sampler->n_faults++] = now_us;
     }
-    if (sampler->office.node == SIM_NONE) {
+    if (sampler->leadership.node == SIM_NONE) {
         strike(sampler);
     } else {
-        sampler->office.saw_fault = true;
+        sampler->leadership.saw_fault = true;
     }
 }
 
 SIM_RARE static void look_closely(struct sim_sampler *sampler)
 {
-    uint64_t damages = sim_faults_damages(sampler->faults);
-    if (sampler->office.node != SIM_NONE) {
-        look_at_office(sampler);
+    uint64_t disruptions = sim_faults_disruptions(sampler->faults);
+    if (sampler->leadership.node != SIM_NONE) {
+        look_at_leadership(sampler);
     }
-    if (term_of_leader(sampler->cluster) > sampler->office.term) {
+    if (term_of_leader(sampler->cluster) > sampler->leadership.term) {
         note_election(sampler);
     }
-    if (damages > sampler->seen_damages) {
-        sampler->seen_damages = damages;
+    if (disruptions > sampler->seen_disruptions) {
+        sampler->seen_disruptions = disruptions;
         note_fault(sampler);
     }
 }
@@ -258,7 +259,7 @@ struct sim_sampler *sim_sampler_new(struct sim_cluster *cluster,
                                     .injector = injector,
                                     .faults = faults,
                                     .samples = samples,
-                                    .office.struck_us = SIM_NEVER};
+                                    .leadership.struck_us = SIM_NEVER};
     sim_clients_watch_requests(clients, &sampler->watcher);
     look_closely(sampler);
     return sampler;
@@ -268,17 +269,17 @@ struct sim_sampler *sim_sampler_new(struct sim_cluster *cluster,
  * from its start. A leader that commits new entries works, whatever it looks
  * like. Slow or lossy links strike no leader, but may leave the cluster without
  * one for good. */
-static void end_office(struct sim_sampler *sampler)
+static void end_leadership(struct sim_sampler *sampler)
 {
-    const struct office *office = &sampler->office;
-    bool is_struck = office->struck_us != SIM_NEVER;
-    bool commits = office->node != SIM_NONE &&
-                   sampler->cluster->committed > office->last_index;
-    if ((is_struck && !commits) || office->term == 0) {
-        add(sampler, SIM_SAMPLED_TO_LEADER, is_struck ? office->struck_us : 0,
-            true);
-    } else if (office->node == SIM_NONE && office->saw_fault) {
-        add(sampler, SIM_SAMPLED_TO_LEADER, office->lost_us, true);
+    const struct leadership *leadership = &sampler->leadership;
+    bool is_struck = leadership->struck_us != SIM_NEVER;
+    bool commits = leadership->node != SIM_NONE &&
+                   sampler->cluster->committed > leadership->last_index;
+    if ((is_struck && !commits) || leadership->term == 0) {
+        add(sampler, SIM_SAMPLED_TO_LEADER,
+            is_struck ? leadership->struck_us : 0, true);
+    } else if (leadership->node == SIM_NONE && leadership->saw_fault) {
+        add(sampler, SIM_SAMPLED_TO_LEADER, leadership->lost_us, true);
     }
 }
 
@@ -292,7 +293,7 @@ void sim_sampler_end(struct sim_sampler *sampler)
     samples->commits = sampler->cluster->committed;
     samples->shows_leaders = sampler->cluster->knows_leaders;
     if (samples->shows_leaders) {
-        end_office(sampler);
+        end_leadership(sampler);
     }
     sim_clients_unwatch_requests(sampler->clients);
     /* Where no client has asked since a fault, no answer is missing. */

@@ -5,7 +5,7 @@
 
 #include "sim/base/memory.h"
 
-struct sim_service_damage {
+struct sim_open_fault {
     uint64_t time_us;
     size_t n_entries; /* in the log tree at that time */
 };
@@ -56,12 +56,13 @@ static void recover(struct sim_service *service, uint64_t now_us, sim_tip tip)
 }
 
 void sim_service_look(struct sim_service *service,
-                      const struct sim_cluster *cluster, uint64_t damages)
+                      const struct sim_cluster *cluster, uint64_t disruptions)
 {
-    for (; service->seen_damages < damages; service->seen_damages++) {
+    for (; service->seen_disruptions < disruptions;
+         service->seen_disruptions++) {
         service->open = sim_grow(service->open, &service->capacity,
                                  service->n_open + 1, sizeof *service->open);
-        service->open[service->n_open++] = (struct sim_service_damage){
+        service->open[service->n_open++] = (struct sim_open_fault){
             cluster->now_us, sim_log_tree_count(cluster->tree)};
     }
     if (service->n_open == 0 || cluster->committed == service->seen_commits) {

@@ -22,8 +22,8 @@ struct sim_service {
     uint64_t longest_us;  /* the longest of them */
 
     /* Private: */
-    uint64_t seen_us, seen_damages, seen_commits;
-    struct sim_service_damage *open; /* not recovered from, oldest first */
+    uint64_t seen_us, seen_disruptions, seen_commits;
+    struct sim_open_fault *open; /* not recovered from, oldest first */
     size_t n_open, capacity;
 };
 
@@ -36,7 +36,7 @@ void sim_service_pass(struct sim_service *service,
 
 /* Notes recoveries after an event; `disruptions` counts the faults so far. */
 void sim_service_look(struct sim_service *service,
-                      const struct sim_cluster *cluster, uint64_t damages);
+                      const struct sim_cluster *cluster, uint64_t disruptions);
 
 /* Returns the number of unrecovered faults, and the time since the oldest. */
 uint64_t sim_service_unrecovered(const struct sim_service *service,

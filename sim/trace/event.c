@@ -250,7 +250,7 @@ static void add_words(struct sim_text *text,
                      "not committed yet, and commands from before its own came "
                      "first",
                      number);
-    } else if (kind == SIM_WORLD_TRIAL) {
+    } else if (kind == SIM_WORLD_LIVENESS_CHECK) {
         sim_text_add(text, "audit: node %u has to %s", node,
                      event->words != NULL ? event->words : "go on");
     } else if (node != SIM_NONE) {

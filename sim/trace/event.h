@@ -35,7 +35,7 @@ enum sim_world_event_kind {
     SIM_WORLD_SCENARIO_END,  /* everything heals */
     SIM_WORLD_LAST_REQUESTS, /* begin */
     SIM_WORLD_LAST_REQUEST,  /* words: which one */
-    SIM_WORLD_TRIAL,         /* node; words: what it has to do */
+    SIM_WORLD_LIVENESS_CHECK,         /* node; words: what it has to do */
     SIM_WORLD_OVERLOAD,      /* number: the entries that are not committed */
     SIM_WORLD_TEXT,          /* words: of a program that uses the library */
 };

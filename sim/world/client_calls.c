@@ -7,7 +7,7 @@
 static uint64_t client_delay_us(struct sim_cluster *cluster, uint32_t node)
 {
     return sim_distribution_draw(&cluster->scenario->workload.delay,
-                                 &cluster->machines[node].client_luck);
+                                 &cluster->machines[node].client_prng);
 }
 
 static struct sim_waking *waking_of(struct sim_cluster *cluster,
@@ -116,11 +116,11 @@ void sim_cluster_carry_out(struct sim_cluster *cluster,
     if (action->send && cluster__is_reached(cluster, action->node)) {
         uint32_t slot = sim_mail_put(cluster->mail, SIM_NONE, action->node,
                                      action->data, action->size, 1);
-        struct sim_letter *letter = sim_mail_letter(cluster->mail, slot);
-        letter->request = action->request;
-        letter->tag = action->tag;
-        letter->session = action->session;
-        letter->sequence = action->sequence;
+        struct sim_packet *packet = sim_mail_packet(cluster->mail, slot);
+        packet->request = action->request;
+        packet->tag = action->tag;
+        packet->session = action->session;
+        packet->sequence = action->sequence;
         uint64_t delay_us = client_delay_us(cluster, action->node);
         sim_event_queue_push(cluster->queue, cluster->now_us + delay_us,
                              SIM_QUEUE_REQUEST, action->node, slot);

@@ -224,16 +224,16 @@ static uint64_t draw_entry(struct sim_disk *disk)
                : 0;
 }
 
-bool sim_disk_rot(struct sim_disk *disk, enum sim_record record)
+bool sim_disk_corrupt(struct sim_disk *disk, enum sim_record record)
 {
     bool is_there = false;
-    if (disk->rotten[record]) {
+    if (disk->corrupt[record]) {
         return false;
     }
     switch (record) {
     case SIM_RECORD_ENTRY:
-        disk->rotten_index = draw_entry(disk);
-        is_there = disk->rotten_index > 0;
+        disk->corrupt_index = draw_entry(disk);
+        is_there = disk->corrupt_index > 0;
         break;
     case SIM_RECORD_HARD_STATE:
         is_there = disk->hard_state.term > 0;
@@ -244,14 +244,14 @@ bool sim_disk_rot(struct sim_disk *disk, enum sim_record record)
     case SIM_RECORD_COUNT:
         assert(false);
     }
-    disk->rotten[record] = is_there;
+    disk->corrupt[record] = is_there;
     return is_there;
 }
 
 bool sim_disk_is_sound(const struct sim_disk *disk)
 {
     for (size_t i = 0; i < SIM_RECORD_COUNT; i++) {
-        if (disk->rotten[i]) {
+        if (disk->corrupt[i]) {
             return false;
         }
     }
@@ -262,10 +262,10 @@ struct sim_disk_finding sim_disk_read_back(struct sim_disk *disk)
 {
     struct sim_disk_finding finding = {.torn_index = disk->torn_index};
     for (size_t i = 0; i < SIM_RECORD_COUNT; i++) {
-        finding.rotten[i] = disk->rotten[i];
+        finding.corrupt[i] = disk->corrupt[i];
     }
-    finding.rotten_index =
-        disk->rotten[SIM_RECORD_ENTRY] ? disk->rotten_index : 0;
+    finding.corrupt_index =
+        disk->corrupt[SIM_RECORD_ENTRY] ? disk->corrupt_index : 0;
     disk->torn_index = 0;
     return finding;
 }

@@ -77,7 +77,7 @@ static void go_back(struct sim_disk *disk, const struct disk_moment *moment)
     disk->hard_state = moment->hard_state;
     disk->commit_index = moment->commit_index;
     for (size_t i = 0; i < SIM_RECORD_COUNT; i++) {
-        disk->rotten[i] = false;
+        disk->corrupt[i] = false;
     }
     disk__find_log(disk);
     disk__forget_from(disk, 0);

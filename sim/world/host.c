@@ -39,7 +39,7 @@ struct sim_host *host__new(const struct sim_cluster *cluster, uint32_t node,
         if (sim_distribution_longest_us(all[i]) > 0) {
             struct sim_host *host = sim_calloc(1, sizeof *host);
             host->settings = settings;
-            host->luck = sim_recording_stream(cluster->recording, seed,
+            host->prng = sim_recording_stream(cluster->recording, seed,
                                               SIM_STREAM_HOST, node, 0);
             return host;
         }
@@ -64,7 +64,7 @@ static uint64_t draw_end(struct sim_cluster *cluster, struct sim_host *host,
                          const struct sim_distribution *time, uint64_t from_us)
 {
     uint64_t us =
-        cluster->errors_ended ? 0 : sim_distribution_draw(time, &host->luck);
+        cluster->errors_ended ? 0 : sim_distribution_draw(time, &host->prng);
     if (us == 0) {
         return from_us;
     }

@@ -25,7 +25,7 @@
 
 struct sim_host {
     const struct sim_host_settings *settings; /* the scenario's */
-    struct sim_prng luck;
+    struct sim_prng prng;
     uint64_t longest_us;    /* the most by which it was ever late */
     uint64_t late_until_us; /* when its lateness ended, or will end */
     struct sim_event

@@ -11,9 +11,9 @@
 #define BLOCK 64u
 
 struct sim_mail {
-    struct sim_letter **letters; /* by slot */
+    struct sim_packet **packets; /* by slot */
     size_t capacity;
-    uint32_t n_letters;
+    uint32_t n_packets;
     uint32_t *free_slots; /* the one given back last is used first */
     size_t free_capacity;
     uint32_t n_free;
@@ -29,39 +29,39 @@ void sim_mail_free(struct sim_mail *mail)
     if (mail == NULL) {
         return;
     }
-    for (uint32_t i = 0; i < mail->n_letters; i++) {
-        free(mail->letters[i]->bytes);
+    for (uint32_t i = 0; i < mail->n_packets; i++) {
+        free(mail->packets[i]->bytes);
     }
-    for (uint32_t i = 0; i < mail->n_letters; i += BLOCK) {
-        free(mail->letters[i]);
+    for (uint32_t i = 0; i < mail->n_packets; i += BLOCK) {
+        free(mail->packets[i]);
     }
-    free(mail->letters);
+    free(mail->packets);
     free(mail->free_slots);
     free(mail);
 }
 
 static void add_block(struct sim_mail *mail)
 {
-    size_t n = mail->n_letters;
-    struct sim_letter *block = sim_calloc(BLOCK, sizeof *block);
-    mail->letters = sim_grow(mail->letters, &mail->capacity, n + BLOCK,
-                             sizeof(*mail->letters));
+    size_t n = mail->n_packets;
+    struct sim_packet *block = sim_calloc(BLOCK, sizeof *block);
+    mail->packets = sim_grow(mail->packets, &mail->capacity, n + BLOCK,
+                             sizeof(*mail->packets));
     for (size_t i = 0; i < BLOCK; i++) {
         block[i].slot = (uint32_t)(n + i);
-        mail->letters[n + i] = &block[i];
+        mail->packets[n + i] = &block[i];
     }
 }
 
 SIM_RARE static uint32_t add_slot(struct sim_mail *mail)
 {
-    assert(mail->n_letters < UINT32_MAX);
-    if (mail->n_letters % BLOCK == 0) {
+    assert(mail->n_packets < UINT32_MAX);
+    if (mail->n_packets % BLOCK == 0) {
         add_block(mail);
     }
     mail->free_slots =
         sim_grow(mail->free_slots, &mail->free_capacity,
-                 (size_t)mail->n_letters + 1, sizeof *mail->free_slots);
-    return mail->n_letters++;
+                 (size_t)mail->n_packets + 1, sizeof *mail->free_slots);
+    return mail->n_packets++;
 }
 
 static uint32_t take_slot(struct sim_mail *mail)
@@ -74,71 +74,71 @@ static uint32_t take_slot(struct sim_mail *mail)
 }
 
 /* Returns a new packet whose union is left to the caller. */
-static struct sim_letter *put(struct sim_mail *mail, uint32_t from, uint32_t to,
+static struct sim_packet *put(struct sim_mail *mail, uint32_t from, uint32_t to,
                               const uint8_t *bytes, size_t size)
 {
     uint32_t slot = take_slot(mail); /* may move the array */
-    struct sim_letter *letter = mail->letters[slot];
-    letter->from = from;
-    letter->to = to;
-    letter->copies = 1;
-    letter->bytes = sim_grow(letter->bytes, &letter->capacity, size, 1);
-    letter->size = size;
+    struct sim_packet *packet = mail->packets[slot];
+    packet->from = from;
+    packet->to = to;
+    packet->copies = 1;
+    packet->bytes = sim_grow(packet->bytes, &packet->capacity, size, 1);
+    packet->size = size;
     if (size > 0) {
-        memcpy(letter->bytes, bytes, size);
+        memcpy(packet->bytes, bytes, size);
     }
-    return letter;
+    return packet;
 }
 
 /* The fields for messages between nodes cover those of the other kinds. */
-static_assert(offsetof(struct sim_letter, recorded) >=
-                  offsetof(struct sim_letter, reply) + sizeof(struct sim_reply),
+static_assert(offsetof(struct sim_packet, recorded) >=
+                  offsetof(struct sim_packet, reply) + sizeof(struct sim_reply),
               "sim_mail_put() leaves something of the letter before");
 
 uint32_t sim_mail_put(struct sim_mail *mail, uint32_t from, uint32_t to,
                       const uint8_t *bytes, size_t size, uint32_t copies)
 {
     assert(copies > 0);
-    struct sim_letter *letter = put(mail, from, to, bytes, size);
-    letter->copies = copies;
-    letter->message = (struct sim_message){.kind = SIM_MESSAGE_OTHER};
-    letter->posted_us = 0;
-    letter->recorded = 0;
-    return letter->slot;
+    struct sim_packet *packet = put(mail, from, to, bytes, size);
+    packet->copies = copies;
+    packet->message = (struct sim_message){.kind = SIM_MESSAGE_OTHER};
+    packet->posted_us = 0;
+    packet->recorded = 0;
+    return packet->slot;
 }
 
 uint32_t sim_mail_put_reply(struct sim_mail *mail, uint32_t from,
                             const struct sim_reply *reply)
 {
-    struct sim_letter *letter =
+    struct sim_packet *packet =
         put(mail, from, SIM_NONE, reply->value, reply->value_size);
-    letter->reply = *reply;
-    letter->reply.value = NULL;
-    return letter->slot;
+    packet->reply = *reply;
+    packet->reply.value = NULL;
+    return packet->slot;
 }
 
-struct sim_letter *sim_mail_letter(struct sim_mail *mail, uint32_t slot)
+struct sim_packet *sim_mail_packet(struct sim_mail *mail, uint32_t slot)
 {
-    assert(slot < mail->n_letters);
-    struct sim_letter *letter = mail->letters[slot];
-    assert(letter->copies > 0);
-    return letter;
+    assert(slot < mail->n_packets);
+    struct sim_packet *packet = mail->packets[slot];
+    assert(packet->copies > 0);
+    return packet;
 }
 
 struct sim_reply sim_mail_reply(struct sim_mail *mail, uint32_t slot)
 {
-    const struct sim_letter *letter = sim_mail_letter(mail, slot);
-    struct sim_reply reply = letter->reply;
-    reply.node = letter->from;
-    reply.value = letter->bytes;
+    const struct sim_packet *packet = sim_mail_packet(mail, slot);
+    struct sim_reply reply = packet->reply;
+    reply.node = packet->from;
+    reply.value = packet->bytes;
     return reply;
 }
 
 void sim_mail_drop(struct sim_mail *mail, uint32_t slot)
 {
-    struct sim_letter *letter = sim_mail_letter(mail, slot);
-    letter->copies--;
-    if (letter->copies == 0) {
+    struct sim_packet *packet = sim_mail_packet(mail, slot);
+    packet->copies--;
+    if (packet->copies == 0) {
         mail->free_slots[mail->n_free] = slot;
         mail->n_free++;
     }
@@ -146,20 +146,20 @@ void sim_mail_drop(struct sim_mail *mail, uint32_t slot)
 
 uint32_t sim_mail_count(const struct sim_mail *mail)
 {
-    return mail->n_letters - mail->n_free;
+    return mail->n_packets - mail->n_free;
 }
 
 uint32_t sim_mail_slots(const struct sim_mail *mail)
 {
-    return mail->n_letters;
+    return mail->n_packets;
 }
 
 const struct sim_message *sim_mail_message(const struct sim_mail *mail,
                                            uint32_t slot)
 {
-    assert(slot < mail->n_letters);
-    const struct sim_letter *letter = mail->letters[slot];
-    bool is_message = letter->copies > 0 && letter->from != SIM_NONE &&
-                      letter->to != SIM_NONE;
-    return is_message ? &letter->message : NULL;
+    assert(slot < mail->n_packets);
+    const struct sim_packet *packet = mail->packets[slot];
+    bool is_message = packet->copies > 0 && packet->from != SIM_NONE &&
+                      packet->to != SIM_NONE;
+    return is_message ? &packet->message : NULL;
 }

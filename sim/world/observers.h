@@ -63,9 +63,9 @@ void observers__read_back(struct sim_cluster *cluster, uint32_t node,
 /* --- messages ------------------------------------------------------------- */
 
 /* Report that a step made the message, and that it leaves its machine. */
-void observers__send(struct sim_cluster *cluster, struct sim_letter *letter);
+void observers__send(struct sim_cluster *cluster, struct sim_packet *packet);
 void observers__leave(struct sim_cluster *cluster,
-                      const struct sim_letter *letter);
+                      const struct sim_packet *packet);
 
 enum observed_fate {
     OBSERVED_LOST, /* as it left */
@@ -77,7 +77,7 @@ enum observed_fate {
 };
 
 void observers__fate(struct sim_cluster *cluster,
-                     const struct sim_letter *letter, enum observed_fate fate);
+                     const struct sim_packet *packet, enum observed_fate fate);
 
 /* --- the past: see reclaim.c ---------------------------------------------- */
 
@@ -97,8 +97,8 @@ sim_tip observers__spare(const struct sim_cluster *cluster, sim_tip tip,
 
 /* Lets them forget all below `index`, and name the configurations that they
  * still hold. */
-void observers__let_go(struct sim_cluster *cluster, uint64_t index,
-                       const struct sim_set *gone,
-                       const struct sim_configuration *held[2]);
+void observers__reclaim(struct sim_cluster *cluster, uint64_t index,
+                        const struct sim_set *gone,
+                        const struct sim_configuration *held[2]);
 
 #endif

@@ -283,8 +283,8 @@ bool rig_do(struct rig *rig, uint32_t place)
         bool found =
             sim_reach_find(&reach, &fault->action, rig->cluster, &rig->prng, SIM_NONE);
         if (found) {
-            rig->wish =
-                sim_operator_wish(rig->op, &fault->action, &reach, true);
+            rig->request =
+                sim_operator_request(rig->op, &fault->action, &reach, true);
         }
         free(reach.links);
         return found;
@@ -310,7 +310,7 @@ static bool is_message(const struct rig *rig, const struct sim_event *event)
 {
     return (event->kind == SIM_QUEUE_ARRIVAL ||
             event->kind == SIM_QUEUE_RECEIPT) &&
-           sim_mail_letter(rig->cluster->mail, (uint32_t)event->b)->from !=
+           sim_mail_packet(rig->cluster->mail, (uint32_t)event->b)->from !=
                SIM_NONE;
 }
 

@@ -64,7 +64,7 @@ struct rig {
     struct sim_prng prng; /* of the damage done by hand */
     struct harness_text trace;
     bool may_breach;        /* the contract, and the run goes on */
-    uint64_t wish;          /* the number of the latest */
+    uint64_t request;          /* the number of the latest */
     uint64_t asked;         /* requests of rig_ask() */
     uint64_t answers[5];    /* to clients, by enum sim_answer */
     struct sim_reply reply; /* the latest, and its value */

@@ -32,10 +32,10 @@ static void add_sides(struct sim_text *text,
     static const char *const names[2] = {"In the first run:",
                                          "In the second run:"};
     for (int i = 0; i < 2; i++) {
-        sim_text_add(text, "%s\n%s", names[i], difference->sides[i].story);
+        sim_text_add(text, "%s\n%s", names[i], difference->sides[i].trace);
     }
     if (!difference->at_end &&
-        strcmp(difference->sides[0].story, difference->sides[1].story) == 0) {
+        strcmp(difference->sides[0].trace, difference->sides[1].trace) == 0) {
         sim_text_put(text,
                      "(The lines do not show the difference. It may be in "
                      "the bytes of a message, or in a deadline.)\n");

@@ -292,7 +292,7 @@ static void put_difference(struct sim_json_writer *json,
         sim_json_open_object(json, side_names[i]);
         sim_json_put_number(json, "time_us", side->time_us);
         sim_json_put_bool(json, "has_step", side->has_step);
-        put_lines(json, "story", side->story);
+        put_lines(json, "story", side->trace);
         sim_json_close_object(json);
     }
     char *text = report_difference_text(difference);

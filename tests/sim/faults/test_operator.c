@@ -115,13 +115,13 @@ Test(operator, a_wish_has_a_goal)
     };
     struct sim_configuration nobody = {0};
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        struct sim_wish_targets targets = {.nodes = set_of(cases[i].nodes),
+        struct sim_plan_targets targets = {.nodes = set_of(cases[i].nodes),
                                            .by = set_of(cases[i].by)};
         struct sim_configuration members = members_of(cases[i].members);
-        struct sim_configuration goal = sim_wish_goal(
+        struct sim_configuration goal = sim_plan_goal(
             &cases[i].action, &targets, &members, &nobody, &members.witnesses);
         expect_members(&goal, cases[i].goal, cases[i].name);
-        struct sim_configuration again = sim_wish_goal(
+        struct sim_configuration again = sim_plan_goal(
             &cases[i].action, &targets, &goal, &nobody, &members.witnesses);
         cr_expect(sim_configuration_equal(&again, &goal), "%s, again",
                   cases[i].name);
@@ -145,9 +145,9 @@ Test(operator, a_former_witness_comes_back_as_one_or_not_at_all)
     struct sim_configuration members = members_of("1 2");
     struct sim_set witnesses = set_of("4 5");
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        struct sim_wish_targets targets = {.nodes = set_of(cases[i].nodes),
+        struct sim_plan_targets targets = {.nodes = set_of(cases[i].nodes),
                                            .by = set_of(cases[i].by)};
-        struct sim_configuration goal = sim_wish_goal(
+        struct sim_configuration goal = sim_plan_goal(
             &cases[i].action, &targets, &members, &members, &witnesses);
         expect_members(&goal, cases[i].goal, "former witness");
     }
@@ -191,11 +191,11 @@ Test(operator, names_who_does_not_become_what_is_wished)
     struct sim_set witnesses = set_of("3 4");
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         struct sim_action action = {.kind = cases[i].kind, .as = cases[i].as};
-        struct sim_wish_targets targets = {.nodes = set_of(cases[i].nodes)};
+        struct sim_plan_targets targets = {.nodes = set_of(cases[i].nodes)};
         struct sim_configuration goal =
-            sim_wish_goal(&action, &targets, &members, &members, &witnesses);
-        struct sim_wish_obstacle obstacle =
-            sim_wish_obstacle(&action, &targets, &goal, &witnesses);
+            sim_plan_goal(&action, &targets, &members, &members, &witnesses);
+        struct sim_plan_obstacle obstacle =
+            sim_plan_obstacle(&action, &targets, &goal, &witnesses);
         cr_expect_eq(obstacle.node, cases[i].node, "case %zu: %u", i,
                      (unsigned)obstacle.node);
         if (obstacle.node != SIM_NONE && cases[i].why != NULL) {
@@ -207,20 +207,20 @@ Test(operator, names_who_does_not_become_what_is_wished)
 static void expect_words(struct sim_action action, const char *nodes,
                          const char *by, const char *wanted)
 {
-    struct sim_wish_targets targets = {.nodes = set_of(nodes),
+    struct sim_plan_targets targets = {.nodes = set_of(nodes),
                                        .by = set_of(by)};
-    char text[SIM_WISH_TEXT_SIZE];
+    char text[SIM_PLAN_TEXT_SIZE];
     targets.first = *nodes != '\0' ? 1 : SIM_NONE;
     struct sim_text words = sim_text_in(text, sizeof text);
-    sim_wish_describe(&words, &action, &targets);
+    sim_plan_describe(&words, &action, &targets);
     cr_expect_str_eq(text, wanted);
 }
 
 Test(operator, a_wish_in_words)
 {
     struct sim_action all = {.kind = SIM_ACTION_REPLACE};
-    struct sim_wish_targets targets = {.first = 1};
-    char text[SIM_WISH_TEXT_SIZE];
+    struct sim_plan_targets targets = {.first = 1};
+    char text[SIM_PLAN_TEXT_SIZE];
     expect_words((struct sim_action){.kind = SIM_ACTION_ADD}, "3", "",
                  "add 3 as voter");
     expect_words(
@@ -237,7 +237,7 @@ Test(operator, a_wish_in_words)
         sim_set_add(&targets.by, node);
     }
     struct sim_text words = sim_text_in(text, sizeof text);
-    sim_wish_describe(&words, &all, &targets);
+    sim_plan_describe(&words, &all, &targets);
     cr_expect_str_eq(text, "replace 1 2 3 4 5 6 7 8 9 10 11 12 13 ... by 1 2 3 "
                            "4 5 6 7 8 9 10 11 12 13 14 ...");
 }
@@ -245,14 +245,14 @@ Test(operator, a_wish_in_words)
 Test(operator, priorities_stay_and_come_with_the_member)
 {
     struct sim_action action = {.kind = SIM_ACTION_REPLACE};
-    struct sim_wish_targets targets = {.nodes = set_of("2"), .by = set_of("4")};
+    struct sim_plan_targets targets = {.nodes = set_of("2"), .by = set_of("4")};
     struct sim_configuration members = members_of("1 2 3");
     struct sim_configuration initial = members_of("1 2 3");
     members.priorities[0] = 5;
     members.priorities[1] = 6;
     initial.priorities[0] = 1;
     initial.priorities[3] = 9;
-    struct sim_configuration goal = sim_wish_goal(&action, &targets, &members,
+    struct sim_configuration goal = sim_plan_goal(&action, &targets, &members,
                                                   &initial, &members.witnesses);
     cr_expect_eq(goal.priorities[0], 5);
     cr_expect_eq(goal.priorities[1], 0);
@@ -292,7 +292,7 @@ Test(operator, the_next_change_on_the_way)
         struct sim_configuration goal = members_of(cases[i].goal);
         bool joint = !cases[i].joint;
         struct sim_configuration next =
-            sim_wish_next(&action, &goal, &members, cases[i].catch_up, &joint);
+            sim_plan_next(&action, &goal, &members, cases[i].catch_up, &joint);
         char name[32];
         snprintf(name, sizeof name, "case %zu", i);
         expect_members(&next, cases[i].next, name);
@@ -306,9 +306,9 @@ Test(operator, the_next_change_on_the_way)
     "{'description': 'x', 'nodes': 5, 'duration': '100s', 'members': [1, 2],"  \
     " 'disk': {'write': '0us', 'fsync': '1ms'}, 'workload': {'clients': 0}"
 
-static enum sim_wish_state state_of(const struct rig *rig)
+static enum sim_operator_state state_of(const struct rig *rig)
 {
-    return sim_operator_state(rig->op, rig->wish);
+    return sim_operator_state(rig->op, rig->request);
 }
 
 Test(operator, adds_as_a_learner_first_and_tries_again_until_it_is_taken)
@@ -325,14 +325,14 @@ Test(operator, adds_as_a_learner_first_and_tries_again_until_it_is_taken)
     cr_expect(!sim_set_has(&ruler->members.learners, 4));
     rig_run_until(rig, 3 * SIM_OPERATOR_PAUSE_US);
     cr_expect(sim_set_has(&ruler->members.learners, 4));
-    cr_expect_eq(state_of(rig), SIM_WISH_UNDER_WAY);
-    cr_expect_str_eq(sim_operator_reason(rig->op, rig->wish),
+    cr_expect_eq(state_of(rig), SIM_OPERATOR_PENDING);
+    cr_expect_str_eq(sim_operator_reason(rig->op, rig->request),
                      "the leader's log does not have the last change");
     rig_run_until(rig, 4 * SIM_OPERATOR_PAUSE_US);
     cr_expect(sim_set_has(&ruler->members.voters, 4));
     cr_expect(!sim_set_has(&ruler->members.learners, 4));
     cr_expect(!ruler->joint);
-    cr_expect_eq(state_of(rig), SIM_WISH_TRUE);
+    cr_expect_eq(state_of(rig), SIM_OPERATOR_DONE);
     rig_run_until(rig, 20 * SIM_OPERATOR_PAUSE_US);
     cr_expect_eq(ruler->n_changes, 5, "no more then");
     cr_expect_eq(rig->cluster->counts.changes, 2);
@@ -353,12 +353,12 @@ Test(operator, waits_for_the_end_of_a_joint_configuration)
     cr_assert(rig_do(rig, 0));
     cr_expect(ruler->joint);
     cr_expect(sim_configuration_is_joint(&ruler->members));
-    cr_expect_eq(state_of(rig), SIM_WISH_UNDER_WAY);
+    cr_expect_eq(state_of(rig), SIM_OPERATOR_PENDING);
     cr_expect_eq(sim_injector_context(rig->injector)->n_happenings, 1);
     cr_expect(sim_injector_context(rig->injector)->happenings[0].joint);
     rig_run_until(rig, 1 * MS);
     cr_expect(!sim_configuration_is_joint(&ruler->members));
-    cr_expect_eq(state_of(rig), SIM_WISH_TRUE, "seen when it happens");
+    cr_expect_eq(state_of(rig), SIM_OPERATOR_DONE, "seen when it happens");
     cr_expect_eq(rig->cluster->counts.changes, 1);
     cr_expect_eq(rig->cluster->counts.configurations, 2);
     rig_free(rig);
@@ -377,11 +377,11 @@ Test(operator, proposes_nothing_while_the_members_are_joint)
     rig_run_until(rig, 50 * MS);
     cr_expect(sim_configuration_is_joint(&ruler->members));
     cr_expect_eq(ruler->n_changes, 1);
-    cr_expect_str_eq(sim_operator_reason(rig->op, rig->wish),
+    cr_expect_str_eq(sim_operator_reason(rig->op, rig->request),
                      "the configuration is still joint");
     rig_run_until(rig, 200 * MS);
     cr_expect_eq(ruler->n_changes, 1);
-    cr_expect_eq(state_of(rig), SIM_WISH_TRUE);
+    cr_expect_eq(state_of(rig), SIM_OPERATOR_DONE);
     rig_free(rig);
 }
 
@@ -400,7 +400,7 @@ Test(operator, one_at_a_time_if_it_is_never_to_be_joint)
         expect_members(&ruler->members, steps[i], "step");
         cr_expect(!ruler->joint);
     }
-    cr_expect_eq(state_of(rig), SIM_WISH_TRUE);
+    cr_expect_eq(state_of(rig), SIM_OPERATOR_DONE);
     rig_free(rig);
 }
 
@@ -416,9 +416,9 @@ Test(operator, keeps_a_voter_who_stores_commands)
     for (uint32_t place = 0; place < 2; place++) {
         cr_assert(rig_do(rig, place));
         rig_run_until(rig, 100 * MS);
-        cr_expect_eq(state_of(rig), SIM_WISH_GIVEN_UP);
+        cr_expect_eq(state_of(rig), SIM_OPERATOR_GIVEN_UP);
         cr_expect_not_null(
-            strstr(sim_operator_reason(rig->op, rig->wish),
+            strstr(sim_operator_reason(rig->op, rig->request),
                    "permanently: no full voter would be left"));
     }
     cr_expect_eq(rig_ruler(rig, 1)->n_changes, 0);
@@ -435,9 +435,9 @@ Test(operator, a_change_that_is_impossible_is_refused_for_good)
     ruler->reason = SIM_NEVER_SO;
     cr_assert(rig_do(rig, 0));
     cr_expect_str_eq(
-        sim_operator_reason(rig->op, rig->wish),
+        sim_operator_reason(rig->op, rig->request),
         "\"remove 2\" is rejected permanently: the leader rejects such a change");
-    cr_expect_eq(state_of(rig), SIM_WISH_GIVEN_UP);
+    cr_expect_eq(state_of(rig), SIM_OPERATOR_GIVEN_UP);
     rig_run_until(rig, 50 * MS);
     cr_expect_eq(ruler->n_changes, 1);
     cr_expect_eq(sim_operator_count(rig->op).refused, 1);
@@ -469,14 +469,14 @@ Test(operator, who_was_a_witness_is_refused_for_good)
             cr_assert(rig_do(rig, place));
             rig_run_until(rig, (place + 1) * 50 * MS);
             cr_expect_eq(state_of(rig),
-                         place < 2 ? SIM_WISH_TRUE : SIM_WISH_GIVEN_UP);
+                         place < 2 ? SIM_OPERATOR_DONE : SIM_OPERATOR_GIVEN_UP);
         }
         expect_members(&rig_ruler(rig, 1)->members, cases[i].members,
                        cases[i].step);
-        cr_expect_str_eq(sim_operator_reason(rig->op, rig->wish),
+        cr_expect_str_eq(sim_operator_reason(rig->op, rig->request),
                          cases[i].reason);
-        struct sim_wish_counts counts = sim_operator_count(rig->op);
-        cr_expect(counts.made == 3 && counts.came_true == 2 &&
+        struct sim_operator_counts counts = sim_operator_count(rig->op);
+        cr_expect(counts.made == 3 && counts.done == 2 &&
                   counts.refused == 1);
         rig_free(rig);
     }
@@ -501,7 +501,7 @@ Test(operator, the_trace_tells_once_that_a_wish_is_put_off)
     rig_ruler(rig, 1)->reason = SIM_LATER;
     cr_assert(rig_do(rig, 0));
     rig_run_until(rig, 200 * MS);
-    cr_expect_eq(state_of(rig), SIM_WISH_TRUE);
+    cr_expect_eq(state_of(rig), SIM_OPERATOR_DONE);
     cr_expect_eq(lines_with(rig, "-- request: add 4 as voter (/faults/0)\n"),
                  1);
     cr_expect_eq(lines_with(rig, "-- request: add 4 as voter: postponed: the "
@@ -528,18 +528,18 @@ Test(operator, a_newer_wish_takes_the_place_of_an_older_one)
     uint64_t wishes[3];
     for (uint32_t place = 0; place < 3; place++) {
         cr_assert(rig_do(rig, place));
-        wishes[place] = rig->wish;
+        wishes[place] = rig->request;
         rig_run_until(rig, (place + 1) * 50 * MS);
     }
-    cr_expect_eq(sim_operator_state(rig->op, wishes[0]), SIM_WISH_REPLACED);
+    cr_expect_eq(sim_operator_state(rig->op, wishes[0]), SIM_OPERATOR_REPLACED);
     cr_expect_str_eq(sim_operator_reason(rig->op, wishes[0]),
                      "a newer request replaced it");
-    cr_expect_eq(sim_operator_state(rig->op, wishes[1]), SIM_WISH_UNDER_WAY);
-    cr_expect_eq(sim_operator_state(rig->op, wishes[2]), SIM_WISH_UNDER_WAY);
+    cr_expect_eq(sim_operator_state(rig->op, wishes[1]), SIM_OPERATOR_PENDING);
+    cr_expect_eq(sim_operator_state(rig->op, wishes[2]), SIM_OPERATOR_PENDING);
     ruler->refuses_changes = ruler->refuses_transfers = 0;
     rig_run_until(rig, 300 * MS);
     expect_members(&ruler->members, "1 2 5", "the newer one");
-    cr_expect_eq(sim_operator_state(rig->op, wishes[1]), SIM_WISH_TRUE);
+    cr_expect_eq(sim_operator_state(rig->op, wishes[1]), SIM_OPERATOR_DONE);
     rig_free(rig);
 }
 
@@ -561,11 +561,11 @@ Test(operator, hands_over_to_whom_it_is_told)
         cr_assert(rig_do(rig, 0));
         rig_run_until(rig, 2 * SIM_OPERATOR_PAUSE_US - 1);
         cr_expect_eq(ruler->n_transfers, 2);
-        cr_expect_eq(state_of(rig), SIM_WISH_UNDER_WAY);
+        cr_expect_eq(state_of(rig), SIM_OPERATOR_PENDING);
         rig_run_until(rig, 100 * MS);
         cr_expect_eq(ruler->n_transfers, 3);
         cr_expect_eq(ruler->transfer_to, cases[i].node);
-        cr_expect_eq(state_of(rig), SIM_WISH_TRUE);
+        cr_expect_eq(state_of(rig), SIM_OPERATOR_DONE);
         cr_expect_eq(rig->cluster->counts.changes, 0);
         rig_free(rig);
     }
@@ -576,18 +576,18 @@ Test(operator, says_why_a_transfer_is_refused)
 {
     static const struct {
         const char *to, *reason;
-        enum sim_wish_state state;
+        enum sim_operator_state state;
     } cases[] = {
         {"2",
          "the leader rejects such a transfer: the target is not a voter that "
          "can lead",
-         SIM_WISH_UNDER_WAY},
+         SIM_OPERATOR_PENDING},
         {"'any'", "there is no other voter that could lead",
-         SIM_WISH_UNDER_WAY},
+         SIM_OPERATOR_PENDING},
         {"3",
          "\"transfer 3\" is rejected permanently: 3 was a witness, so it never "
          "leads",
-         SIM_WISH_GIVEN_UP},
+         SIM_OPERATOR_GIVEN_UP},
     };
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         char text[512];
@@ -604,15 +604,15 @@ Test(operator, says_why_a_transfer_is_refused)
             struct sim_reach reach = {0};
             const struct sim_action *action = &rig->scenario->faults[0].action;
             cr_assert(sim_reach_find(&reach, action, rig->cluster, &rig->prng, SIM_NONE));
-            rig->wish =
-                sim_operator_wish(rig->op, action, &reach, patient == 1);
+            rig->request =
+                sim_operator_request(rig->op, action, &reach, patient == 1);
             free(reach.links);
             rig_run_until(rig, 30 * MS);
-            cr_expect_str_eq(sim_operator_reason(rig->op, rig->wish),
+            cr_expect_str_eq(sim_operator_reason(rig->op, rig->request),
                              cases[i].reason);
-            bool waits = patient && cases[i].state == SIM_WISH_UNDER_WAY;
+            bool waits = patient && cases[i].state == SIM_OPERATOR_PENDING;
             cr_expect_eq(state_of(rig),
-                         waits ? SIM_WISH_UNDER_WAY : SIM_WISH_GIVEN_UP);
+                         waits ? SIM_OPERATOR_PENDING : SIM_OPERATOR_GIVEN_UP);
             cr_expect_eq(sim_operator_count(rig->op).refused, waits ? 0 : 1);
             cr_expect_eq(rig_ruler(rig, 1)->n_transfers, waits ? 4 : 1);
             rig_free(rig);
@@ -631,8 +631,8 @@ Test(operator, whoever_leads_need_not_be_made_the_leader)
         rig_ruler(rig, 1)->refuses_transfers = 1000;
         rig_ruler(rig, 1)->reason = reasons[i];
         cr_assert(rig_do(rig, 0));
-        cr_expect_eq(state_of(rig), SIM_WISH_TRUE);
-        cr_expect(sim_operator_was_idle(rig->op, rig->wish));
+        cr_expect_eq(state_of(rig), SIM_OPERATOR_DONE);
+        cr_expect(sim_operator_was_idle(rig->op, rig->request));
         rig_free(rig);
     }
 }
@@ -647,10 +647,10 @@ Test(operator, remembers_what_became_of_patient_wishes)
     uint64_t wishes[2];
     for (uint32_t place = 0; place < 3; place++) {
         cr_assert(rig_do(rig, place));
-        wishes[place < 2 ? place : 0] = place < 2 ? rig->wish : wishes[0];
+        wishes[place < 2 ? place : 0] = place < 2 ? rig->request : wishes[0];
     }
-    cr_expect_eq(sim_operator_state(rig->op, wishes[0]), SIM_WISH_TRUE);
-    cr_expect_eq(sim_operator_state(rig->op, wishes[1]), SIM_WISH_GIVEN_UP);
+    cr_expect_eq(sim_operator_state(rig->op, wishes[0]), SIM_OPERATOR_DONE);
+    cr_expect_eq(sim_operator_state(rig->op, wishes[1]), SIM_OPERATOR_GIVEN_UP);
     cr_expect_not_null(strstr(sim_operator_reason(rig->op, wishes[1]),
                               "5 is not a member, so it cannot be promoted"));
     rig_free(rig);
@@ -664,17 +664,17 @@ Test(operator, asks_whom_it_is_told_to_ask_while_that_one_runs)
                 1, &ruler_node_type);
     cr_assert(rig_do(rig, 0));
     cr_expect_eq(rig_ruler(rig, 2)->n_changes, 1);
-    cr_expect_str_eq(sim_operator_reason(rig->op, rig->wish),
+    cr_expect_str_eq(sim_operator_reason(rig->op, rig->request),
                      "node 2, which was asked, does not lead");
     sim_cluster_pause(rig->cluster, 2);
     rig_run_until(rig, 100 * MS);
     cr_expect_eq(rig_ruler(rig, 2)->n_changes, 1);
-    cr_expect_str_eq(sim_operator_reason(rig->op, rig->wish),
+    cr_expect_str_eq(sim_operator_reason(rig->op, rig->request),
                      "the node to ask is down");
     cr_expect_eq(rig_ruler(rig, 1)->n_changes, 0);
     sim_cluster_crash(rig->cluster, 1, SIM_UNFINISHED_LOST, 0);
     cr_assert(rig_do(rig, 1));
-    cr_expect_str_eq(sim_operator_reason(rig->op, rig->wish),
+    cr_expect_str_eq(sim_operator_reason(rig->op, rig->request),
                      "there was no leader to ask");
     rig_free(rig);
 }

@@ -90,7 +90,7 @@ static struct sim_difference difference_of(const struct sim_node_type *type)
     struct sim_double_check *check = run_twice(scenario, &options, 2048);
     struct sim_difference difference;
     cr_assert(sim_double_check_differs(check), "%s", type->name);
-    sim_double_check_tell(check, &difference);
+    sim_double_check_describe(check, &difference);
     cr_expect_neq(sim_double_check_result(check)->verdict, SIM_VERDICT_RUNNING);
     sim_double_check_free(check);
     sim_scenario_free(scenario);
@@ -163,7 +163,7 @@ Test(double_check, finds_what_depends_on_addresses)
     for (int i = 0; i < 2; i++) {
         cr_expect(difference.sides[i].has_step);
         cr_expect_gt(difference.sides[i].time_us, 400000);
-        cr_expect_not_null(strstr(difference.sides[i].story, "] "));
+        cr_expect_not_null(strstr(difference.sides[i].trace, "] "));
     }
     sim_difference_clear(&difference);
 }
@@ -175,7 +175,7 @@ Test(double_check, tells_what_no_line_shows)
     struct sim_difference difference =
         difference_of(&broken_waits_by_its_address.base);
     cr_expect_str_eq(sim_difference_parts(&difference, text), "its outputs");
-    cr_expect_str_eq(difference.sides[0].story, difference.sides[1].story);
+    cr_expect_str_eq(difference.sides[0].trace, difference.sides[1].trace);
     sim_difference_clear(&difference);
 }
 
@@ -187,10 +187,10 @@ Test(double_check, finds_the_first_step)
     struct sim_difference difference =
         difference_of(&broken_uses_its_address.base);
     harness_run(busy, 1, &how);
-    const char *line = strchr(difference.sides[0].story, ']');
-    size_t head = (size_t)(line - difference.sides[0].story);
+    const char *line = strchr(difference.sides[0].trace, ']');
+    size_t head = (size_t)(line - difference.sides[0].trace);
     char time[32];
-    snprintf(time, sizeof time, "%.*s", (int)head, difference.sides[0].story);
+    snprintf(time, sizeof time, "%.*s", (int)head, difference.sides[0].trace);
     cr_expect_not_null(strstr(trace.text, time), "%s", time);
     sim_difference_clear(&difference);
     free(trace.text);

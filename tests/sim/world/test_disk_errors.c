@@ -96,7 +96,7 @@ static void store(struct bench *b, struct sim_disk_write write)
 
 static void crash(struct bench *b, enum sim_unfinished unfinished)
 {
-    sim_disk_crash(b->disk, unfinished, sim_disk_luck(b->disk));
+    sim_disk_crash(b->disk, unfinished, sim_disk_prng(b->disk));
     disk_walk(b->disk);
     cr_assert_not(sim_disk_has_unfinished(b->disk));
     b->tip = sim_disk_tip(b->disk);
@@ -354,11 +354,11 @@ Test(disk_errors, only_what_is_there_rots)
 {
     struct bench b = new_bench(1);
     for (int record = 0; record < SIM_RECORD_COUNT; record++) {
-        cr_assert_not(sim_disk_rot(b.disk, (enum sim_record)record));
+        cr_assert_not(sim_disk_corrupt(b.disk, (enum sim_record)record));
     }
     cr_assert(sim_disk_is_sound(b.disk));
     submit(&b, append(&b, 3)); /* not durable yet */
-    cr_assert_not(sim_disk_rot(b.disk, SIM_RECORD_ENTRY));
+    cr_assert_not(sim_disk_corrupt(b.disk, SIM_RECORD_ENTRY));
     crash(&b, SIM_UNFINISHED_LOST);
     free_bench(&b);
 }
@@ -372,19 +372,19 @@ Test(disk_errors, a_start_finds_what_has_rotten)
         store(&b, vote(&b, 3));
         store(&b, compact(&b, 2, 3));
         enum sim_record record = (enum sim_record)(seed % SIM_RECORD_COUNT);
-        cr_assert(sim_disk_rot(b.disk, record));
-        cr_assert_not(sim_disk_rot(b.disk, record), "once");
+        cr_assert(sim_disk_corrupt(b.disk, record));
+        cr_assert_not(sim_disk_corrupt(b.disk, record), "once");
         cr_assert_not(sim_disk_is_sound(b.disk));
         crash(&b, SIM_UNFINISHED_LOST);
         struct sim_disk_finding found = sim_disk_read_back(b.disk);
         for (int i = 0; i < SIM_RECORD_COUNT; i++) {
-            cr_assert_eq(found.rotten[i], i == (int)record);
+            cr_assert_eq(found.corrupt[i], i == (int)record);
         }
         if (record == SIM_RECORD_ENTRY) {
-            cr_assert(found.rotten_index >= 3 && found.rotten_index <= 5);
-            seen[found.rotten_index] = true;
+            cr_assert(found.corrupt_index >= 3 && found.corrupt_index <= 5);
+            seen[found.corrupt_index] = true;
         } else {
-            cr_assert_eq(found.rotten_index, 0);
+            cr_assert_eq(found.corrupt_index, 0);
         }
         cr_assert_not(sim_disk_is_sound(b.disk), "it stays so");
         free_bench(&b);
@@ -401,24 +401,24 @@ Test(disk_errors, rot_goes_with_its_record)
         store(&b, vote(&b, 3));
         store(&b, compact(&b, 2, 0));
         for (int record = 0; record < SIM_RECORD_COUNT; record++) {
-            cr_assert(sim_disk_rot(b.disk, (enum sim_record)record));
+            cr_assert(sim_disk_corrupt(b.disk, (enum sim_record)record));
         }
-        uint64_t index = sim_disk_read_back(b.disk).rotten_index;
+        uint64_t index = sim_disk_read_back(b.disk).corrupt_index;
         store(&b, vote(&b, 4));
-        cr_assert_not(sim_disk_read_back(b.disk).rotten[SIM_RECORD_HARD_STATE]);
-        cr_assert(sim_disk_read_back(b.disk).rotten[SIM_RECORD_SNAPSHOT]);
+        cr_assert_not(sim_disk_read_back(b.disk).corrupt[SIM_RECORD_HARD_STATE]);
+        cr_assert(sim_disk_read_back(b.disk).corrupt[SIM_RECORD_SNAPSHOT]);
         store(&b, append(&b, 1));
-        cr_assert_eq(sim_disk_read_back(b.disk).rotten_index, index);
+        cr_assert_eq(sim_disk_read_back(b.disk).corrupt_index, index);
         if (seed % 2 == 0) { /* from behind it, then from it on */
             store(&b, entries_after(&b, index, 9, 1));
-            cr_assert_eq(sim_disk_read_back(b.disk).rotten_index, index);
+            cr_assert_eq(sim_disk_read_back(b.disk).corrupt_index, index);
             store(&b, entries_after(&b, index - 1, 10, 3));
         } else { /* before it, then it */
             store(&b, compact(&b, index - 1, index));
-            cr_assert_eq(sim_disk_read_back(b.disk).rotten_index, index);
+            cr_assert_eq(sim_disk_read_back(b.disk).corrupt_index, index);
             store(&b, compact(&b, index, index + 1));
         }
-        cr_assert_eq(sim_disk_read_back(b.disk).rotten_index, 0);
+        cr_assert_eq(sim_disk_read_back(b.disk).corrupt_index, 0);
         cr_assert_eq(sim_disk_is_sound(b.disk), seed % 2 == 1);
         free_bench(&b);
     }
@@ -429,7 +429,7 @@ Test(disk_errors, rot_goes_when_a_snapshot_replaces_the_log)
 {
     struct bench b = new_bench(3);
     store(&b, append(&b, 5));
-    cr_assert(sim_disk_rot(b.disk, SIM_RECORD_ENTRY));
+    cr_assert(sim_disk_corrupt(b.disk, SIM_RECORD_ENTRY));
     struct sim_disk_write write = {.id = b.next_id++};
     write.base = disk_extend(b.tree, SIM_ROOT, 8, 9);
     write.tip = write.base;

@@ -249,7 +249,7 @@ Test(host, a_witness_knows_no_state)
     rig_ask(rig, 1, SIM_REQUEST_COMMAND, "k", "v");
     rig_run_until(rig, rig->cluster->now_us + 5 * MS);
     cr_expect_eq(rig->answers[SIM_ANSWER_UNKNOWN], 1);
-    cr_expect(rig->cluster->machines[1].blind);
+    cr_expect(rig->cluster->machines[1].lacks_state);
     /* The same entry, whole: the tree has its payload from now on. */
     uint8_t bytes[64];
     struct sim_command command = {.op = SIM_COMMAND_SET,
@@ -277,7 +277,7 @@ Test(host, a_witness_knows_no_state)
     restart(rig, 1);
     cr_expect_eq(rig_ruler(rig, 1)->snapshot.index, 1);
     cr_expect_eq(rig_ruler(rig, 1)->image_size, 0);
-    cr_expect(rig->cluster->machines[1].blind);
+    cr_expect(rig->cluster->machines[1].lacks_state);
     rig_free(rig);
 }
 
@@ -403,7 +403,7 @@ Test(host, a_command_that_is_passed_over_is_not_known)
     rig_ask(rig, 1, SIM_REQUEST_COMMAND, "k3", "v3");
     rig_run_until(rig, rig->cluster->now_us + 600);
     cr_expect_eq(rig->answers[SIM_ANSWER_UNKNOWN], 1);
-    cr_expect(rig->cluster->machines[1].blind, "no state of that place");
+    cr_expect(rig->cluster->machines[1].lacks_state, "no state of that place");
     rig_free(rig);
 }
 
@@ -558,7 +558,7 @@ Test(host, a_log_that_a_snapshot_made_void)
             .truncate_from = 1};
         struct sim_write third = {.id = 1, .truncate_from = 1};
         struct sim_machine *machine = &rig->cluster->machines[2];
-        machine->crash_luck = sim_prng_stream(seed, SIM_STREAM_CRASH, 2, 0);
+        machine->crash_prng = sim_prng_stream(seed, SIM_STREAM_CRASH, 2, 0);
         rig_ruler(rig, 2)->forced = &first;
         rig_run_until(rig, rig->cluster->now_us + 2 * RULER_TICK_US);
         rig_ruler(rig, 2)->forced = &second;

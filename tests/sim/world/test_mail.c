@@ -16,14 +16,14 @@ Test(mail, keeps_a_copy_with_its_address)
     memcpy(bytes, hello, sizeof bytes);
     uint32_t slot = sim_mail_put(mail, 3, 7, bytes, sizeof bytes, 2);
     memset(bytes, 0, sizeof bytes);
-    const struct sim_letter *letter = sim_mail_letter(mail, slot);
-    cr_expect_eq(letter->from, 3);
-    cr_expect_eq(letter->to, 7);
-    cr_expect_eq(letter->size, 5);
-    cr_expect_eq(letter->copies, 2);
-    cr_expect_eq(letter->tag, 0);
-    cr_expect_eq(letter->message.kind, SIM_MESSAGE_OTHER);
-    cr_expect_arr_eq(letter->bytes, hello, 5);
+    const struct sim_packet *packet = sim_mail_packet(mail, slot);
+    cr_expect_eq(packet->from, 3);
+    cr_expect_eq(packet->to, 7);
+    cr_expect_eq(packet->size, 5);
+    cr_expect_eq(packet->copies, 2);
+    cr_expect_eq(packet->tag, 0);
+    cr_expect_eq(packet->message.kind, SIM_MESSAGE_OTHER);
+    cr_expect_arr_eq(packet->bytes, hello, 5);
     sim_mail_free(mail);
 }
 
@@ -34,7 +34,7 @@ Test(mail, stays_until_all_copies_are_taken)
     cr_expect_eq(sim_mail_count(mail), 1);
     sim_mail_drop(mail, slot);
     cr_expect_eq(sim_mail_count(mail), 1);
-    cr_expect_arr_eq(sim_mail_letter(mail, slot)->bytes, hello, 5);
+    cr_expect_arr_eq(sim_mail_packet(mail, slot)->bytes, hello, 5);
     sim_mail_drop(mail, slot);
     cr_expect_eq(sim_mail_count(mail), 0);
     sim_mail_free(mail);
@@ -45,15 +45,15 @@ Test(mail, uses_slots_again_and_clean)
 {
     struct sim_mail *mail = sim_mail_new();
     uint32_t slot = sim_mail_put(mail, SIM_NONE, 2, hello, 5, 1);
-    sim_mail_letter(mail, slot)->tag = 99;
-    sim_mail_letter(mail, slot)->message.kind = SIM_MESSAGE_VOTE_REQUEST;
+    sim_mail_packet(mail, slot)->tag = 99;
+    sim_mail_packet(mail, slot)->message.kind = SIM_MESSAGE_VOTE_REQUEST;
     sim_mail_drop(mail, slot);
     cr_expect_eq(sim_mail_put(mail, 4, 5, NULL, 0, 1), slot);
-    const struct sim_letter *letter = sim_mail_letter(mail, slot);
-    cr_expect_eq(letter->tag, 0);
-    cr_expect_eq(letter->message.kind, SIM_MESSAGE_OTHER);
-    cr_expect_eq(letter->size, 0);
-    cr_expect_eq(letter->from, 4);
+    const struct sim_packet *packet = sim_mail_packet(mail, slot);
+    cr_expect_eq(packet->tag, 0);
+    cr_expect_eq(packet->message.kind, SIM_MESSAGE_OTHER);
+    cr_expect_eq(packet->size, 0);
+    cr_expect_eq(packet->from, 4);
     sim_mail_free(mail);
 }
 
@@ -79,11 +79,11 @@ struct model {
 
 static void check_letter(struct sim_mail *mail, const struct model *model)
 {
-    const struct sim_letter *letter = sim_mail_letter(mail, model->slot);
-    cr_assert_eq(letter->size, model->size);
-    cr_assert_eq(letter->copies, model->copies);
+    const struct sim_packet *packet = sim_mail_packet(mail, model->slot);
+    cr_assert_eq(packet->size, model->size);
+    cr_assert_eq(packet->copies, model->copies);
     for (uint32_t i = 0; i < model->size; i++) {
-        cr_assert_eq(letter->bytes[i], (uint8_t)(model->first + i));
+        cr_assert_eq(packet->bytes[i], (uint8_t)(model->first + i));
     }
 }
 
@@ -137,7 +137,7 @@ Test(mail, keeps_answers_with_their_value)
     uint32_t other = sim_mail_put_reply(
         mail, 3, &(struct sim_reply){.answer = SIM_ANSWER_EXPIRED, .tag = 78});
     reply = sim_mail_reply(mail, slot);
-    cr_expect_eq(sim_mail_letter(mail, slot)->from, 2);
+    cr_expect_eq(sim_mail_packet(mail, slot)->from, 2);
     cr_expect_eq(reply.answer, SIM_ANSWER_DONE);
     cr_expect_eq(reply.tag, 77);
     cr_expect_eq(reply.session, 5);
@@ -153,7 +153,7 @@ Test(mail, keeps_answers_with_their_value)
     sim_mail_drop(mail, other);
     /* A slot that is used again has nothing of what was in it. */
     slot = sim_mail_put(mail, 1, 2, hello, 5, 1);
-    cr_expect_eq(sim_mail_letter(mail, slot)->reply.tag, 0);
+    cr_expect_eq(sim_mail_packet(mail, slot)->reply.tag, 0);
     sim_mail_free(mail);
 }
 
@@ -166,7 +166,7 @@ Test(mail, messages_are_found)
     uint32_t message = sim_mail_put(mail, 1, 2, &byte, 1, 2);
     uint32_t request = sim_mail_put(mail, SIM_NONE, 2, &byte, 1, 1);
     uint32_t reply = sim_mail_put_reply(mail, 2, &(struct sim_reply){.tag = 1});
-    sim_mail_letter(mail, message)->message.term = 5;
+    sim_mail_packet(mail, message)->message.term = 5;
     cr_assert_eq(sim_mail_slots(mail), 3);
     cr_assert_null(sim_mail_message(mail, request));
     cr_assert_null(sim_mail_message(mail, reply));

@@ -155,7 +155,7 @@ void injector__note(struct sim_injector *injector, struct active_fault *fault)
                       : NULL;
     fault->used = use_of(injector->cluster, &fault->awaited);
     if (note != NULL) {
-        note->felt = note->felt || fault->idle == NULL;
+        note->had_effect = note->had_effect || fault->idle == NULL;
         note->idle = fault->idle;
     }
 }
@@ -166,8 +166,9 @@ void injector__settle(const struct sim_injector *injector,
     struct fault_note *note = note_of(injector, fault->action);
     struct fault_use used = use_of(injector->cluster, &fault->awaited);
     if (note != NULL && fault->idle != NULL) {
-        note->felt = note->felt || used.lives != fault->used.lives ||
-                     used.writes != fault->used.writes;
+        note->had_effect = note->had_effect ||
+                           used.lives != fault->used.lives ||
+                           used.writes != fault->used.writes;
         fault->idle = NULL; /* what comes later is not its doing */
     }
 }
@@ -186,5 +187,5 @@ const char *sim_injector_why_idle(const struct sim_injector *injector,
 {
     injector__settle_all(injector);
     const struct fault_note *note = note_of(injector, action);
-    return note == NULL || note->felt ? NULL : note->idle;
+    return note == NULL || note->had_effect ? NULL : note->idle;
 }

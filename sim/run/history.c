@@ -1,4 +1,4 @@
-#include "sim/run/judge.h"
+#include "sim/run/history.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -86,14 +86,14 @@ static void show_operations(const struct sim_history *history,
     free(proof.operations);
 }
 
-uint64_t sim_history_judge(const struct sim_clients *clients,
-                           struct sim_checker *checker)
+uint64_t sim_run_check_history(const struct sim_clients *clients,
+                               struct sim_checker *checker)
 {
     const struct sim_history *history = sim_clients_history(clients);
     struct sim_clients_words words = sim_clients_words(clients);
     struct sim_linearizability found;
     char text[SIM_VIOLATION_TEXT_SIZE];
-    uint64_t judged = 0;
+    uint64_t checked = 0;
     if (checker == NULL) {
         return 0;
     }
@@ -105,12 +105,12 @@ uint64_t sim_history_judge(const struct sim_clients *clients,
     }
     bool is_first = fails && sim_checker_violation(checker) == NULL;
     if (found.verdict != SIM_LINEARIZABILITY_UNDECIDED) {
-        judged = found.n_operations;
+        checked = found.n_operations;
         sim_checker_history(checker, found.n_operations, fails ? text : NULL);
     }
     if (is_first) {
         show_operations(history, &found, sim_checker_evidence(checker));
     }
     sim_linearizability_free(&found);
-    return judged;
+    return checked;
 }

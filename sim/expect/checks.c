@@ -10,7 +10,7 @@
 /* --- words --------------------------------------------------------------- */
 
 void expect__note(struct sim_expect_tracker *tracker,
-                  const struct stretch *stretch, const char *key,
+                  const struct window_state *state, const char *key,
                   struct sim_question question, const struct late *late,
                   const char *format, ...)
 {
@@ -19,14 +19,13 @@ void expect__note(struct sim_expect_tracker *tracker,
     }
     struct missed *missed = &tracker->missed[tracker->n_missed++];
     struct sim_expect_miss *miss = &missed->miss;
-    question.time.from_us = stretch->window->from_us;
+    question.time.from_us = state->window->from_us;
     if (question.time.until_us == 0) {
-        question.time.until_us = stretch->window->until_us;
+        question.time.until_us = state->window->until_us;
     }
     missed->miss.question = question;
-    missed->watched = stretch->watched;
-    snprintf(miss->pointer, sizeof miss->pointer, "%s%s", stretch->pointer,
-             key);
+    missed->watched = state->watched;
+    snprintf(miss->pointer, sizeof miss->pointer, "%s%s", state->pointer, key);
     va_list list;
     va_start(list, format);
     vsnprintf(miss->text, sizeof miss->text, format, list);
@@ -65,12 +64,12 @@ struct count {
     enum sim_topic too_few, too_many;
 };
 
-static void judge_count(struct sim_expect_tracker *tracker,
-                        const struct stretch *stretch, uint64_t end_us,
+static void check_count(struct sim_expect_tracker *tracker,
+                        const struct window_state *state, uint64_t end_us,
                         const struct count *count,
                         const struct sim_expect_sample *sample)
 {
-    uint64_t before = expect__count(&stretch->start, count->field);
+    uint64_t before = expect__count(&state->start, count->field);
     uint64_t seen = expect__count(sample, count->field) - before;
     if (seen < count->at_least) {
         struct late late = {.kind = LATE_COUNT,
@@ -82,7 +81,7 @@ static void judge_count(struct sim_expect_tracker *tracker,
         struct sim_question question = {.topic = count->too_few,
                                         .count = count->at_least};
         expect__note(
-            tracker, stretch, sim_words("/%ss_at_least", count->what).text,
+            tracker, state, sim_words("/%ss_at_least", count->what).text,
             question, &late, "expected at least %s, saw %" PRIu64,
             sim_count(count->at_least, expect__in_words(count->what).text).text,
             seen);
@@ -91,33 +90,34 @@ static void judge_count(struct sim_expect_tracker *tracker,
         struct sim_question question = {.topic = count->too_many,
                                         .count = count->at_most};
         expect__note(
-            tracker, stretch, sim_words("/%ss_at_most", count->what).text,
+            tracker, state, sim_words("/%ss_at_most", count->what).text,
             question, NULL, "expected at most %s, saw %" PRIu64,
             sim_count(count->at_most, expect__in_words(count->what).text).text,
             seen);
     }
 }
 
-static void judge_terms(struct sim_expect_tracker *tracker,
-                        const struct stretch *stretch,
+static void check_terms(struct sim_expect_tracker *tracker,
+                        const struct window_state *state,
                         const struct sim_expect_sample *sample)
 {
-    uint64_t seen = sample->highest_term - stretch->start.highest_term;
-    if (seen > stretch->window->terms_at_most) {
-        expect__note(tracker, stretch, "/terms_at_most",
+    uint64_t seen = sample->highest_term - state->start.highest_term;
+    if (seen > state->window->terms_at_most) {
+        expect__note(tracker, state, "/terms_at_most",
                      (struct sim_question){.topic = SIM_TOPIC_MANY_ELECTIONS},
                      NULL,
                      "expected the highest term to rise by at most %" PRIu64
                      ", but it rose from %" PRIu64 " to %" PRIu64,
-                     stretch->window->terms_at_most,
-                     stretch->start.highest_term, sample->highest_term);
+                     state->window->terms_at_most, state->start.highest_term,
+                     sample->highest_term);
     }
 }
 
-static void judge_leader_within(struct sim_expect_tracker *tracker,
-                                const struct stretch *stretch, uint64_t end_us)
+static void check_leader_within(struct sim_expect_tracker *tracker,
+                                const struct window_state *state,
+                                uint64_t end_us)
 {
-    const struct sim_expect_window *window = stretch->window;
+    const struct sim_expect_window *window = state->window;
     uint64_t due_us = window->from_us + window->leader_within_us;
     if (!window->has_leader_within) {
         return;
@@ -127,60 +127,60 @@ static void judge_leader_within(struct sim_expect_tracker *tracker,
     struct sim_question question = {.topic = SIM_TOPIC_FEW_ELECTIONS,
                                     .time.until_us = late.due_us};
     struct sim_figure wanted = sim_duration(window->leader_within_us);
-    if (!stretch->had_leader) {
-        expect__note(tracker, stretch, "/leader_within", question, &late,
+    if (!state->had_leader) {
+        expect__note(tracker, state, "/leader_within", question, &late,
                      "expected a leader within %s, saw none", wanted.text);
-    } else if (stretch->leader_after_us > window->leader_within_us) {
+    } else if (state->leader_after_us > window->leader_within_us) {
         expect__note(
-            tracker, stretch, "/leader_within", question, NULL,
+            tracker, state, "/leader_within", question, NULL,
             "expected a leader within %s, saw the first after %s: node %" PRIu32
             ", at %s",
-            wanted.text, sim_duration(stretch->leader_after_us).text,
-            stretch->first_leader,
-            expect__seconds(window->from_us + stretch->leader_after_us).text);
+            wanted.text, sim_duration(state->leader_after_us).text,
+            state->first_leader,
+            expect__seconds(window->from_us + state->leader_after_us).text);
     }
 }
 
-static void judge_new_leader(struct sim_expect_tracker *tracker,
-                             const struct stretch *stretch, uint64_t end_us)
+static void check_new_leader(struct sim_expect_tracker *tracker,
+                             const struct window_state *state, uint64_t end_us)
 {
-    uint64_t from_us = stretch->window->from_us;
-    uint64_t within_us = sim_expect_new_leader_us(stretch->window);
+    uint64_t from_us = state->window->from_us;
+    uint64_t within_us = sim_expect_new_leader_us(state->window);
     struct late late = {
         .kind = LATE_COUNT,
         .what = "election",
         .field = offsetof(struct sim_expect_sample, elections),
-        .needs = stretch->start.elections + 1,
+        .needs = state->start.elections + 1,
         .number = 1,
         .due_us = from_us + within_us < end_us ? from_us + within_us : end_us};
     struct sim_question question = {.topic = SIM_TOPIC_FEW_ELECTIONS,
                                     .time.until_us = late.due_us};
     struct sim_figure wanted = sim_duration(within_us);
-    if (stretch->awaits_election) {
-        expect__note(tracker, stretch, "/new_leader_within", question, &late,
+    if (state->awaits_election) {
+        expect__note(tracker, state, "/new_leader_within", question, &late,
                      "expected a new leader within %s, but none was elected",
                      wanted.text);
-    } else if (within_us > 0 && stretch->elected_after_us > within_us) {
-        expect__note(tracker, stretch, "/new_leader_within", question, NULL,
+    } else if (within_us > 0 && state->elected_after_us > within_us) {
+        expect__note(tracker, state, "/new_leader_within", question, NULL,
                      "expected a new leader within %s, saw the first after "
                      "%s: node %" PRIu32 ", at %s",
-                     wanted.text, sim_duration(stretch->elected_after_us).text,
-                     stretch->elected,
-                     expect__seconds(from_us + stretch->elected_after_us).text);
+                     wanted.text, sim_duration(state->elected_after_us).text,
+                     state->elected,
+                     expect__seconds(from_us + state->elected_after_us).text);
     }
 }
 
-static void judge_leader(struct sim_expect_tracker *tracker,
-                         const struct stretch *stretch, uint64_t end_us,
+static void check_leader(struct sim_expect_tracker *tracker,
+                         const struct window_state *state, uint64_t end_us,
                          const struct sim_expect_sample *sample)
 {
-    const struct sim_expect_window *window = stretch->window;
+    const struct sim_expect_window *window = state->window;
     struct late late = {.kind = LATE_LEADER,
                         .node = window->leader,
-                        .led_until_us = stretch->led_until_us,
+                        .led_until_us = state->led_until_us,
                         .due_us = end_us};
     if (window->has_leader && window->leader != sample->leader) {
-        expect__note(tracker, stretch, "/leader",
+        expect__note(tracker, state, "/leader",
                      (struct sim_question){.topic = SIM_TOPIC_OTHER_LEADER,
                                            .node = window->leader},
                      &late, "expected %s at the end, saw %s",
@@ -189,34 +189,34 @@ static void judge_leader(struct sim_expect_tracker *tracker,
     }
 }
 
-static void judge_voters(struct sim_expect_tracker *tracker,
-                         const struct stretch *stretch, uint64_t end_us,
+static void check_voters(struct sim_expect_tracker *tracker,
+                         const struct window_state *state, uint64_t end_us,
                          const struct sim_expect_sample *sample)
 {
-    struct sim_configuration wanted = {.voters = stretch->window->voters};
+    struct sim_configuration wanted = {.voters = state->window->voters};
     struct late late = {
-        .kind = LATE_VOTERS, .window = stretch->window, .due_us = end_us};
+        .kind = LATE_VOTERS, .window = state->window, .due_us = end_us};
     char text[2][SIM_CONFIGURATION_TEXT_SIZE] = {"", "no leader"};
-    if (!stretch->window->has_voters ||
-        expect__voters_fit(stretch->window, sample)) {
+    if (!state->window->has_voters ||
+        expect__voters_fit(state->window, sample)) {
         return;
     }
     sim_configuration_describe(&wanted, text[0]);
     if (sample->members != NULL) {
         sim_configuration_describe(sample->members, text[1]);
     }
-    expect__note(tracker, stretch, "/voters",
+    expect__note(tracker, state, "/voters",
                  (struct sim_question){.topic = SIM_TOPIC_MEMBERS}, &late,
                  "expected voters %s at the end, saw %s", text[0], text[1]);
 }
 
-static void judge_log(struct sim_expect_tracker *tracker,
-                      const struct stretch *stretch, uint64_t end_us,
+static void check_log(struct sim_expect_tracker *tracker,
+                      const struct window_state *state, uint64_t end_us,
                       uint32_t place, const struct sim_expect_sample *sample)
 {
-    const struct sim_expect_log *log = &stretch->window->logs[place];
+    const struct sim_expect_log *log = &state->window->logs[place];
     struct late late = {.kind = LATE_LOG,
-                        .window = stretch->window,
+                        .window = state->window,
                         .log = place,
                         .due_us = end_us};
     struct sim_question question = {
@@ -225,7 +225,7 @@ static void judge_log(struct sim_expect_tracker *tracker,
     snprintf(key, sizeof key, "/log/%" PRIu32, place);
     sim_tip tip = sample->tips[log->node];
     if (tip == SIM_NO_TIP) {
-        expect__note(tracker, stretch, key, question, &late,
+        expect__note(tracker, state, key, question, &late,
                      "expected a log at node %" PRIu32 ", but it is down",
                      log->node);
         return;
@@ -235,7 +235,7 @@ static void judge_log(struct sim_expect_tracker *tracker,
         uint64_t wanted = log->terms[index - 1];
         question.count = index;
         if (index > end) {
-            expect__note(tracker, stretch, key, question, &late,
+            expect__note(tracker, state, key, question, &late,
                          "expected node %" PRIu32
                          " to hold an entry of term %" PRIu64
                          " at index %" PRIu64 ", but its log ends at %" PRIu64,
@@ -245,7 +245,7 @@ static void judge_log(struct sim_expect_tracker *tracker,
         sim_tip entry = sim_log_tree_ancestor(tracker->tree, tip, index);
         uint64_t found = sim_log_tree_position(tracker->tree, entry).term;
         if (found != wanted) {
-            expect__note(tracker, stretch, key, question, &late,
+            expect__note(tracker, state, key, question, &late,
                          "expected node %" PRIu32
                          " to hold an entry of term %" PRIu64
                          " at index %" PRIu64 ", but found term %" PRIu64,
@@ -257,13 +257,12 @@ static void judge_log(struct sim_expect_tracker *tracker,
 
 #define COUNT(field) offsetof(struct sim_expect_sample, field)
 
-void expect__judge(struct sim_expect_tracker *tracker,
-                   const struct stretch *stretch, uint64_t end_us,
+void expect__check(struct sim_expect_tracker *tracker,
+                   const struct window_state *state, uint64_t end_us,
                    const struct sim_expect_sample *sample)
 {
-    const struct sim_expect_window *window = stretch->window;
-    uint64_t answers =
-        stretch->answers != NULL ? stretch->answers->at_least : 0;
+    const struct sim_expect_window *window = state->window;
+    uint64_t answers = state->answers != NULL ? state->answers->at_least : 0;
     const struct count counts[] = {
         {"commit", window->commits_at_least, window->commits_at_most,
          COUNT(commits), SIM_TOPIC_FEW_COMMITS, SIM_TOPIC_MANY_COMMITS},
@@ -285,15 +284,15 @@ void expect__judge(struct sim_expect_tracker *tracker,
          COUNT(refused_starts), SIM_TOPIC_FEW_REFUSED_STARTS, SIM_TOPIC_NONE},
     };
     for (size_t i = 0; i < sizeof counts / sizeof *counts; i++) {
-        judge_count(tracker, stretch, end_us, &counts[i], sample);
+        check_count(tracker, state, end_us, &counts[i], sample);
     }
-    expect__judge_answered_within(tracker, stretch, end_us);
-    judge_terms(tracker, stretch, sample);
-    judge_leader_within(tracker, stretch, end_us);
-    judge_new_leader(tracker, stretch, end_us);
-    judge_voters(tracker, stretch, end_us, sample);
-    judge_leader(tracker, stretch, end_us, sample);
+    expect__check_answered_within(tracker, state, end_us);
+    check_terms(tracker, state, sample);
+    check_leader_within(tracker, state, end_us);
+    check_new_leader(tracker, state, end_us);
+    check_voters(tracker, state, end_us, sample);
+    check_leader(tracker, state, end_us, sample);
     for (uint32_t i = 0; i < window->n_logs; i++) {
-        judge_log(tracker, stretch, end_us, i, sample);
+        check_log(tracker, state, end_us, i, sample);
     }
 }
