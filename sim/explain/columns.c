@@ -282,6 +282,44 @@ void why__put_members(struct sim_json_writer *json,
     why__put_set(json, "witnesses", &members->witnesses);
 }
 
+void why__put_shares(struct sim_json_writer *json, const struct sim_set *nodes,
+                     const struct sim_configuration *members)
+{
+    const struct sim_set *groups[] = {&members->voters, &members->old_voters};
+    sim_json_open_list(json, "shares");
+    for (int i = 0; i < (sim_configuration_is_joint(members) ? 2 : 1); i++) {
+        struct sim_set counted = sim_set_intersection(groups[i], nodes);
+        sim_json_open_object(json, NULL);
+        why__put_set(json, "voters", groups[i]);
+        sim_json_put_number(json, "count", sim_set_count(&counted));
+        sim_json_put_number(json, "needed", sim_set_count(groups[i]) / 2 + 1);
+        sim_json_close_object(json);
+    }
+    sim_json_close_list(json);
+}
+
+static void put_elections(const struct part *part, struct sim_json_writer *json)
+{
+    const struct sim_recorder *rec = part->rec;
+    sim_json_open_list(json, "elections");
+    for (uint32_t i = part->first; i < part->end; i++) {
+        const struct rec_record *r = sim_rec_get(rec, i);
+        if (r->kind != REC_STEP || r->view.role != SIM_LEADER ||
+            sim_rec_view_before(rec, i).role == SIM_LEADER ||
+            rec->machines[r->node].traits.hides_vote ||
+            sim_rec_members_before(rec, i) == NULL) {
+            continue;
+        }
+        struct sim_set stale;
+        struct sim_set votes = sim_rec_votes(rec, i, &stale);
+        sim_json_open_object(json, NULL);
+        sim_json_put_number(json, "step", r->step);
+        why__put_shares(json, &votes, sim_rec_members_before(rec, i));
+        sim_json_close_object(json);
+    }
+    sim_json_close_list(json);
+}
+
 static void put_members_of(const struct sim_recorder *rec, sim_tip tip,
                            struct sim_json_writer *json)
 {
@@ -422,6 +460,7 @@ void sim_why_put_columns(const struct sim_recorder *rec,
     put_records(&part, json);
     put_messages(&part, json);
     put_repeats(&part, json);
+    put_elections(&part, json);
     put_entries(rec, json);
     put_operations(rec, clients, from_us, to_us, json);
     put_conditions(rec, json);

@@ -103,6 +103,7 @@ static void put_exhibit(const struct why_case *failure,
     case SIM_EXHIBIT_TALLY:
         why__put_set(json, "nodes", &exhibit->nodes);
         why__put_members(json, &exhibit->members);
+        why__put_shares(json, &exhibit->nodes, &exhibit->members);
         break;
     case SIM_EXHIBIT_OPERATION:
         put_operation(failure, &exhibit->operation, json);

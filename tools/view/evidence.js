@@ -59,7 +59,8 @@
  *   {kind: "term" | "number" | "duration", number: number} |
  *   {kind: "words", words: string} |
  *   {kind: "hard_state", term: number, vote: number} |
- *   ({kind: "nodes" | "members" | "tally", nodes: number[]} & Members) |
+ *   ({kind: "nodes" | "members" | "tally", nodes: number[],
+ *     shares: import("view/records").Share[]} & Members) |
  *   {kind: "operation", operation: Operation})} Exhibit
  */
 

@@ -27,25 +27,16 @@ function nodeRow(all, lookOf) {
 }
 
 /**
- * @param {Members} members
- * @returns {[string, number[]][]}
- */
-function votersOf({ voters, old_voters: old }) {
-  return old.length > 0 ? [["new voters", voters], ["old voters", old]] : [["voters", voters]];
-}
-
-/**
- * @param {Members & {nodes: number[]}} tally
+ * @param {Members & {nodes: number[], shares: import("view/records").Share[]}} tally
  * @param {number[]} all
  */
 function tallyOf(tally, all) {
-  const { nodes, witnesses, learners } = tally;
+  const { nodes, shares, witnesses, learners } = tally;
   /** @param {number[]} group */
   const marks = (group) => nodeRow(all, (node) =>
     !group.includes(node) ? undefined : `${nodes.includes(node) ? "yes" : "no"}${witnesses.includes(node) ? ".witness" : ""}`);
-  const rows = votersOf(tally).flatMap(([name, voters]) => {
-    const count = voters.filter((node) => nodes.includes(node)).length;
-    const needed = Math.floor(voters.length / 2) + 1;
+  const rows = shares.flatMap(({ voters, count, needed }, i) => {
+    const name = shares.length === 1 ? "voters" : ["new voters", "old voters"][i];
     const verdict = count >= needed
       ? make("span.enough", `\u2713 ${count} of ${voters.length}`)
       : make("span.few", `\u2715 ${count} of ${voters.length}, needs ${needed}`);

@@ -73,6 +73,8 @@
  * @property {number[]} witnesses
  */
 
+/** @typedef {{voters: number[], count: number, needed: number}} Share */
+
 /**
  * @typedef {Object} Conditions
  * @property {number} time_us
@@ -97,6 +99,7 @@
  * @property {string[]} events
  * @property {Messages} messages
  * @property {{count: number, step: Float64Array, message: Int32Array}} repeats
+ * @property {{step: number, shares: Share[]}[]} elections
  * @property {Entries} entries
  * @property {string[]} commands
  * @property {Members[]} members

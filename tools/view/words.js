@@ -36,35 +36,16 @@ function wordsOfMembers({ voters, old_voters: old, learners }) {
 }
 
 /**
- * " with 1 vote of 2" if a node leads without votes from a majority, as far as its
- * messages show that.
+ * Returns " with 1 vote of 2" if a node leads without votes from a majority.
  *
  * @param {Past} past
  * @param {number} record
  */
 function wordsOfVotes(past, record) {
-  const { records, messages, names } = past.run;
-  const node = records.node[record];
-  const term = records.term[record];
-  const { voters, old_voters: old } = past.membersOf(records.log[past.previous[record]]);
-  const votes = new Set(records.vote[record] === node ? [node] : []);
-  let asked = false;
-  for (let i = 0; i < messages.count; i++) {
-    if (messages.term[i] !== term) {
-      continue;
-    }
-    const kind = names.message[messages.kind[i]];
-    asked ||= kind === "vote_request" && messages.from[i] === node;
-    if (
-      kind === "vote_response" && messages.to[i] === node && messages.granted[i] &&
-      messages.arrived[i] > 0 && messages.arrived[i] <= records.step[record]
-    ) {
-      votes.add(messages.from[i]);
-    }
-  }
-  const count = voters.filter((voter) => votes.has(voter)).length;
-  const lacks = asked && old.length === 0 && count * 2 <= voters.length;
-  return lacks ? ` with ${count} vote${count === 1 ? "" : "s"} of ${voters.length}` : "";
+  const { records, elections } = past.run;
+  const election = elections.find(({ step }) => step === records.step[record]);
+  const few = election?.shares.find(({ count, needed }) => count < needed);
+  return few ? ` with ${few.count} vote${few.count === 1 ? "" : "s"} of ${few.voters.length}` : "";
 }
 
 /**
@@ -81,7 +62,7 @@ function changesOfRole(past, record, previous) {
     if (name === "leader") {
       const lacks = past.lacks(record);
       const words = lacks === null ? "" : ` without committed ${indexes(...lacks)}`;
-      const votes = role[record] === role[previous] ? "" : wordsOfVotes(past, record);
+      const votes = wordsOfVotes(past, record);
       changes.push({ text: `leads term ${term[record]}${votes}${words}`, weight: MAJOR });
     } else if (name === "candidate") {
       changes.push({ text: `campaigns in term ${term[record]}`, weight: MAJOR });
