@@ -23,7 +23,7 @@
 struct sim_expect_sample {
     uint64_t elections;    /* leaders elected since the start */
     uint64_t commits;      /* entries known to be committed */
-    uint64_t highest_term; /* of any node, in memory, so far */
+    uint64_t highest_term; /* the highest in any node's memory */
     uint32_t leader;       /* the live leader of the highest term; SIM_NONE */
     const sim_tip *tips;   /* the logs in the nodes' memory, by node number
                               ([0] is unused); SIM_NO_TIP: the node is down */
@@ -65,7 +65,7 @@ void sim_expect_watch(struct sim_expect_tracker *tracker,
  * change it. */
 uint64_t sim_expect_next_us(const struct sim_expect_tracker *tracker);
 
-/* Call it
+/* Passes a sample to the tracker. Call it
  *   - before the first event at each time `now_us` that is sim_expect_next_us()
  *     or later, with the state that held until then (calling it before each
  *     event does no harm);

@@ -44,10 +44,10 @@ struct sim_injector {
     uint32_t n_active;
     uint64_t last_serial;
     struct sim_reach reach; /* the targets of the fault being applied */
-    uint64_t leaving[SIM_MAX_NODES + 1]; /* by node: when it goes down, even if
+    uint64_t leaving[SIM_MAX_NODES + 1]; /* when each node goes down, even if
                                             it still leads; 0: it does not */
     uint32_t n_leaving;
-    struct fault_note *notes; /* by step, then by nemesis */
+    struct fault_note *notes; /* one per step, then one per nemesis */
 };
 
 /* How an action is carried out: at each of its nodes, or as a whole. `apply`

@@ -36,7 +36,7 @@ extern const struct liveness_check audit__checks[];
 /* Has sim_audit_look() called at that time. */
 void audit__wake(struct sim_audit *audit, uint64_t time_us);
 
-/* The attempt and the state of the check in last_requests.c. */
+/* Begin the check of last_requests.c, and return its state after an event. */
 void audit__ask_last_requests(struct sim_audit *audit);
 enum liveness_state audit__last_requests_state(struct sim_audit *audit);
 

@@ -6,10 +6,9 @@
  * entries are still being committed, a request waits behind them, and its time
  * begins anew.
  */
-#include "sim/base/text.h"
 #include "sim/liveness/audit_checks.h"
 
-#include <inttypes.h>
+#include "sim/base/text.h"
 
 static bool is_offered(const struct sim_cluster *cluster,
                        enum sim_probe_request request)

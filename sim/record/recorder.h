@@ -100,7 +100,7 @@ enum rec_fate {
     REC_ARRIVED,        /* it came to a step */
     REC_UNDER_WAY,      /* it is in flight */
     REC_NEVER_LEFT,     /* its sender crashed while it waited for a write */
-    REC_LOST_BY_CHANCE, /* by the conditions of the link */
+    REC_LOST_BY_CHANCE, /* the link dropped it */
     REC_LOST_BY_CUT,    /* nothing passes there */
     REC_FOUND_DOWN,     /* its receiver was down */
 };
@@ -134,17 +134,17 @@ struct sim_recorder {
     bool is_shown; /* people will see the records. Else operations get no text,
                       which costs more than all rules */
     uint64_t step, time_us;
-    uint32_t *latest; /* by node: its last START, CRASH or STEP; REC_NONE */
-    uint32_t *stored; /* by node: its last START or DURABLE; REC_NONE */
-    struct rec_machine *machines; /* by node */
+    uint32_t *latest; /* each node's last START, CRASH or STEP; REC_NONE */
+    uint32_t *stored; /* each node's last START or DURABLE; REC_NONE */
+    struct rec_machine *machines; /* indexed by node */
     struct rec_rare nothing_rare;
     struct rec_record *records;
     size_t n_records, records_capacity;
     struct rec_message *messages;
     size_t n_messages, messages_capacity;
-    bool has_opaque_messages;         /* of SIM_MESSAGE_OTHER */
-    bool has_readable_messages;       /* of any other kind */
-    struct rec_operation *operations; /* by their numbers */
+    bool has_opaque_messages;         /* some were SIM_MESSAGE_OTHER */
+    bool has_readable_messages;       /* some were of another kind */
+    struct rec_operation *operations; /* indexed by their numbers */
     size_t n_operations, operations_capacity;
     uint64_t *tags;
     size_t n_tags, tags_capacity;

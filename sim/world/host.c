@@ -83,8 +83,8 @@ static void plan(struct sim_cluster *cluster, uint32_t node, enum task task,
                              task);
 }
 
-/* A deadline that the node replaces while its timer is late does not make that
- * later still. */
+/* Draws once for each deadline, and not for one that the node sets while its
+ * timer is already late. */
 uint64_t host__timer_us(struct sim_cluster *cluster, uint32_t node)
 {
     const struct sim_machine *machine = &cluster->machines[node];

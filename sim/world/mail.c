@@ -11,7 +11,7 @@
 #define BLOCK 64u
 
 struct sim_mail {
-    struct sim_packet **packets; /* by slot */
+    struct sim_packet **packets; /* indexed by slot */
     size_t capacity;
     uint32_t n_packets;
     uint32_t *free_slots; /* the one given back last is used first */
@@ -93,7 +93,7 @@ static struct sim_packet *put(struct sim_mail *mail, uint32_t from, uint32_t to,
 /* The fields for messages between nodes cover those of the other kinds. */
 static_assert(offsetof(struct sim_packet, recorded) >=
                   offsetof(struct sim_packet, reply) + sizeof(struct sim_reply),
-              "sim_mail_put() leaves something of the letter before");
+              "sim_mail_put() leaves something of the packet before");
 
 uint32_t sim_mail_put(struct sim_mail *mail, uint32_t from, uint32_t to,
                       const uint8_t *bytes, size_t size, uint32_t copies)

@@ -23,7 +23,7 @@ bool cluster__is_omitted(const struct sim_machine *machine, sim_tip tip)
     return (*bits & omitted_bit(tip)) != 0;
 }
 
-/* The same entry may be written again in the other form. */
+/* Sets or clears the bit, because an entry may be rewritten in either form. */
 void cluster__note_omitted(struct sim_machine *machine, sim_tip tip,
                            bool omitted)
 {
