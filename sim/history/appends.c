@@ -29,7 +29,7 @@ struct builder {
     struct linear_appends *appends;
     const struct sim_history_contents *contents;
     struct sim_table strings; /* from an appended string to its number */
-    uint32_t *sizes;          /* of these, rising, each once */
+    uint64_t *sizes;          /* of these, rising, each once */
     uint32_t n_sizes;
     uint32_t *at;   /* by offset in the text: the value up to there, or 0 */
     uint32_t *open; /* offsets from which to go on */
@@ -41,13 +41,6 @@ static int by_value(const void *x, const void *y)
 {
     uint64_t a = *(const uint64_t *)x;
     uint64_t b = *(const uint64_t *)y;
-    return a < b ? -1 : a > b;
-}
-
-static int by_size(const void *x, const void *y)
-{
-    uint32_t a = *(const uint32_t *)x;
-    uint32_t b = *(const uint32_t *)y;
     return a < b ? -1 : a > b;
 }
 
@@ -134,13 +127,7 @@ static void index_strings(struct builder *builder)
                       (const uint8_t *)&number, sizeof(number));
         builder->sizes[i] = string.size;
     }
-    qsort(builder->sizes, n, sizeof(*builder->sizes), by_size);
-    for (uint32_t i = 0; i < n; i++) {
-        if (builder->n_sizes == 0 ||
-            builder->sizes[builder->n_sizes - 1] != builder->sizes[i]) {
-            builder->sizes[builder->n_sizes++] = builder->sizes[i];
-        }
-    }
+    builder->n_sizes = sort_values(builder->sizes, n);
 }
 
 /* --- how values grow ------------------------------------------------------ */
@@ -177,7 +164,7 @@ static void go_back(struct builder *builder, const struct text *text)
         uint32_t place = builder->open[--builder->n_open];
         for (uint32_t i = 0; i < builder->n_sizes && builder->sizes[i] <= place;
              i++) {
-            uint32_t size = builder->sizes[i];
+            uint32_t size = (uint32_t)builder->sizes[i];
             uint32_t from = place - size;
             const uint8_t *number;
             uint32_t number_size;
