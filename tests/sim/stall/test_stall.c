@@ -76,43 +76,6 @@ static const char random_faults[] =
 
 #define SEEDS 200u
 
-/* A wait can be the longest of the run and of several time windows. */
-Test(stall, a_wait_has_one_reason_with_and_without_a_recorder)
-{
-    uint32_t compared = 0;
-    for (unsigned seed = 1; seed <= SEEDS; seed++) {
-        struct sim_scenario *scenario = harness_parse(random_faults, seed);
-        struct sim_simulation *plain = run_to_end(scenario, seed, false);
-        struct sim_simulation *recorded = run_to_end(scenario, seed, true);
-        const struct sim_result *result = sim_simulation_result(plain);
-        for (uint32_t i = 0; i < result->n_unmet; i++) {
-            struct sim_question question;
-            struct sim_diagnosis diagnosis;
-            sim_simulation_diagnose(recorded, i, &question, &diagnosis);
-            cr_assert_str_eq(result->unmet[i].text,
-                             sim_simulation_result(recorded)->unmet[i].text);
-            const struct sim_wait *wait = question.wait;
-            if (wait == NULL) {
-                continue;
-            }
-            bool lacks = diagnosis.count > 0 &&
-                         diagnosis.causes[0].kind == SIM_CAUSE_NO_MAJORITY;
-            cr_assert_eq(lacks, wait->reason == SIM_WAIT_NO_MAJORITY, "seed %u",
-                         seed);
-            if (wait->client == result->longest_wait.client &&
-                wait->from_us == result->longest_wait.from_us) {
-                cr_assert_eq(wait->reason, result->longest_wait.reason,
-                             "seed %u: %s", seed, result->unmet[i].text);
-                compared += wait->until_us > question.time.until_us;
-            }
-        }
-        sim_simulation_free(plain);
-        sim_simulation_free(recorded);
-        sim_scenario_free(scenario);
-    }
-    cr_assert_geq(compared, SEEDS / 4);
-}
-
 /* Whether an entry was appended and committed within one epoch of that time.
  * Across epochs, nodes can store it in turn. */
 static bool commits_new_entry(const struct sim_recorder *rec,
@@ -134,34 +97,64 @@ static bool commits_new_entry(const struct sim_recorder *rec,
     return false;
 }
 
-Test(stall, nothing_new_is_committed_where_no_majority_is_said_to_work)
+/* Checks that a question has causes, and that nothing new is committed where no
+ * majority is said to work. Returns whether that is said. */
+static bool check_diagnosis(struct sim_simulation *simulation, uint32_t number,
+                            const struct sim_question *question,
+                            const struct sim_diagnosis *diagnosis,
+                            unsigned seed)
 {
+    char text[SIM_OBSTACLE_SIZE];
+    sim_simulation_tell_obstacle(simulation, number, text);
+    cr_assert(question->wait != NULL || question->topic == SIM_TOPIC_NONE ||
+                  diagnosis->count > 0,
+              "seed %u: %u", seed, number);
+    bool claims = diagnosis->count > 0 &&
+                  diagnosis->causes[0].kind == SIM_CAUSE_NO_MAJORITY;
+    cr_assert_not(claims && commits_new_entry(simulation->cluster->recorder,
+                                              diagnosis->causes[0].time),
+                  "seed %u: %s", seed, text);
+    return claims;
+}
+
+/* A wait has one reason with and without a recorder. It can be the longest of
+ * the run and of several time windows. */
+Test(stall, diagnoses_hold_under_random_faults)
+{
+    uint32_t compared = 0;
     uint32_t claims = 0;
     for (unsigned seed = 1; seed <= SEEDS; seed++) {
         struct sim_scenario *scenario = harness_parse(random_faults, seed);
-        struct sim_simulation *simulation = run_to_end(scenario, seed, true);
-        for (uint32_t i = 0; i < sim_simulation_result(simulation)->n_unmet;
-             i++) {
+        struct sim_simulation *plain = run_to_end(scenario, seed, false);
+        struct sim_simulation *recorded = run_to_end(scenario, seed, true);
+        const struct sim_result *result = sim_simulation_result(plain);
+        for (uint32_t i = 0; i < result->n_unmet; i++) {
             struct sim_question question;
             struct sim_diagnosis diagnosis;
-            char text[SIM_OBSTACLE_SIZE];
-            sim_simulation_diagnose(simulation, i, &question, &diagnosis);
-            sim_simulation_tell_obstacle(simulation, i, text);
-            cr_assert(question.wait != NULL ||
-                          question.topic == SIM_TOPIC_NONE ||
-                          diagnosis.count > 0,
-                      "seed %u: %u", seed, i);
-            if (diagnosis.count > 0 &&
-                diagnosis.causes[0].kind == SIM_CAUSE_NO_MAJORITY) {
-                cr_assert_not(commits_new_entry(simulation->cluster->recorder,
-                                                diagnosis.causes[0].time),
-                              "seed %u: %s", seed, text);
-                claims++;
+            sim_simulation_diagnose(recorded, i, &question, &diagnosis);
+            cr_assert_str_eq(result->unmet[i].text,
+                             sim_simulation_result(recorded)->unmet[i].text);
+            claims += check_diagnosis(recorded, i, &question, &diagnosis, seed);
+            const struct sim_wait *wait = question.wait;
+            if (wait == NULL) {
+                continue;
+            }
+            bool lacks = diagnosis.count > 0 &&
+                         diagnosis.causes[0].kind == SIM_CAUSE_NO_MAJORITY;
+            cr_assert_eq(lacks, wait->reason == SIM_WAIT_NO_MAJORITY, "seed %u",
+                         seed);
+            if (wait->client == result->longest_wait.client &&
+                wait->from_us == result->longest_wait.from_us) {
+                cr_assert_eq(wait->reason, result->longest_wait.reason,
+                             "seed %u: %s", seed, result->unmet[i].text);
+                compared += wait->until_us > question.time.until_us;
             }
         }
-        sim_simulation_free(simulation);
+        sim_simulation_free(plain);
+        sim_simulation_free(recorded);
         sim_scenario_free(scenario);
     }
+    cr_assert_geq(compared, SEEDS / 4);
     cr_assert_geq(claims, SEEDS);
 }
 
