@@ -29,13 +29,23 @@ static int file_of(const void *bytes, size_t size, char path[PATH_SIZE])
     return file;
 }
 
+static bool read_report(struct sweep_report *report, const char *path)
+{
+    size_t size = 0;
+    *report = (struct sweep_report){0};
+    char *text = sweep_report_input(path, &size);
+    bool good = text != NULL && sweep_report_parse(report, path, text, size);
+    free(text);
+    return good;
+}
+
 static void read_again(const struct sweep_report *report)
 {
     char path[PATH_SIZE];
     struct sweep_report again;
     char *text = sweep_report_json(report);
     int file = file_of(text, strlen(text), path);
-    bool good = sweep_report_read(&again, path);
+    bool good = read_report(&again, path);
     assert(good);
     sweep_report_clear(&again);
     close(file);
@@ -47,7 +57,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *bytes, size_t size)
     char path[PATH_SIZE];
     struct sweep_report report;
     int file = file_of(bytes, size, path);
-    if (sweep_report_read(&report, path)) {
+    if (read_report(&report, path)) {
         char command[] = "merge";
         char junit[] = "--junit=-";
         char *argv[] = {command, junit, path, path, NULL};

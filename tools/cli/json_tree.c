@@ -1,7 +1,6 @@
 #include "tools/cli/json_tree.h"
 
 #include <inttypes.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -11,7 +10,7 @@
 #include "tools/cli/options.h"
 #include "tools/cli/terminal.h"
 
-const cJSON *json_member(const cJSON *object, const char *name)
+cJSON *json_member(const cJSON *object, const char *name)
 {
     return cJSON_GetObjectItemCaseSensitive(object, name);
 }
@@ -97,6 +96,20 @@ void json_put_if_any(struct sim_json_writer *json, const char *name,
     if (text != NULL && text[0] != '\0') {
         sim_json_put_text(json, name, text);
     }
+}
+
+char *json_finish(struct sim_json_writer *json)
+{
+    sim_json_close_object(json);
+    sim_json_end_line(json);
+    sim_json_put_end(json);
+    return json->text;
+}
+
+void json_print_line(struct sim_json_writer *json, FILE *out)
+{
+    fputs(json_finish(json), out);
+    sim_json_writer_clear(json);
 }
 
 /* cJSON limits the depth. */

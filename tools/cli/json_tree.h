@@ -6,9 +6,10 @@
 #include <cjson/cJSON.h>
 #include <stdbool.h>
 #include <stdint.h>
+#include <stdio.h>
 
 /* Returns the member, or NULL if it or the object is missing. */
-const cJSON *json_member(const cJSON *object, const char *name);
+cJSON *json_member(const cJSON *object, const char *name);
 
 /* Returns the member's text, or NULL if it is not a string. */
 const char *json_text(const cJSON *object, const char *name);
@@ -34,6 +35,12 @@ struct sim_json_writer;
 /* Writes a string, unless it is NULL or empty. */
 void json_put_if_any(struct sim_json_writer *json, const char *name,
                      const char *text);
+
+/* Closes the outermost object, and returns its line, to be freed. */
+char *json_finish(struct sim_json_writer *json);
+
+/* Closes the outermost object, prints its line, and clears the writer. */
+void json_print_line(struct sim_json_writer *json, FILE *out);
 
 /* Makes all its strings safe to print (terminal_make_plain()). */
 void json_make_plain(cJSON *item);

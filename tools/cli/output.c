@@ -1,6 +1,9 @@
 #define _POSIX_C_SOURCE 200809L
 
 #include "tools/cli/output.h"
+#include "sim/base/memory.h"
+#include "tools/cli/atomic_file.h"
+#include "tools/cli/input.h"
 
 #include <errno.h>
 #include <signal.h>
@@ -56,7 +59,7 @@ static void outlive_readers(void)
     sigaction(SIGPIPE, &action, NULL);
 }
 
-bool output_may_replace(const char *option, const char *path,
+static bool may_replace(const char *option, const char *path,
                         enum file_kind kind)
 {
     struct stat file;
@@ -87,4 +90,86 @@ FILE *output_open(const char *path)
         errno = error;
     }
     return file;
+}
+
+bool output_is_stdout(const char *path)
+{
+    return path != NULL && strcmp(path, "-") == 0;
+}
+
+bool output_check(const char *option, const char *path, enum file_kind kind)
+{
+    return path == NULL ||
+           (may_replace(option, path, kind) && atomic_file_probe(path));
+}
+
+bool output_check_all(const struct output_file *files, size_t count)
+{
+    bool good = true;
+    for (const struct output_file *b = files; b < files + count; b++) {
+        for (const struct output_file *a = files; a < b; a++) {
+            if (a->path != NULL && b->path != NULL &&
+                (strcmp(a->path, b->path) == 0 ||
+                 input_is_same_file(a->path, b->path))) {
+                fprintf(stderr,
+                        "raftsim: %s and %s both write to %s; give each its "
+                        "own file\n",
+                        a->option, b->option,
+                        output_is_stdout(a->path) ? "standard output"
+                                                  : a->path);
+                return false;
+            }
+        }
+    }
+    for (size_t i = 0; i < count && good; i++) {
+        good = output_is_stdout(files[i].path) ||
+               output_check(files[i].option, files[i].path, files[i].kind);
+    }
+    return good;
+}
+
+bool output_put(const char *path, char *text)
+{
+    bool good = output_is_stdout(path)
+                    ? fputs(text, stdout) >= 0
+                    : atomic_file_write(path, text, strlen(text));
+    free(text);
+    return good;
+}
+
+FILE *output_open_trace(const char *path)
+{
+    if (output_is_stdout(path)) {
+        return stdout;
+    }
+    if (!may_replace("--trace", path, FILE_TRACE)) {
+        return NULL;
+    }
+    FILE *file = output_open(path);
+    if (file == NULL) {
+        output_complain(path, errno);
+    }
+    return file;
+}
+
+void output_complain(const char *path, int error)
+{
+    fprintf(stderr, "raftsim: cannot write %s: %s\n",
+            output_is_stdout(path) ? "standard output" : path, strerror(error));
+}
+
+void output_capture_begin(struct output_capture *capture)
+{
+    capture->file = open_memstream(&capture->text, &capture->size);
+    if (capture->file == NULL) {
+        sim_out_of_memory();
+    }
+}
+
+char *output_capture_end(struct output_capture *capture)
+{
+    if (fclose(capture->file) != 0) {
+        sim_out_of_memory();
+    }
+    return capture->text;
 }

@@ -74,4 +74,7 @@ enum driver_end plan_run(struct plan *plan);
 /* Returns the limit on the address space of each worker. */
 uint64_t plan_memory_bytes(const struct plan *plan);
 
+/* The options for a struct plan: its shard, and the limits of its workers. */
+extern const struct option_row plan_rows[];
+
 #endif

@@ -1,5 +1,3 @@
-#include "tools/jobs/plan_options.h"
-
 #include <stdio.h>
 #include <string.h>
 

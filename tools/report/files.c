@@ -1,12 +1,6 @@
 #include "tools/report/files.h"
 
-#include <stdlib.h>
-#include <string.h>
-
-#include "tools/cli/atomic_file.h"
-#include "tools/cli/input.h"
 #include "tools/cli/option_types.h"
-#include "tools/cli/output.h"
 
 const struct option_row report_files_rows[] = {
     {.name = "json",
@@ -27,46 +21,17 @@ const struct option_row report_files_rows[] = {
     {0},
 };
 
-static bool is_stdout(const char *path)
-{
-    return path != NULL && strcmp(path, "-") == 0;
-}
-
-static bool check(const char *option, const char *path, enum file_kind kind)
-{
-    return path == NULL || is_stdout(path) ||
-           (output_may_replace(option, path, kind) && atomic_file_probe(path));
-}
-
 bool report_files_check(const struct report_files *files,
                         enum file_kind of_json)
 {
-    if (files->json != NULL && files->junit != NULL &&
-        (strcmp(files->json, files->junit) == 0 ||
-         input_is_same_file(files->json, files->junit))) {
-        fprintf(stderr,
-                "raftsim: --json and --junit both write to %s; give each its "
-                "own file\n",
-                is_stdout(files->json) ? "standard output" : files->json);
-        return false;
-    }
-    return check("--json", files->json, of_json) &&
-           check("--junit", files->junit, FILE_JUNIT);
+    const struct output_file all[] = {{"--json", files->json, of_json},
+                                      {"--junit", files->junit, FILE_JUNIT}};
+    return output_check_all(all, 2);
 }
 
 FILE *report_files_out(const struct report_files *files)
 {
-    return is_stdout(files->json) || is_stdout(files->junit) ? stderr : stdout;
-}
-
-bool report_files_put(const char *path, char *text)
-{
-    bool good = true;
-    if (is_stdout(path)) {
-        good = fputs(text, stdout) >= 0;
-    } else {
-        good = atomic_file_write(path, text, strlen(text));
-    }
-    free(text);
-    return good;
+    return output_is_stdout(files->json) || output_is_stdout(files->junit)
+               ? stderr
+               : stdout;
 }

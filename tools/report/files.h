@@ -2,10 +2,8 @@
 #ifndef TOOLS_REPORT_FILES_H
 #define TOOLS_REPORT_FILES_H
 
-#include <stdio.h>
-
-#include "tools/cli/file_kind.h"
 #include "tools/cli/options.h"
+#include "tools/cli/output.h"
 
 /* Paths, or NULL; "-" is standard output. */
 struct report_files {
@@ -26,9 +24,5 @@ bool report_files_check(const struct report_files *files,
 /* Returns the stream for people: standard output, or standard error if a report
  * goes to standard output. */
 FILE *report_files_out(const struct report_files *files);
-
-/* Writes a text, which it frees, to one of the paths. Returns false, after
- * printing why, if that failed. */
-bool report_files_put(const char *path, char *text);
 
 #endif

@@ -346,10 +346,7 @@ static void print_line(struct sim_json_writer *json, const char *repeat,
                        FILE *out)
 {
     sim_json_put_text(json, "repeat", repeat);
-    sim_json_close_object(json);
-    sim_json_end_line(json);
-    fwrite(json->text, 1, json->size, out);
-    sim_json_writer_clear(json);
+    json_print_line(json, out);
 }
 
 void report_put_implementation(struct sim_json_writer *json,

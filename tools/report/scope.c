@@ -3,8 +3,6 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "sim/faults/asks.h"
-#include "sim/node/traits.h"
 #include "sim/rules/rules.h"
 #include "tools/cli/json_tree.h"
 #include "tools/load/node.h"

@@ -2,25 +2,20 @@
 
 #include <inttypes.h>
 #include <stdio.h>
-#include <string.h>
 
 #include "sim/base/text.h"
 #include "sim/scenario/keys.h"
 #include "sim/scenario/scenario.h"
 #include "sim/scenario/units.h"
+#include "tools/cli/json_tree.h"
 
 /* The largest bandwidth and frequency that a scenario accepts. */
 #define MAX_BYTES_A_SECOND UINT64_C(1000000000000)
 #define MAX_TIMES_IN_1000_S UINT64_C(1000000000)
 
-static cJSON *member(const cJSON *object, const char *name)
-{
-    return cJSON_GetObjectItemCaseSensitive(object, name);
-}
-
 static cJSON *object_at(cJSON *object, const char *name)
 {
-    cJSON *there = member(object, name);
+    cJSON *there = json_member(object, name);
     return there != NULL ? there : cJSON_AddObjectToObject(object, name);
 }
 
@@ -81,7 +76,7 @@ static void add_defaults(cJSON *object, const struct sim_key *key)
     struct sim_keys keys;
     sim_keys_below(key, &keys);
     for (size_t i = 0; i < keys.count; i++) {
-        if (member(object, keys.names[i]) == NULL) {
+        if (json_member(object, keys.names[i]) == NULL) {
             /* It does nothing with NULL. */
             cJSON_AddItemToObject(object, keys.names[i],
                                   new_default(keys.rows[i]));
@@ -170,21 +165,21 @@ static void scale_members(cJSON *object, const struct sim_key *key,
     sim_keys_below(key, &keys);
     for (size_t i = 0; i < keys.count; i++) {
         const char *name = keys.names[i];
-        if (member(object, name) == NULL) {
+        if (json_member(object, name) == NULL) {
             continue;
         }
         if (is_timeout(keys.rows[i])) {
             cJSON_ReplaceItemInObjectCaseSensitive(object, name,
                                                    new_default(keys.rows[i]));
         }
-        scale(member(object, name), keys.rows[i], ratio);
+        scale(json_member(object, name), keys.rows[i], ratio);
     }
 }
 
 static void scale(cJSON *item, const struct sim_key *key, struct ratio ratio)
 {
     const struct sim_key_type *type = key->type;
-    cJSON *drawn = cJSON_IsObject(item) ? member(item, "one_of") : NULL;
+    cJSON *drawn = cJSON_IsObject(item) ? json_member(item, "one_of") : NULL;
     if (drawn != NULL || type->form == SIM_FORM_PERCENTILES) {
         cJSON *each = drawn != NULL ? drawn->child : item->child;
         for (; each != NULL; each = each->next) {
@@ -222,9 +217,10 @@ static void widen_links(cJSON *network)
 {
     cJSON *link = NULL;
     cJSON_DeleteItemFromObjectCaseSensitive(network, "bandwidth");
-    cJSON_ArrayForEach(link, member(network, "links"))
+    cJSON_ArrayForEach(link, json_member(network, "links"))
     {
-        if (member(link, "bandwidth") != NULL) { /* it may have no other key */
+        if (json_member(link, "bandwidth") !=
+            NULL) { /* it may have no other key */
             cJSON_ReplaceItemInObjectCaseSensitive(
                 link, "bandwidth", cJSON_CreateString("1000GB/s"));
         }
@@ -234,7 +230,7 @@ static void widen_links(cJSON *network)
 void adapt_make_portable(cJSON *scenario, const struct sim_node_type *type)
 {
     cJSON *expect = object_at(scenario, "expect");
-    cJSON *network = member(scenario, "network");
+    cJSON *network = json_member(scenario, "network");
     cJSON *step;
     struct sim_keys of_windows; /* all counts and deadlines */
     sim_keys_below(sim_key_find("expect.during"), &of_windows);
@@ -243,7 +239,7 @@ void adapt_make_portable(cJSON *scenario, const struct sim_node_type *type)
     }
     cJSON_DeleteItemFromObjectCaseSensitive(expect, "during");
     set_true(expect, "keeps_promises");
-    cJSON_ArrayForEach(step, member(scenario, "faults"))
+    cJSON_ArrayForEach(step, json_member(scenario, "faults"))
     {
         set_true(step, "optional");
     }
@@ -270,14 +266,14 @@ void adapt_make_portable(cJSON *scenario, const struct sim_node_type *type)
 
 static cJSON *first_draw(cJSON *item)
 {
-    cJSON *drawn = cJSON_IsObject(item) ? member(item, "one_of") : NULL;
+    cJSON *drawn = cJSON_IsObject(item) ? json_member(item, "one_of") : NULL;
     return drawn != NULL ? drawn->child : item;
 }
 
 static void limit_rate(cJSON *scenario, cJSON *workload, uint64_t commands)
 {
-    cJSON *duration = member(scenario, "duration");
-    cJSON *rate = member(workload, "rate");
+    cJSON *duration = json_member(scenario, "duration");
+    cJSON *rate = json_member(workload, "rate");
     uint64_t longest_us = 1;
     uint64_t value;
     FOR_EACH_DRAW(each, duration)
@@ -308,7 +304,7 @@ static void limit_rate(cJSON *scenario, cJSON *workload, uint64_t commands)
 
 static void limit_values(cJSON *workload, uint64_t most)
 {
-    cJSON *size = member(workload, "value_bytes");
+    cJSON *size = json_member(workload, "value_bytes");
     uint64_t bytes;
     if (size == NULL && sim_key_find("workload.value_bytes")->usual > most) {
         cJSON_AddNumberToObject(workload, "value_bytes", (double)most);
@@ -330,8 +326,8 @@ static void limit_values(cJSON *workload, uint64_t most)
  * it. */
 static void limit_draws(cJSON *nodes, double most)
 {
-    cJSON *list = member(nodes, "one_of");
-    const cJSON *drawn = member(nodes, "drawn");
+    cJSON *list = json_member(nodes, "one_of");
+    const cJSON *drawn = json_member(nodes, "drawn");
     int count = cJSON_GetArraySize(list);
     double smallest = SIM_MAX_NODES;
     double largest = 0;
@@ -356,7 +352,7 @@ static void limit_draws(cJSON *nodes, double most)
 
 static void limit_nodes(cJSON *scenario, struct program_limits limits)
 {
-    cJSON *nodes = member(scenario, "nodes");
+    cJSON *nodes = json_member(scenario, "nodes");
     double least = (double)limits.min_nodes;
     if (nodes == NULL && limits.min_nodes > sim_key_find("nodes")->usual) {
         cJSON_AddNumberToObject(scenario, "nodes", least);

@@ -4,9 +4,7 @@
 #include <assert.h>
 #include <inttypes.h>
 #include <stdlib.h>
-#include <string.h>
 
-#include "sim/base/hash.h"
 #include "sim/base/memory.h"
 #include "sim/random/prng.h"
 

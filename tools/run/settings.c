@@ -171,9 +171,8 @@ static bool edit_within(struct edit *edit, size_t i, cJSON *container)
     const struct key_part *part = &edit->path.parts[i];
     int n_items = cJSON_GetArraySize(container);
     if (part->kind == PART_MEMBER) {
-        return edit_value(
-            edit, i, container,
-            cJSON_GetObjectItemCaseSensitive(container, part->name));
+        return edit_value(edit, i, container,
+                          json_member(container, part->name));
     }
     if (part->kind == PART_POSITION) { /* the one after the last is added */
         size_t room = (size_t)n_items + (cJSON_IsNull(edit->value) ? 0 : 1);

@@ -290,8 +290,7 @@ enum exit_code view_make(struct view *view, const struct command_line *line)
     const char *path = view->output == NULL             ? usual
                        : strcmp(view->output, "-") == 0 ? "/dev/stdout"
                                                         : view->output;
-    code = output_may_replace("--output", path, FILE_VIEW) &&
-                   atomic_file_probe(path)
+    code = output_check("--output", path, FILE_VIEW)
                ? write_page_safely(view, path)
                : EXIT_BAD_INPUT;
     free(usual);

@@ -7,6 +7,7 @@
 #include "tools/cli/arguments.h"
 #include "tools/cli/help.h"
 #include "tools/cli/input.h"
+#include "tools/cli/json_tree.h"
 #include "tools/cli/option_types.h"
 #include "tools/cli/scenario_files.h"
 #include "tools/commands/check/check_remarks.h"
@@ -34,9 +35,7 @@ static void put_problem(struct sim_json_writer *json, const char *id,
                         const char *message)
 {
     sim_json_open_object(json, NULL);
-    if (id != NULL) {
-        sim_json_put_text(json, "id", id);
-    }
+    json_put_if_any(json, "id", id);
     sim_json_put_number(json, "line", line);
     sim_json_put_number(json, "column", column);
     sim_json_put_text(json, "pointer", pointer);
@@ -80,10 +79,7 @@ static void print_json(const char *path, int error,
     }
     sim_json_close_list(&json);
     put_remarks(&json, remarks, places);
-    sim_json_close_object(&json);
-    sim_json_end_line(&json);
-    fwrite(json.text, 1, json.size, stdout);
-    sim_json_writer_clear(&json);
+    json_print_line(&json, stdout);
 }
 
 static enum exit_code check(const struct command *command, const char *path)

@@ -1,5 +1,3 @@
-#define _POSIX_C_SOURCE 200809L
-
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -105,9 +103,7 @@ static bool prepare(struct command *command, const struct command_line *line)
     command->compare.n_scenarios = (uint32_t)command->scenarios.count;
     return check_scenarios(command) &&
            driver_can_afford(command->compare.workers) &&
-           (command->output == NULL ||
-            (output_may_replace("--output", command->output, FILE_COMPARISON) &&
-             atomic_file_probe(command->output)));
+           output_check("--output", command->output, FILE_COMPARISON);
 }
 
 /* Loads all nodes here, so that an error is not printed by each worker. */
@@ -141,34 +137,28 @@ static bool write_file(const struct command *command,
                        const struct compare *compare)
 {
     const struct compare_options *options = &compare->options;
-    char *text = NULL;
-    size_t size = 0;
-    FILE *file = open_memstream(&text, &size);
-    bool good = file != NULL;
-    if (good) {
-        char *line = run_request_command(&compare->options.request, "raftsim",
-                                         "compare", NULL);
-        fprintf(file, "# Comparison\n\n    %s --seeds %" PRIu64 "..%" PRIu64,
-                line, options->seeds.first, options->seeds.last);
-        free(line);
-        for (uint32_t i = 0; i < options->n_nodes; i++) {
-            struct sim_text word = {0};
-            quoting_add(&word, options->nodes[i].word);
-            terminal_make_plain(word.bytes, TERMINAL_ONE_LINE);
-            fprintf(file, " --node%s", word.bytes);
-            free(word.bytes);
-        }
-        fprintf(file, " FILE...\n\nraftsim %s%s\n\n", RAFTSIM_VERSION,
-                compare->end == DRIVER_INTERRUPTED ? ", interrupted: incomplete"
-                : compare->end == DRIVER_GIVEN_UP  ? ", given up: incomplete"
-                                                   : "");
-        compare_print(compare, true, file);
-        good = fclose(file) == 0;
+    struct output_capture page;
+    output_capture_begin(&page);
+    FILE *file = page.file;
+    char *line = run_request_command(&compare->options.request, "raftsim",
+                                     "compare", NULL);
+    fprintf(file, "# Comparison\n\n    %s --seeds %" PRIu64 "..%" PRIu64, line,
+            options->seeds.first, options->seeds.last);
+    free(line);
+    for (uint32_t i = 0; i < options->n_nodes; i++) {
+        struct sim_text word = {0};
+        quoting_add(&word, options->nodes[i].word);
+        terminal_make_plain(word.bytes, TERMINAL_ONE_LINE);
+        fprintf(file, " --node%s", word.bytes);
+        free(word.bytes);
     }
-    if (!good) {
-        fputs("raftsim: out of memory\n", stderr);
-    }
-    good = good && atomic_file_write(command->output, text, size);
+    fprintf(file, " FILE...\n\nraftsim %s%s\n\n", RAFTSIM_VERSION,
+            compare->end == DRIVER_INTERRUPTED ? ", interrupted: incomplete"
+            : compare->end == DRIVER_GIVEN_UP  ? ", given up: incomplete"
+                                               : "");
+    compare_print(compare, true, file);
+    char *text = output_capture_end(&page);
+    bool good = atomic_file_write(command->output, text, page.size);
     free(text);
     return good;
 }

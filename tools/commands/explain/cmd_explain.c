@@ -4,13 +4,13 @@
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
-#include <string.h>
 
 #include "sim/base/text.h"
 #include "sim/explain/why.h"
 #include "sim/faults/asks.h"
 #include "tools/cli/help.h"
 #include "tools/cli/input.h"
+#include "tools/cli/json_tree.h"
 #include "tools/cli/terminal.h"
 #include "tools/commands/explain/explain_mermaid.h"
 #include "tools/failure/decided.h"
@@ -353,10 +353,7 @@ static void explain_as_json(const struct explanation *explanation,
                         story, explanation->subject.runner.remarks,
                         &explanation->decided, repeat);
     report_put_implementation(&json, &explanation->subject.runner);
-    sim_json_close_object(&json);
-    sim_json_end_line(&json);
-    fwrite(json.text, 1, json.size, out);
-    sim_json_writer_clear(&json);
+    json_print_line(&json, out);
     free(repeat);
 }
 

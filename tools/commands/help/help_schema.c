@@ -36,7 +36,7 @@ static cJSON *combine(const char *how, cJSON *a, cJSON *b)
 
 static void append(cJSON *schema, const char *name, cJSON *item)
 {
-    cJSON *list = cJSON_GetObjectItemCaseSensitive(schema, name);
+    cJSON *list = json_member(schema, name);
     cJSON_AddItemToArray(
         list != NULL ? list : cJSON_AddArrayToObject(schema, name), item);
 }
@@ -112,7 +112,7 @@ static cJSON *define(cJSON *definitions, const char *name, const char *suffix,
     }
     sim_text_put(&text, suffix);
     const char *id = path + strlen(DEFINITIONS);
-    const cJSON *known = cJSON_GetObjectItemCaseSensitive(definitions, id);
+    const cJSON *known = json_member(definitions, id);
     if (known == NULL) {
         cJSON_AddItemToObject(definitions, id, schema);
     } else {
@@ -134,8 +134,7 @@ static cJSON *or_choice(cJSON *definitions, cJSON *schema)
     cJSON *choice = define(definitions, "choice", "", schema_of_choice());
     cJSON *items = object_with("items", cJSON_Duplicate(schema, true));
     cJSON_AddItemToObject(choice, "properties", object_with("one_of", items));
-    const char *path =
-        cJSON_GetStringValue(cJSON_GetObjectItemCaseSensitive(schema, "$ref"));
+    const char *path = cJSON_GetStringValue(json_member(schema, "$ref"));
     cJSON *both = combine("anyOf", schema, choice);
     return path == NULL ? both
                         : define(definitions, path + strlen(DEFINITIONS),

@@ -4,7 +4,6 @@
  * end. */
 #include <ctype.h>
 #include <stdlib.h>
-#include <string.h>
 
 #include "sim/base/memory.h"
 #include "tools/commands/history/formats.h"

@@ -1,6 +1,3 @@
-#define _POSIX_C_SOURCE 200809L
-
-#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -269,26 +266,20 @@ static void print_results(const struct command *command,
 static bool write_page(const struct command *command,
                        const struct results *results, char **words)
 {
-    char *text = NULL;
-    size_t size = 0;
-    FILE *file = open_memstream(&text, &size);
-    bool good = file != NULL;
-    if (good) {
-        fputs("# What the hunt found\n\n    raftsim", file);
-        for (; *words != NULL; words++) {
-            fprintf(file, " %s", *words);
-        }
-        fprintf(file, "\n\nraftsim %s%s\n\n", RAFTSIM_VERSION,
-                results->end == DRIVER_INTERRUPTED ? ", interrupted: incomplete"
-                : results->end == DRIVER_GIVEN_UP  ? ", given up: incomplete"
-                                                   : "");
-        print_results(command, results, true, file);
-        good = fclose(file) == 0;
+    struct output_capture page;
+    output_capture_begin(&page);
+    FILE *file = page.file;
+    fputs("# What the hunt found\n\n    raftsim", file);
+    for (; *words != NULL; words++) {
+        fprintf(file, " %s", *words);
     }
-    if (!good) {
-        fputs("raftsim: out of memory\n", stderr);
-    }
-    good = good && atomic_file_write(command->output, text, size);
+    fprintf(file, "\n\nraftsim %s%s\n\n", RAFTSIM_VERSION,
+            results->end == DRIVER_INTERRUPTED ? ", interrupted: incomplete"
+            : results->end == DRIVER_GIVEN_UP  ? ", given up: incomplete"
+                                               : "");
+    print_results(command, results, true, file);
+    char *text = output_capture_end(&page);
+    bool good = atomic_file_write(command->output, text, page.size);
     free(text);
     return good;
 }
@@ -327,13 +318,6 @@ static enum exit_code finish(const struct command_line *line,
     return is_good ? EXIT_AS_EXPECTED : EXIT_UNEXPECTED;
 }
 
-/* Returns whether the file can be written, before the hours of a hunt. */
-static bool can_write(const char *option, const char *path)
-{
-    return path == NULL || (output_may_replace(option, path, FILE_HUNT) &&
-                            atomic_file_probe(path));
-}
-
 static enum exit_code hunt_corpus(const struct command_line *line)
 {
     const struct command *command = line->values;
@@ -342,7 +326,7 @@ static enum exit_code hunt_corpus(const struct command_line *line)
     if (corpus_load(&corpus, command->mutants, command->build, command->only)) {
         struct hunt hunt;
         if (hunt_init(&hunt, &command->hunt, &corpus) &&
-            can_write("--output", command->output)) {
+            output_check("--output", command->output, FILE_HUNT)) {
             hunt_run(&hunt);
             code = finish(line, &(struct results){hunt.end, &hunt, NULL},
                           is_as_expected(&hunt, enough_starts(command)));
@@ -370,8 +354,9 @@ static enum exit_code hunt_mechanical(const struct command_line *line)
     };
     struct mechanical hunt = {0};
     enum exit_code code = EXIT_BAD_INPUT;
-    if (can_write("--output", command->output) &&
-        can_write("--json", command->json) && mechanical_init(&hunt, &wanted)) {
+    if (output_check("--output", command->output, FILE_HUNT) &&
+        output_check("--json", command->json, FILE_HUNT) &&
+        mechanical_init(&hunt, &wanted)) {
         mechanical_run(&hunt);
         code = finish(line, &(struct results){hunt.end, NULL, &hunt},
                       hunt.control.result == MECHANICAL_NO_EFFECT);

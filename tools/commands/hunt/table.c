@@ -2,7 +2,6 @@
 #include "tools/commands/hunt/figures.h"
 
 #include <inttypes.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "tools/cli/grid.h"

@@ -2,9 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "tools/cli/atomic_file.h"
 #include "tools/cli/help.h"
-#include "tools/cli/input.h"
 #include "tools/cli/output.h"
 #include "tools/cli/quoting.h"
 #include "tools/cli/scenario_files.h"
@@ -12,7 +10,6 @@
 #include "tools/cli/shipped.h"
 #include "tools/commands/measure/beside.h"
 #include "tools/failure/artifact.h"
-#include "tools/jobs/plan_options.h"
 #include "tools/process/jobs_option.h"
 
 /* Each wait after a fault is kept until its row is done. */
@@ -20,15 +17,8 @@
 
 enum { CSV, JSON, HTML, N_OUTPUTS };
 
-static const struct output {
-    const char *option;
-    enum file_kind kind;
-    char *(*make)(const struct measurement *measurement);
-} outputs[N_OUTPUTS] = {
-    [CSV] = {"--csv", FILE_MEASURED_CSV, measure_csv},
-    [JSON] = {"--json", FILE_MEASURED, measure_json},
-    [HTML] = {"--html", FILE_MEASURED_PAGE, measure_page},
-};
+static char *(*const writers[N_OUTPUTS])(const struct measurement *) = {
+    [CSV] = measure_csv, [JSON] = measure_json, [HTML] = measure_page};
 
 struct command {
     struct measurement measurement;
@@ -117,31 +107,6 @@ static const struct option_row options[] = {
 
 /* --- before the first run ------------------------------------------------- */
 
-static bool is_stdout(const char *path)
-{
-    return path != NULL && strcmp(path, "-") == 0;
-}
-
-static bool check_output(const struct command *command, size_t i)
-{
-    const char *path = command->paths[i];
-    for (size_t k = 0; k < i; k++) {
-        const char *other = command->paths[k];
-        if (other != NULL &&
-            (strcmp(path, other) == 0 || input_is_same_file(path, other))) {
-            fprintf(stderr,
-                    "raftsim: %s and %s both write to %s; give each its own "
-                    "file\n",
-                    outputs[k].option, outputs[i].option,
-                    is_stdout(path) ? "standard output" : path);
-            return false;
-        }
-    }
-    return is_stdout(path) ||
-           (output_may_replace(outputs[i].option, path, outputs[i].kind) &&
-            atomic_file_probe(path));
-}
-
 static bool check(const struct command *command)
 {
     const struct measurement *measurement = &command->measurement;
@@ -157,12 +122,12 @@ static bool check(const struct command *command)
                        "such as standard input does not allow; save it to a "
                        "file first");
     }
-    for (size_t i = 0; i < N_OUTPUTS; i++) {
-        if (command->paths[i] != NULL && !check_output(command, i)) {
-            return false;
-        }
-    }
-    return artifact_probe(measurement->failures) &&
+    const struct output_file files[N_OUTPUTS] = {
+        {"--csv", command->paths[CSV], FILE_MEASURED_CSV},
+        {"--json", command->paths[JSON], FILE_MEASURED},
+        {"--html", command->paths[HTML], FILE_MEASURED_PAGE}};
+    return output_check_all(files, N_OUTPUTS) &&
+           artifact_probe(measurement->failures) &&
            driver_can_afford(measurement->plan.n_workers);
 }
 
@@ -233,29 +198,21 @@ static enum exit_code prepare(struct command *command)
 
 /* --- the measurement ------------------------------------------------------ */
 
-static bool write_output(const struct command *command, size_t i)
-{
-    char *text = outputs[i].make(&command->measurement);
-    bool good = is_stdout(command->paths[i])
-                    ? fputs(text, stdout) >= 0
-                    : atomic_file_write(command->paths[i], text, strlen(text));
-    free(text);
-    return good;
-}
-
 static enum exit_code go(struct command *command)
 {
     struct measurement *measurement = &command->measurement;
     FILE *out = stdout;
     for (size_t i = 0; i < N_OUTPUTS; i++) {
-        out = is_stdout(command->paths[i]) ? stderr : out;
+        out = output_is_stdout(command->paths[i]) ? stderr : out;
     }
     measure_run(measurement);
     measure_print(measurement, out);
     fflush(out);
     bool good = measurement->end != DRIVER_GIVEN_UP;
     for (size_t i = 0; i < N_OUTPUTS; i++) {
-        good = (command->paths[i] == NULL || write_output(command, i)) && good;
+        good = (command->paths[i] == NULL ||
+                output_put(command->paths[i], writers[i](measurement))) &&
+               good;
     }
     enum exit_code code = measure_code(measurement);
     return measurement->end == DRIVER_INTERRUPTED ? EXIT_INTERRUPTED

@@ -70,9 +70,7 @@ static void put_failure(struct sim_json_writer *json,
     sim_json_put_text(json, "problem", failure->first.problem);
     put_taken(json, "repeat",
               measure_run_command(measurement, row, failure->first.seed));
-    if (failure->first.saved != NULL) {
-        sim_json_put_text(json, "saved", failure->first.saved);
-    }
+    json_put_if_any(json, "saved", failure->first.saved);
     sim_json_close_object(json);
 }
 
@@ -122,8 +120,5 @@ char *measure_json(const struct measurement *measurement)
         put_row(json, measurement, &measurement->rows[i]);
     }
     sim_json_close_list(json);
-    sim_json_close_object(json);
-    sim_json_end_line(json);
-    sim_json_put_end(json);
-    return writer.text;
+    return json_finish(json);
 }

@@ -101,12 +101,10 @@ char *measure_view_command(const struct measurement *measurement,
 char *measure_run_command(const struct measurement *measurement,
                           const struct row *row, uint64_t seed);
 
-/* Returns what tells the row from the others, to be freed: "300ms, 5, etcd". */
+/* Returns what tells the row from the others, to be freed: "300ms, 5, etcd". If
+ * `row` is NULL, it returns the keys of these values. */
 char *measure_label(const struct measurement *measurement,
                     const struct row *row);
-
-/* Returns the keys that such a label has the values of, to be freed. */
-char *measure_label_title(const struct measurement *measurement);
 
 /* Returns the words for all its implementations
  * (tools/report/implementation.h), to be freed. */

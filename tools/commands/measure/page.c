@@ -1,5 +1,4 @@
 /* A measurement as one page of HTML, which has no script and loads nothing. */
-#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -168,7 +167,7 @@ static void put_overview(struct page *page)
     put_taken(page,
               "<div class=\"overview\" tabindex=\"0\"><table>\n<thead><tr><th "
               "rowspan=\"2\">",
-              measure_label_title(measurement), "");
+              measure_label(measurement, NULL), "");
     for (size_t q = 0; q < QUANTITY_COUNT; q++) {
         if (measure_has(measurement, q)) {
             sim_text_add(
@@ -325,7 +324,7 @@ static void put_quantity(struct page *page, size_t quantity)
     }
     open_rows(page, quantity);
     put_taken(page, "<div class=\"line titles\"><span>",
-              measure_label_title(measurement), "</span>");
+              measure_label(measurement, NULL), "</span>");
     plot_add_labels(&page->html, &axis);
     put(page, "<span class=\"cell\">median</span><span class=\"cell\">95% "
               "interval</span>"

@@ -123,9 +123,8 @@ char *measure_run_command(const struct measurement *measurement,
     return command_for(measurement, row, seed, "run");
 }
 
-/* Returns the label of a row, or that of the keys if `row` is NULL. */
-static char *label_of(const struct measurement *measurement,
-                      const struct row *row)
+char *measure_label(const struct measurement *measurement,
+                    const struct row *row)
 {
     const struct axes *axes = &measurement->axes;
     struct sim_text label = {0};
@@ -142,17 +141,6 @@ static char *label_of(const struct measurement *measurement,
     }
     terminal_make_plain(label.bytes, TERMINAL_ONE_LINE);
     return label.bytes;
-}
-
-char *measure_label(const struct measurement *measurement,
-                    const struct row *row)
-{
-    return label_of(measurement, row);
-}
-
-char *measure_label_title(const struct measurement *measurement)
-{
-    return label_of(measurement, NULL);
 }
 
 char *measure_implementations(const struct measurement *measurement)

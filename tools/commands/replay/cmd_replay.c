@@ -1,13 +1,9 @@
 #define _POSIX_C_SOURCE 200809L
 
 #include <errno.h>
-#include <inttypes.h>
 #include <stdlib.h>
-#include <string.h>
 
-#include "sim/base/memory.h"
 #include "tools/cli/help.h"
-#include "tools/cli/input.h"
 #include "tools/cli/output.h"
 #include "tools/cli/quoting.h"
 #include "tools/cli/scenario_files.h"
@@ -27,27 +23,6 @@ static const struct option_row options[] = {
     {.group = run_request_rows, .offset = offsetof(struct replaying, request)},
     {0},
 };
-
-static bool open_trace(struct replaying *replaying)
-{
-    const char *path = replaying->request.trace;
-    if (path == NULL) {
-        return true;
-    }
-    if (strcmp(path, "-") == 0) {
-        replaying->runner.trace = stdout;
-        return true;
-    }
-    if (!output_may_replace("--trace", path, FILE_TRACE)) {
-        return false;
-    }
-    replaying->runner.trace = output_open(path);
-    if (replaying->runner.trace == NULL) {
-        fprintf(stderr, "raftsim: cannot write %s: %s\n", path,
-                strerror(errno));
-    }
-    return replaying->runner.trace != NULL;
-}
 
 static void print_end(const struct replaying *replaying, const char *path,
                       const struct artifact *artifact,
@@ -89,8 +64,7 @@ static enum exit_code replay_artifact(struct replaying *replaying,
     }
     replay_run(artifact, &replaying->runner, &outcome, &replay);
     if (outcome.trace_error != 0) {
-        fprintf(stderr, "raftsim: cannot write %s: %s\n",
-                replaying->request.trace, strerror(outcome.trace_error));
+        output_complain(replaying->request.trace, outcome.trace_error);
         replay_clear(&replay);
         return EXIT_BAD_INPUT;
     }
@@ -213,8 +187,11 @@ static enum exit_code cmd_replay(const struct command_line *line)
     runner->simulation = run_request_simulation(&replaying->request);
     runner->verbose = replaying->request.verbose;
     runner->tells_death = !replaying->request.json;
-    if (!open_trace(replaying)) {
-        return EXIT_BAD_INPUT;
+    if (replaying->request.trace != NULL) {
+        runner->trace = output_open_trace(replaying->request.trace);
+        if (runner->trace == NULL) {
+            return EXIT_BAD_INPUT;
+        }
     }
     runner_catch_interrupt();
     enum exit_code code = EXIT_AS_EXPECTED;
@@ -224,8 +201,7 @@ static enum exit_code cmd_replay(const struct command_line *line)
     }
     if (runner->trace != NULL && runner->trace != stdout &&
         fclose(runner->trace) != 0) {
-        fprintf(stderr, "raftsim: cannot write %s: %s\n",
-                replaying->request.trace, strerror(errno));
+        output_complain(replaying->request.trace, errno);
         code = EXIT_BAD_INPUT;
     }
     return code;

@@ -5,7 +5,6 @@
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
-#include <string.h>
 
 #include "sim/base/text.h"
 #include "tools/cli/input.h"
@@ -22,8 +21,7 @@
 static void complain(struct run *run, const char *file, int error)
 {
     run->state->failed = true;
-    fprintf(stderr, "raftsim: cannot write %s: %s\n",
-            strcmp(file, "-") == 0 ? "standard output" : file, strerror(error));
+    output_complain(file, error);
 }
 
 bool run_open_trace(struct run *run)
@@ -31,18 +29,8 @@ bool run_open_trace(struct run *run)
     if (run->request.trace == NULL || run->trace != NULL) {
         return true;
     }
-    if (strcmp(run->request.trace, "-") == 0) {
-        run->trace = stdout;
-        return true;
-    }
-    if (!output_may_replace("--trace", run->request.trace, FILE_TRACE)) {
-        run->state->failed = true;
-        return false;
-    }
-    run->trace = output_open(run->request.trace);
-    if (run->trace == NULL) {
-        complain(run, run->request.trace, errno);
-    }
+    run->trace = output_open_trace(run->request.trace);
+    run->state->failed = run->state->failed || run->trace == NULL;
     return run->trace != NULL;
 }
 

@@ -6,10 +6,8 @@
 #include <string.h>
 
 #include "sim/base/json_pretty.h"
-#include "sim/base/memory.h"
 #include "sim/base/text.h"
 #include "sim/scenario/expand.h"
-#include "tools/cli/atomic_file.h"
 #include "tools/cli/help.h"
 #include "tools/cli/input.h"
 #include "tools/cli/json_tree.h"
@@ -265,21 +263,15 @@ static bool check_output(const struct shrinking *shrinking, const char *path)
                 shrinking->output);
         return false;
     }
-    return output_may_replace("-o", shrinking->output, FILE_SHRUNK) &&
-           atomic_file_probe(shrinking->output);
+    return output_check("-o", shrinking->output, FILE_SHRUNK);
 }
 
 static bool write_output(const struct shrinking *shrinking)
 {
     char *text = json_print(shrinking->shrink.result.scenario);
     char *pretty = sim_json_pretty(text, strlen(text));
-    bool good =
-        to_stdout(shrinking)
-            ? fputs(pretty, stdout) >= 0
-            : atomic_file_write(shrinking->output, pretty, strlen(pretty));
     free(text);
-    free(pretty);
-    return good;
+    return output_put(to_stdout(shrinking) ? "-" : shrinking->output, pretty);
 }
 
 static void print_control(const struct shrink *shrink)

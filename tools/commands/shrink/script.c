@@ -1,15 +1,11 @@
 #include "tools/commands/shrink/script.h"
 
 #include <cjson/cJSON.h>
-#include <inttypes.h>
 #include <stdlib.h>
-#include <string.h>
 
 #include "sim/base/text.h"
 #include "sim/node.h"
 #include "sim/random/recording.h"
-#include "sim/scenario/keys.h"
-#include "sim/scenario/units.h"
 #include "tools/commands/shrink/times.h"
 #include "tools/commands/shrink/tree.h"
 

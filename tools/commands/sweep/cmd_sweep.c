@@ -12,7 +12,6 @@
 #include "tools/commands/sweep/stream.h"
 #include "tools/commands/sweep/sweep.h"
 #include "tools/failure/artifact.h"
-#include "tools/jobs/plan_options.h"
 #include "tools/jobs/start_from.h"
 #include "tools/jobs/subcommand.h"
 #include "tools/process/jobs_option.h"

@@ -1,5 +1,3 @@
-#define _POSIX_C_SOURCE 200809L
-
 /* Reports a sweep to GitHub's runner: annotations, which are lines that it
  * looks for, and a summary of the step, which is a file. */
 #include <errno.h>
@@ -132,16 +130,13 @@ static void print_markdown(const struct sweep_report *report, bool tables,
 static bool add_part(const struct sweep_report *report, bool tables, long room,
                      FILE *file)
 {
-    char *text = NULL;
-    size_t size = 0;
-    FILE *memory = open_memstream(&text, &size);
-    if (memory == NULL) {
-        return false;
-    }
-    print_markdown(report, tables, memory);
-    bool fits = fclose(memory) == 0 && (long)size <= room;
+    struct output_capture part;
+    output_capture_begin(&part);
+    print_markdown(report, tables, part.file);
+    char *text = output_capture_end(&part);
+    bool fits = (long)part.size <= room;
     if (fits) {
-        fwrite(text, 1, size, file);
+        fwrite(text, 1, part.size, file);
     }
     free(text);
     return fits;

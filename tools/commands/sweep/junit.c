@@ -1,12 +1,9 @@
 /* The report of a sweep as JUnit's XML: a suite for the corpus, with a test
  * case for each failure that was kept, and one for the scenarios, with a test
  * case for each. */
-#define _POSIX_C_SOURCE 200809L
-
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
-#include <string.h>
 
 #include "sim/base/text.h"
 #include "tools/commands/sweep/report.h"
@@ -41,14 +38,10 @@ static void add_remarks(struct sim_text *text,
                         const struct sweep_scenario *scenario)
 {
     uint64_t runs = ranges_size(&scenario->done);
-    char *lines = NULL;
-    size_t size;
-    FILE *memory = open_memstream(&lines, &size);
-    if (memory == NULL) {
-        return;
-    }
-    remark_counts_print(&scenario->remarks, runs, memory);
-    fclose(memory);
+    struct output_capture capture;
+    output_capture_begin(&capture);
+    remark_counts_print(&scenario->remarks, runs, capture.file);
+    char *lines = output_capture_end(&capture);
     junit_add_escaped(text, runs == 0 ? "no seed was run\n" : lines, false);
     free(lines);
 }

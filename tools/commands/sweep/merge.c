@@ -43,62 +43,44 @@ static bool same_scenarios(const struct sweep_report *report,
     return true;
 }
 
-static bool fits(const struct sweep_report *report,
-                 const struct sweep_report *other, const char *path)
+/* Returns why the sweeps had different settings, or NULL. */
+static const char *misfit(const struct sweep_report *report,
+                          const struct sweep_report *other)
 {
-    if (!same_scenarios(report, other, path)) {
-        return false;
-    }
     if (report->max_steps != other->max_steps ||
         report->max_time_us != other->max_time_us) {
-        return refuse(path,
-                      "its runs had other limits (--max-steps, "
-                      "--max-virtual-time) than those of the other reports",
-                      "");
+        return "its runs had other limits (--max-steps, --max-virtual-time) "
+               "than those of the other reports";
     }
     if (strcmp(report->node, other->node) != 0) {
-        return refuse(path,
-                      "it ran another Raft implementation (--node) than the "
-                      "other reports",
-                      "");
+        return "it ran another Raft implementation (--node) than the other "
+               "reports";
     }
     if (!implementation_is_same_substituted(&report->substituted,
                                             &other->substituted)) {
-        return refuse(path,
-                      "its node was built with other libraries than that of "
-                      "the other reports",
-                      "");
+        return "its node was built with other libraries than that of the other "
+               "reports";
     }
     if (report->double_check != other->double_check) {
-        return refuse(path,
-                      "it ran other seeds twice (--double-check) than the "
-                      "other reports",
-                      "");
+        return "it ran other seeds twice (--double-check) than the other "
+               "reports";
     }
     if (report->single != other->single) {
-        return refuse(path,
-                      "its nodes are programs, and those of the other reports "
-                      "are not, or the other way round",
-                      "");
+        return "its nodes are programs, and those of the other reports are "
+               "not, or the other way round";
     }
     if (report->guided != other->guided) {
-        return refuse(path,
-                      "a guided sweep (--guided) cannot be joined with one "
-                      "that is not",
-                      "");
+        return "a guided sweep (--guided) cannot be joined with one that is "
+               "not";
     }
     if (report->by_time != other->by_time) {
-        return refuse(path,
-                      "a sweep by --time cannot be joined with one by "
-                      "--seeds",
-                      "");
+        return "a sweep by --time cannot be joined with one by --seeds";
     }
     if (report->shards.count != other->shards.count &&
         report->shards.count > 1 && other->shards.count > 1) {
-        return refuse(
-            path, "it has another number of shards than the other reports", "");
+        return "it has another number of shards than the other reports";
     }
-    return true;
+    return NULL;
 }
 
 /* --- whether they contradict each other ----------------------------------- */
@@ -288,7 +270,12 @@ enum exit_code sweep_report_merge(struct sweep_report *report,
     if (report->n_scenarios == 0) {
         begin(report, other);
     }
-    if (!fits(report, other, path)) {
+    const char *problem = misfit(report, other);
+    if (!same_scenarios(report, other, path)) {
+        return EXIT_BAD_INPUT;
+    }
+    if (problem != NULL) {
+        refuse(path, problem, "");
         return EXIT_BAD_INPUT;
     }
     enum exit_code code =

@@ -1,17 +1,12 @@
 /* The report of a sweep, read back. */
-#include <inttypes.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/memory.h"
-#include "sim/base/text.h"
-#include "sim/simulation.h"
 #include "tools/cli/file_kind.h"
 #include "tools/cli/input.h"
 #include "tools/cli/json_tree.h"
 #include "tools/cli/quoting.h"
 #include "tools/commands/sweep/report.h"
-#include "tools/load/node.h"
 #include "tools/report/features.h"
 #include "tools/report/implementation.h"
 #include "tools/report/report.h"
@@ -327,14 +322,4 @@ bool sweep_report_parse(struct sweep_report *report, const char *path,
     }
     cJSON_Delete(object);
     return problem == NULL;
-}
-
-bool sweep_report_read(struct sweep_report *report, const char *path)
-{
-    size_t size = 0;
-    *report = (struct sweep_report){0};
-    char *text = sweep_report_input(path, &size);
-    bool good = text != NULL && sweep_report_parse(report, path, text, size);
-    free(text);
-    return good;
 }

@@ -123,10 +123,6 @@ char *sweep_report_input(const char *path, size_t *size);
 bool sweep_report_parse(struct sweep_report *report, const char *path,
                         const char *text, size_t size);
 
-/* Both. False, after saying so on stderr, if the file is no such report. To be
- * cleared in both cases. */
-bool sweep_report_read(struct sweep_report *report, const char *path);
-
 /* --- joined (merge.c) ----------------------------------------------------- */
 
 /* Adds what `other`, of the file `path`, has. EXIT_AS_EXPECTED; or, after

@@ -1,8 +1,6 @@
 /* The report of a sweep as JSON. */
-#include <stdlib.h>
 
 #include "sim/base/json_write.h"
-#include "sim/simulation.h"
 #include "tools/cli/json_tree.h"
 #include "tools/commands/sweep/report.h"
 #include "tools/report/features.h"
@@ -180,22 +178,19 @@ char *sweep_report_json(const struct sweep_report *report)
                      sweep_report_batch(report));
     }
     sim_json_close_list(&writer);
-    sim_json_close_object(&writer);
-    sim_json_end_line(&writer);
-    sim_json_put_end(&writer);
-    return writer.text;
+    return json_finish(&writer);
 }
 
 bool sweep_publish(const struct report_files *files,
                    const struct sweep_report *report)
 {
     bool good = files->json == NULL ||
-                report_files_put(files->json, sweep_report_json(report));
+                output_put(files->json, sweep_report_json(report));
     if (files->junit != NULL) {
-        good = report_files_put(
-                   files->junit,
-                   sweep_report_junit(report, files->strict, files->merged)) &&
-               good;
+        good =
+            output_put(files->junit, sweep_report_junit(report, files->strict,
+                                                        files->merged)) &&
+            good;
     }
     sweep_tell_github(report, report_files_out(files));
     return good;

@@ -3,7 +3,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/base/memory.h"
 #include "sim/base/text.h"
 #include "sim/scenario/units.h"
 #include "tools/cli/input.h"
@@ -123,7 +122,7 @@ char *test_attack_graft(const char *base, uint64_t seed,
     }
     cJSON *tree = cJSON_Parse(base);
     cJSON *plan = cJSON_Parse(attack);
-    cJSON *faults = cJSON_GetObjectItemCaseSensitive(tree, "faults");
+    cJSON *faults = json_member(tree, "faults");
     faults = faults != NULL ? faults : cJSON_AddArrayToObject(tree, "faults");
     /* A breach after the duration has followed the healing at its end, which an
      * attack begins with as well. */

@@ -15,7 +15,6 @@
 #include "tools/commands/test/help.h"
 #include "tools/commands/test/stage.h"
 #include "tools/failure/artifact.h"
-#include "tools/jobs/plan_options.h"
 #include "tools/jobs/start_from.h"
 #include "tools/jobs/subcommand.h"
 #include "tools/load/launch.h"

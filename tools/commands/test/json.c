@@ -141,10 +141,7 @@ char *test_verdict_json(const struct test_verdict *verdict)
         put_finding(json, verdict, &verdict->findings[i]);
     }
     sim_json_close_list(json);
-    sim_json_close_object(json);
-    sim_json_end_line(json);
-    sim_json_put_end(json);
-    return json->text;
+    return json_finish(json);
 }
 
 /* --- reading -------------------------------------------------------------- */

@@ -1,9 +1,6 @@
 /* A verdict as JUnit's XML: a test case for each topic. */
-#define _POSIX_C_SOURCE 200809L
-
 #include <stdlib.h>
 
-#include "sim/base/memory.h"
 #include "tools/commands/test/verdict.h"
 #include "tools/report/junit.h"
 
@@ -12,20 +9,16 @@ static void add_causes(struct sim_text *text,
                        const struct test_verdict *verdict, uint32_t topic,
                        const char *program)
 {
-    char *lines = NULL;
-    size_t size;
-    FILE *memory = open_memstream(&lines, &size);
-    if (memory == NULL) {
-        sim_out_of_memory();
-    }
+    struct output_capture lines;
+    output_capture_begin(&lines);
     for (size_t i = 0; i < verdict->n_findings; i++) {
         if (test_cause_runs(verdict, &verdict->findings[i], topic) > 0) {
-            test_print_cause(verdict, &verdict->findings[i], program, memory);
+            test_print_cause(verdict, &verdict->findings[i], program,
+                             lines.file);
         }
     }
-    fclose(memory);
-    junit_add_escaped(text, lines, false);
-    free(lines);
+    junit_add_escaped(text, output_capture_end(&lines), false);
+    free(lines.text);
 }
 
 /* Returns the worst finding for which the topic fails, or NULL. */

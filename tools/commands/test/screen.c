@@ -525,10 +525,9 @@ bool test_publish(const struct test_verdict *verdict,
                   const struct report_files *files, const char *program)
 {
     bool good = files->json == NULL ||
-                report_files_put(files->json, test_verdict_json(verdict));
+                output_put(files->json, test_verdict_json(verdict));
     if (files->junit != NULL) {
-        good = report_files_put(files->junit,
-                                test_verdict_junit(verdict, program)) &&
+        good = output_put(files->junit, test_verdict_junit(verdict, program)) &&
                good;
     }
     if (github_is_reading()) {
