@@ -40,7 +40,7 @@ HASH = """(async () => {
   const simulator = await Simulator.load(module);
   const problems = simulator.open(%s);
   simulator.run(Infinity);
-  return problems.length > 0 ? problems[0].message : simulator.film().hash;
+  return problems.length > 0 ? problems[0].message : simulator.runData().hash;
 })()"""
 
 LEADER = "(document.querySelector('.server.leads')?.dataset.server ?? '')"

@@ -25,7 +25,7 @@ STALE = "1 key, a stale read at the end"
 
 @dataclasses.dataclass
 class Operation:
-    """One that is under way."""
+    """An operation that is under way."""
 
     kind: str
     key: int
@@ -35,8 +35,8 @@ class Operation:
 
 
 def events(amount: int, keys: int, values: int) -> Iterator[str]:
-    """A linearizable history in EDN: a third each of reads, writes and compare-and-sets,
-    by ten clients at once."""
+    """Yields a linearizable history in EDN: a third each of reads, writes and
+    compare-and-sets, by ten clients at once."""
     chance = random.Random(1)
     stored: dict[int, int] = {}
     pending: dict[int, Operation] = {}
@@ -64,8 +64,8 @@ def events(amount: int, keys: int, values: int) -> Iterator[str]:
 
 
 def stale(amount: int) -> Iterator[str]:
-    """JSON Lines of one key: writes and reads by turns, three at once. The last read
-    gives an old value."""
+    """Yields JSON Lines of one key: writes and reads by turns, three at once. The last
+    read gives an old value."""
     for i in range(amount):
         kind = "read" if i % 2 else "write"
         value = i - i % 2 - (20 if i == amount - 1 else 0)
@@ -76,7 +76,7 @@ def stale(amount: int) -> Iterator[str]:
 
 
 def take_effect(stored: dict[int, int], operation: Operation) -> tuple[str, str]:
-    """How the operation ends, and with which value."""
+    """Returns how the operation ends, and with which value."""
     before = stored.get(operation.key, "nil")
     if operation.kind == "read":
         return "ok", str(before)
@@ -87,7 +87,7 @@ def take_effect(stored: dict[int, int], operation: Operation) -> tuple[str, str]
 
 
 def event(client: int, kind: str, function: str, key: int, value: str) -> str:
-    """A line of the file."""
+    """Returns a line of the file."""
     return (
         f"{{:process {client}, :type :{kind}, :f :{function}, :key {key}, "
         f":value {value}}}\n"
@@ -95,7 +95,7 @@ def event(client: int, kind: str, function: str, key: int, value: str) -> str:
 
 
 def check(job: Job, name: str, path: str) -> runs.Case:
-    """One of the histories is not linearizable: that is no failure here."""
+    """Runs the check, which may find that the history is not linearizable."""
     script = '"$@" >/dev/null; test $? -le 1'
     raftsim = job.bench.program("raftsim")
     command = ["sh", "-c", script, "sh", raftsim, "check-history", path]
@@ -103,14 +103,14 @@ def check(job: Job, name: str, path: str) -> runs.Case:
 
 
 def count(path: str) -> int:
-    """How many operations are in there."""
+    """Returns how many operations it has."""
     with open(path, encoding="utf-8") as file:
         text = file.read()
     return text.count(":invoke") + text.count('"start"')
 
 
 def histories(job: Job) -> Section:
-    """The group."""
+    """Measures this group of benchmarks."""
     amount = job.amount(300000)
     files = {}
     for i, (name, keys, values) in enumerate(KINDS):

@@ -61,7 +61,7 @@ struct server {
 };
 
 struct world {
-    struct server servers[SERVERS + 1]; /* by id */
+    struct server servers[SERVERS + 1]; /* indexed by id */
     struct event *events;
     uint64_t now_us;
     uint64_t mbit_per_s, fsync_us;
@@ -87,7 +87,7 @@ static void *resize(struct raft_allocator *self, void *block, size_t old_size,
     return grown;
 }
 
-/* Behind all that come at the same time. */
+/* Queues an event after all that come at the same time. */
 static void add(struct world *world, const struct event *event,
                 const uint8_t *bytes)
 {
@@ -213,7 +213,7 @@ static void step(struct world *world, raft_id id, struct raft_input *input)
     }
 }
 
-/* What waited for the write leaves before the node hears of it. */
+/* Ends a write. What waited for it leaves before the node hears of it. */
 static void written(struct world *world, raft_id id, uint64_t write_id)
 {
     struct server *server = &world->servers[id];
@@ -275,7 +275,7 @@ static raft_id await_leader(struct world *world)
     return leader(world);
 }
 
-/* Asks whoever leads until one more command is applied at server 1 or 2. */
+/* Asks the leader until one more command is applied at server 1 or 2. */
 static void commit(struct world *world, const uint8_t *command, size_t size)
 {
     raft_id asked = RAFT_NONE;

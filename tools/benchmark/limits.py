@@ -22,7 +22,7 @@ CASES = [
 
 
 def limits(job: Job) -> Section:
-    """The group."""
+    """Measures this group of benchmarks."""
     program = job.bench.program("limits")
     cases = [
         runs.Case(name, [program, *map(str, options)], None, False)
@@ -31,7 +31,7 @@ def limits(job: Job) -> Section:
     told, _ = job.run("limits", cases)
     rows = []
     for name, (image, command, _, _) in CASES:
-        first = told[name][0]  # but for `longest`, all are of virtual time
+        first = told[name][0]  # all but `longest` are in virtual time
         longest = runs.figure(run["longest_step_ns"] / 1e6 for run in told[name])
         rows.append(
             [

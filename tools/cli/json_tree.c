@@ -112,7 +112,7 @@ void json_print_line(struct sim_json_writer *json, FILE *out)
     sim_json_writer_clear(json);
 }
 
-/* cJSON limits the depth. */
+/* Recurses no deeper than cJSON allows. */
 void json_make_plain(cJSON *item) // NOLINT(misc-no-recursion)
 {
     for (; item != NULL; item = item->next) {

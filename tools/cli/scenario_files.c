@@ -62,7 +62,7 @@ bool scenario_files_add(struct arguments *files, char **operands, int count)
     return good;
 }
 
-/* /dev/stdin and /dev/fd/N count even if they are regular files, because each
+/* Counts /dev/stdin and /dev/fd/N even if they are regular files, because each
  * process has its own. */
 bool scenario_files_is_stream(const char *path)
 {

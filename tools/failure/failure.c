@@ -71,7 +71,7 @@ enum exit_code failure_exit_code(enum failure_type type)
                                   : EXIT_UNEXPECTED;
 }
 
-/* An empty text is not known. */
+/* Returns whether neither text is empty. */
 static bool both_known(const char *a, const char *b)
 {
     return a[0] != '\0' && b[0] != '\0';

@@ -215,7 +215,7 @@ void failure_from(struct failure *failure, const char *what,
                  is_check ? "" : exactly, rule);
 }
 
-/* The words are "node 1: the program ended with exit code 1: LINE". */
+/* Reads words such as "node 1: the program ended with exit code 1: LINE". */
 void failure_read_words(struct failure *failure, const char *words)
 {
     const char *end = strstr(words, "the program ");

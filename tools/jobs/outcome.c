@@ -49,7 +49,7 @@ void outcome_clear(struct outcome *outcome)
 
 /* --- a line --------------------------------------------------------------- */
 
-/* A longer text is cut off. */
+/* Copies a member's text, cut off at `room`. */
 static void copy_text(const cJSON *object, const char *key, char *text,
                       size_t room)
 {
@@ -136,7 +136,7 @@ static void read_figures(const cJSON *line, struct outcome_figures *figures)
     figures->violated = cJSON_IsObject(json_member(line, "violation"));
 }
 
-/* A run that goes on beyond the end of its recording has not diverged. */
+/* Reads a replay. One that goes on beyond its recording has not diverged. */
 static struct outcome_replay read_replay(const cJSON *item)
 {
     struct outcome_replay replay = {
@@ -273,7 +273,7 @@ struct outcome outcome_of_death(const struct child_end *end,
     return (struct outcome){.failure = death, .replay.end = REPLAY_INTERRUPTED};
 }
 
-/* The first line may have lost its beginning, and the last one its end. */
+/* Drops a first line that has lost its beginning, and ends the last one. */
 void outcome_add_last_steps(struct failed_run *death,
                             const struct child_end *end, bool was_good)
 {

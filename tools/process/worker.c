@@ -60,7 +60,8 @@ void pool_worker__read(struct pool_worker *worker)
     }
 }
 
-/* The amount is limited, because a process that left the group may write on. */
+/* Reads a limited amount, because a process that left the group may write
+ * on. */
 void pool_worker__read_rest(struct pool_worker *worker)
 {
     for (size_t i = 0; i < REST_SIZE / CHUNK_SIZE &&

@@ -12,7 +12,7 @@ static void put_text_or_null(struct sim_json_writer *json, const char *name,
     }
 }
 
-/* Left out if there is none. */
+/* Writes the text, unless it is NULL. */
 static void put_name(struct sim_json_writer *json, const char *name,
                      const char *text)
 {

@@ -16,7 +16,7 @@ LINK = re.compile(r"\]\(<?([^)>#:\s]+)[)>#\s]|^ {0,3}\[[^\]]+\]: *([^#:\s]+)", r
 
 
 def files_of(path: Path) -> list[Path]:
-    """What a link to the path needs; nothing if it is dead, which a test reports."""
+    """Returns the files that a link needs; none if it is dead, which a test reports."""
     if not path.is_dir():
         return [path] if path.is_file() else []
     if (path / "README.md").is_file():

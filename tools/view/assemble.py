@@ -21,13 +21,13 @@ RUN = re.compile(r'(?<=id="run">)[^<]*')
 
 
 def module_url(path: pathlib.Path) -> str:
-    """The whole module as a URL."""
+    """Returns the whole module as a URL."""
     text = base64.b64encode(path.read_bytes()).decode()
     return f"data:text/javascript;charset=utf-8;base64,{text}"
 
 
 def assemble(more: dict[str, pathlib.Path]) -> str:
-    """The page, in ASCII, with the modules of `more` folders by these names."""
+    """Returns the page in ASCII, with the modules of `more` folders by these names."""
     modules = {
         f"{name}/{path.stem}": module_url(path)
         for name, folder in {"view": FOLDER, **more}.items()

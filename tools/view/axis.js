@@ -3,7 +3,7 @@
  *
  * The position of a moment grows with time, but not always evenly: an axis that is
  * folded gives each of its moments some room, however close they are, and long
- * stretches between them little more. So a story of microseconds and seconds is
+ * stretches between them little more. So a chain of microseconds and seconds is
  * seen at once. Between two moments, time runs evenly.
  */
 
@@ -122,7 +122,7 @@ export class Window {
   }
 
   /**
-   * The moment at `x` stays where it is.
+   * Zooms so that the moment at `x` stays where it is.
    *
    * @param {number} factor below 1: nearer
    * @param {number} x
@@ -146,7 +146,7 @@ export class Window {
 }
 
 /**
- * Moments to label, with the time since the one before where the axis is folded.
+ * Returns moments to label, with the time since the one before where the axis is folded.
  *
  * @param {Window} window
  * @param {number} room between two labels, in pixels
@@ -181,7 +181,7 @@ export function ticksOf(window, room) {
 }
 
 /**
- * "1.25 s", with all digits that matter.
+ * Returns "1.25 s", with all digits that matter.
  *
  * @param {number} time_us
  */
@@ -191,7 +191,7 @@ export function secondsOf(time_us) {
 }
 
 /**
- * How long something took: "12 ms".
+ * Returns how long something took: "12 ms".
  *
  * @param {number} time_us
  */

@@ -1,4 +1,4 @@
-/** What a step of a failure's story does, in a few words. */
+/** The captions of the steps that led to a failure. */
 
 import { range, termChip } from "view/chips";
 
@@ -47,7 +47,7 @@ export function nameOf({ kind, granted, entries }) {
 }
 
 /**
- * "entries 4\u20135", "acknowledgement up to 5"
+ * Returns "entries 4\u20135", "acknowledgement up to 5"
  *
  * @param {Message} message
  */
@@ -64,11 +64,11 @@ export function contentOf(message) {
 const valueOf = (value) => value ?? "no value";
 
 /**
- * "read v2", "wrote v3"
+ * Returns "read v2", "wrote v3"
  *
  * @param {Operation} operation
  */
-export function deedOf({ kind, value, expected, seen, succeeded, answered_us }) {
+export function wordsOfOperation({ kind, value, expected, seen, succeeded, answered_us }) {
   const change = `${valueOf(expected)} \u2192 ${valueOf(value)}`;
   if (answered_us === undefined) {
     return kind === "compare_and_set" ? `tries ${change}` : `tries to ${kind} ${value ?? ""}`;
@@ -96,7 +96,7 @@ function ofRole(before, after) {
 }
 
 /**
- * " (voters 1 2 3 \u2192 1 2)"
+ * Returns " (voters 1 2 3 \u2192 1 2)"
  *
  * @param {Past} past
  * @param {number} entry a configuration
@@ -201,7 +201,7 @@ function phrasesOf(past, step, after) {
 }
 
 /**
- * "network split: 1 3 | 2 4"
+ * Returns "network split: 1 3 | 2 4"
  *
  * @param {Past} past
  * @param {number} time_us
@@ -228,13 +228,13 @@ function ofNetwork(past, time_us) {
 export function captionOf(past, step) {
   const { operation, after, about } = step;
   if (operation !== undefined) {
-    return [`client ${operation.client} ${deedOf(operation)}`];
+    return [`client ${operation.client} ${wordsOfOperation(operation)}`];
   }
   if (!after) {
     return [(step.cuts ? ofNetwork(past, step.time_us) : undefined) ?? step.caption ?? step.text];
   }
   if (about.length === 0) {
-    /* The story of a stall tells only the elections that failed. */
+    /* For a stall, only the elections that failed are shown. */
     const lost = after.role.endsWith("candidate") ? ", and loses" : "";
     return [...ofRole(step.before ?? after, after), lost];
   }

@@ -1,6 +1,6 @@
 /**
- * How a failure opens: the steps that led to it, beside the evidence of the rule that
- * was broken and of what came of that.
+ * How a failure opens: the steps that led to it, beside the evidence of the rule that was
+ * broken and of the harm that followed.
  */
 
 import { durationOf, secondsOf } from "view/axis";
@@ -23,7 +23,7 @@ import { wordsOfInput } from "view/words";
 /** @typedef {import("view/scene").Scene} Scene */
 /** @typedef {import("view/sequence").Row} Row */
 
-/** So many are taken in at a glance. */
+/** This many can be taken in at a glance. */
 const [MOST_STEPS, MOST_FAULTS, MOST_LOGS] = [17, 4, 7];
 
 /** The padding of a card, on both sides together, in pixels. */
@@ -32,7 +32,7 @@ const PADDING = 30;
 /* --- the steps ------------------------------------------------------------ */
 
 /**
- * The row at which the run failed; it is added if the story has none.
+ * Returns the row at which the run failed, which it adds if there is none.
  *
  * @param {Scene} scene
  * @param {Evidence} evidence
@@ -67,15 +67,15 @@ function failedRow({ explanation, past }, evidence, rows) {
 }
 
 /**
- * From when on steps matter. To a stall, nothing before the last leader does.
+ * Returns from when on steps matter. For a stall, that is from the last leader on.
  *
  * @param {Scene} scene
  * @param {Evidence} evidence
  */
-function beginningOf({ reigns }, { failure, cause }) {
+function beginningOf({ roleSpans }, { failure, cause }) {
   const stall_us = failure.from_us === undefined
     ? 0 : Math.min(failure.from_us, cause?.step.time_us ?? Infinity);
-  return reigns.flat().reduce(
+  return roleSpans.flat().reduce(
     (latest, { role, from_us }) =>
       (role === "leader" && from_us <= stall_us ? Math.max(latest, from_us) : latest), 0,
   );
@@ -91,7 +91,7 @@ function rowsOf(scene, evidence) {
   /** @type {Row[]} */
   const rows = steps.map((step, i) => ({ step: { ...step, made: [] }, number: i + 1, tags: [] }));
   if (cause !== null) {
-    /* A step that changes nothing is told by what it fails to do. */
+    /* A step that changes nothing is described by what it fails to do. */
     const caption = `${cause.step.about}` === "breach" ? cause.headline : undefined;
     rows.splice(cause.line ?? 0, cause.line === undefined ? 0 : 1, {
       step: cause.step, number: (cause.line ?? -1) + 1, tags: ["cause"], caption,
@@ -111,15 +111,15 @@ function rowsOf(scene, evidence) {
     .filter((row) => row.step.time_us >= since_us || worth(row) > 2)
     .filter(({ step }) => !step.about.includes("state") || step.after?.role === "leader");
   const faults = recent.filter((row) => worth(row) === 1);
-  const told = recent.filter((row) => !faults.slice(0, -MOST_FAULTS).includes(row));
-  const spare = [...told].sort((a, b) => worth(a) - worth(b)).slice(0, -MOST_STEPS);
-  return told.filter((row) => !spare.includes(row));
+  const shown = recent.filter((row) => !faults.slice(0, -MOST_FAULTS).includes(row));
+  const spare = [...shown].sort((a, b) => worth(a) - worth(b)).slice(0, -MOST_STEPS);
+  return shown.filter((row) => !spare.includes(row));
 }
 
 /* --- the cards ------------------------------------------------------------ */
 
 /**
- * The logs that only this step has: before it, on its disk, and in its request.
+ * Returns the logs that only this step has: before it, on its disk, and in its request.
  *
  * @param {Scene} scene
  * @param {Step} step
@@ -183,7 +183,7 @@ function logsOf(scene, finding, marked, step, width) {
 }
 
 /**
- * The indexes that a step is about, where no exhibit names any.
+ * Returns the indexes that a step is about, where no exhibit names any.
  *
  * @param {Scene} scene
  * @param {Step} step
@@ -198,7 +198,7 @@ function ownIndexes({ past }, step) {
 }
 
 /**
- * Which messages the nodes exchanged while the cluster stood still.
+ * Returns which messages the nodes exchanged while the cluster stood still.
  *
  * @param {Scene} scene
  * @param {number} from_us
@@ -311,14 +311,14 @@ function failureCard(scene, evidence, { step }, width) {
     );
   }
   /* What the cause has shown is not shown twice. */
-  const told = cause?.exhibits ?? [];
+  const shown = cause?.exhibits ?? [];
   /** @param {import("view/evidence").Exhibit} exhibit */
   const keyOf = (exhibit) => JSON.stringify({ ...exhibit, label: "" });
-  const isTold = failure.exhibits.every((one) => told.some((other) => keyOf(one) === keyOf(other)));
+  const isShown = failure.exhibits.every((one) => shown.some((other) => keyOf(one) === keyOf(other)));
   /** @param {Finding} finding */
   const logs = ({ nodes }) => `${nodes.map((state) => state?.log)}`;
-  const hasLogs = cause === null || indexesOf(told).length === 0 || logs(cause) !== logs(failure);
-  const body = isTold && cause !== null ? [] : bodyOf(scene, failure, step, width, hasLogs);
+  const hasLogs = cause === null || indexesOf(shown).length === 0 || logs(cause) !== logs(failure);
+  const body = isShown && cause !== null ? [] : bodyOf(scene, failure, step, width, hasLogs);
   return card(name, what, body.length > 0 || contract ? headline : "",
     contract ? make("p.way", contract) : "", ...body);
 }

@@ -36,7 +36,7 @@ export function tag(name) {
 }
 
 /**
- * "3", "3\u20135"
+ * Returns "3", "3\u20135"
  *
  * @param {number} first
  * @param {number} last

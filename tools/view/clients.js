@@ -1,7 +1,7 @@
-/** What clients asked for: a bar each, and the times in which none had an answer. */
+/** The clients' operations: a bar each, and the times in which none had an answer. */
 
 import { durationOf } from "view/axis";
-import { deedOf } from "view/captions";
+import { wordsOfOperation } from "view/captions";
 import { operationsOf } from "view/evidence";
 import { lastUpTo } from "view/past";
 import { FONT } from "view/lanes";
@@ -11,7 +11,7 @@ import { stripes } from "view/theme";
 
 const ROWS = 6;
 
-/** A silence is told if it lasts so many times longer than usual. */
+/** A silence is shown if it lasts this many times longer than usual. */
 const UNUSUAL = 8;
 
 export class Requests {
@@ -20,7 +20,7 @@ export class Requests {
     const { operations, end_us } = run;
     this.operations = operations;
     this.end_us = end_us;
-    /** By operation; ROWS: there was no row left. */
+    /** The row of each operation; ROWS: there was no row left. */
     this.row = new Uint8Array(operations.count);
     this.longest_us = 0;
     const free = new Float64Array(ROWS).fill(-1);
@@ -38,7 +38,7 @@ export class Requests {
 }
 
 /**
- * Times in which clients waited and none was answered, if they are unusual.
+ * Returns times in which clients waited and none was answered, if they are unusual.
  *
  * @param {import("view/records").Operations} operations
  * @returns {{from_us: number, to_us: number}[]}
@@ -114,7 +114,7 @@ export function paintClients(pen, scene, requests, top, height) {
 }
 
 /**
- * The operations that contradict each other, with their values.
+ * Draws the operations that contradict each other, with their values.
  *
  * @param {CanvasRenderingContext2D} pen
  * @param {Scene} scene
@@ -130,7 +130,7 @@ function paintContradiction(pen, { window, theme, evidence, labels }, top, heigh
     if (to >= from) {
       pen.fillStyle = colour;
       pen.fillRect(from, y + 15, Math.max(to - from, 3), 8);
-      labels.write(pen, deedOf(operation), [[from, y + 11]], colour, theme.paper);
+      labels.write(pen, wordsOfOperation(operation), [[from, y + 11]], colour, theme.paper);
     }
   });
 }

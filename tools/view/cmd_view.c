@@ -17,7 +17,7 @@ static const struct option_row options[] = {
      .value = "SIZE",
      .type = &option_size,
      .offset = offsetof(struct view, max_bytes),
-     .preset = "19MiB", /* more is no fun to mail or to open */
+     .preset = "19MiB", /* a larger page is hard to mail or to open */
      .help = "Show only the part of a long run around its failure, or else its "
              "end, so that the page is no larger than this, such as 5MiB. A "
              "page has about 250,000 steps at most, or one for each 80 bytes "

@@ -5,7 +5,7 @@ import { captionOf } from "view/captions";
 import { paintClients, Requests } from "view/clients";
 import { lateVotesOf } from "view/evidence";
 import { Labels } from "view/labels";
-import { FONT, nameTroubles, paintReigns, paintTroubles, paintWords, paintWrites } from "view/lanes";
+import { FONT, nameTroubles, paintRoles, paintTroubles, paintWords, paintWrites } from "view/lanes";
 import { paintLogs } from "view/logs";
 import { lineOf, MessageIndex, messagesOf, paintChosen, paintMessages } from "view/messages";
 import { paintOverview } from "view/overview";
@@ -35,7 +35,7 @@ export class Diagram {
     this.index = new MessageIndex(scene.past);
     this.requests = new Requests(scene.past.run);
     /**
-     * The steps of the story that are in sight.
+     * The steps of the explanation that are in sight.
      * @type {{mark: import("view/scene").Mark, x: number, y: number}[]}
      */
     this.badges = [];
@@ -87,7 +87,7 @@ export class Diagram {
     this.paint(); /* at once: a canvas with another size is empty */
   }
 
-  /** All that decides how the picture looks, but for the chosen moment. */
+  /** Returns all that decides how the picture looks, except the chosen moment. */
   #look() {
     const { window, theme, hiddenNodes, hiddenKinds } = this.scene;
     const { width, height } = this.canvas;
@@ -141,14 +141,14 @@ export class Diagram {
     this.#paintFailure(pen);
     paintMessages(pen, scene, this.index);
     for (const lane of scene.lanes) {
-      paintReigns(pen, scene, lane);
+      paintRoles(pen, scene, lane);
       paintWrites(pen, scene, lane);
     }
-    const told = scene.marks.flatMap((mark) => {
+    const explained = scene.marks.flatMap((mark) => {
       const received = past.received[past.run.records.step[mark.record]];
       return mark.node > 0 && received >= 0 ? [received] : [];
     });
-    paintChosen(pen, scene, told, 1.75);
+    paintChosen(pen, scene, explained, 1.75);
     this.#paintLateVotes(pen);
     for (const lane of scene.lanes) {
       paintLogs(pen, scene, lane);
@@ -177,7 +177,7 @@ export class Diagram {
       pen.font = "600 15px system-ui, sans-serif";
       pen.fillText(`${lane.node}`, 8, lane.bar + 5);
       if (lane.wide) {
-        /* The room is for 12 letters. */
+        /* The room is for 12 characters. */
         const role = isUp
           ? names.role[records.role[state]].replace("pre-candidate", "asks first")
           : "down";
@@ -208,7 +208,7 @@ export class Diagram {
   }
 
   /**
-   * Where the run went wrong.
+   * Draws where the run went wrong.
    *
    * @param {CanvasRenderingContext2D} pen
    */
@@ -225,7 +225,7 @@ export class Diagram {
     }
   }
 
-  /** The chosen moment, and what led there. */
+  /** Draws the chosen moment, and what led there. */
   #paintMoment() {
     const { pen, scene } = this;
     const { records } = scene.past.run;
@@ -243,7 +243,7 @@ export class Diagram {
     }
   }
 
-  /** Finds room for the numbers of the story's steps, before any other label. */
+  /** Finds room for the numbers of the explained steps, before any other label. */
   #placeBadges() {
     const { marks, laneOf, window, labels } = this.scene;
     const sorted = [...marks].reverse().sort((a, b) => Number(b.breach) - Number(a.breach));
@@ -273,7 +273,7 @@ export class Diagram {
   }
 
   /**
-   * What happened to the world, above the lanes.
+   * Draws the faults and other events above the lanes.
    *
    * @param {CanvasRenderingContext2D} pen
    */
@@ -288,7 +288,7 @@ export class Diagram {
   }
 
   /**
-   * Votes of an older term that a leader counted.
+   * Draws the votes of an older term that a leader counted.
    *
    * @param {CanvasRenderingContext2D} pen
    */
@@ -311,7 +311,7 @@ export class Diagram {
   }
 
   /**
-   * What lies under a place of the canvas.
+   * Returns what lies under a point of the canvas.
    *
    * @param {number} x
    * @param {number} y

@@ -1,4 +1,4 @@
-/** Elements. Whatever they say is text, never markup. */
+/** Makes elements. Their content is always text, never markup. */
 
 /**
  * @param {string} name of the element, with a class if it has one: "li.breach"
@@ -14,7 +14,7 @@ export function make(name, ...children) {
 }
 
 /**
- * The element of the page with this id.
+ * Returns the element of the page with this id.
  *
  * @param {string} id
  * @returns {HTMLElement}
@@ -28,7 +28,7 @@ export function get(id) {
 }
 
 /**
- * An element of an SVG picture.
+ * Returns an element of an SVG picture.
  *
  * @param {string} name
  * @param {Record<string, string | number>} attributes

@@ -101,7 +101,7 @@
  */
 
 /**
- * The indexes that exhibits name, that of what is wrong first.
+ * Returns the indexes that exhibits name, that of what is wrong first.
  *
  * @param {Exhibit[]} exhibits
  */
@@ -115,7 +115,7 @@ export function operationsOf(exhibits) {
 }
 
 /**
- * The members by which exhibits count, if they do.
+ * Returns the members by which exhibits count, if they do.
  *
  * @param {Exhibit[]} exhibits
  * @returns {Members | undefined}
@@ -125,7 +125,7 @@ export function countedBy(exhibits) {
 }
 
 /**
- * The votes of older terms among those that a new leader got.
+ * Returns the votes of older terms among those that a new leader got.
  *
  * @param {Step} step
  */
@@ -134,8 +134,8 @@ export function lateVotesOf({ votes = [], after }) {
 }
 
 /**
- * The message that a step got, unless that says nothing about what the step did: the
- * last of the pre-votes, or an answer about earlier entries.
+ * Returns the message that a step got, unless that says nothing about what the step did:
+ * the last of the pre-votes, or an answer about earlier entries.
  *
  * @param {Step} step
  */

@@ -1,7 +1,7 @@
 /** The exhibits of a check or a rule, each drawn as what it is. */
 
 import { durationOf } from "view/axis";
-import { deedOf } from "view/captions";
+import { wordsOfOperation } from "view/captions";
 import { nodeChip, termChip, tint } from "view/chips";
 import { make } from "view/dom";
 
@@ -14,7 +14,7 @@ import { make } from "view/dom";
 const WAYS = { lease: ", by lease", follower: ", a follower", read_index: ", by ReadIndex" };
 
 /**
- * Nodes in the same columns in every row, so that rows can be compared.
+ * Returns a row of nodes, each in the same column in every row, for comparing.
  *
  * @param {number[]} all
  * @param {(node: number) => string | undefined} lookOf undefined: it is left out
@@ -65,7 +65,8 @@ function membersOf(members, all, other) {
   ];
   return make("div.groups", ...groups.flatMap(([key, name]) => {
     const [own, others] = [members[key], (other ?? members)[key]];
-    /* A joint configuration is left, or entered: that alone is no difference. */
+    /* Leaving or entering a joint configuration is not a difference by
+     * itself. */
     const base = key !== "old_voters" || own.length * others.length > 0 ? others
       : own.length > 0 ? other?.voters ?? own : own;
     const row = nodeRow(all, (node) => own.includes(node)
@@ -118,7 +119,7 @@ function valueOf(exhibit, exhibits) {
 }
 
 /**
- * A row for each exhibit but operations.
+ * Returns a row for each exhibit except operations.
  *
  * @param {Exhibit[]} exhibits
  */
@@ -132,8 +133,8 @@ export function factsOf(exhibits) {
 }
 
 /**
- * Where each call and each answer is, from 0 to 1. Only their order counts, so time is
- * not to scale. An answer comes before a call of the same microsecond.
+ * Returns where each call and each answer is, from 0 to 1. Only their order counts, so
+ * time is not to scale. An answer comes before a call of the same microsecond.
  *
  * @param {Operation[]} operations
  * @returns {{from: number, to: number}[]}
@@ -153,8 +154,8 @@ function placesOf(operations) {
 }
 
 /**
- * The operations that contradict each other, as bars from call to answer. Those that
- * show the same value have the same colour.
+ * Returns the operations that contradict each other, as bars from call to answer. Those
+ * that show the same value have the same colour.
  *
  * @param {Operation[]} operations the one that is wrong first
  * @param {string} verdict on that one
@@ -170,11 +171,11 @@ export function barsOf(operations, verdict, width) {
   const rows = sorted.map((operation, i) => {
     const { from, to } = places[i];
     const { client, node, way = "", kind, called_us, answered_us } = operation;
-    const deed = deedOf(operation);
+    const action = wordsOfOperation(operation);
     const fitsIn = (/** @type {string} */ text) => text.length * 8.5 + 8 < (to - from) * width;
-    const fits = fitsIn(deed);
+    const fits = fitsIn(action);
     const value = shown(operation);
-    const bar = make("div.bar", [deed, value].find(fitsIn) ?? "");
+    const bar = make("div.bar", [action, value].find(fitsIn) ?? "");
     tint(bar, value === "" ? 0 : values.indexOf(value) + 1);
     bar.style.marginLeft = `${100 * from}%`;
     bar.style.width = `${100 * (to - from)}%`;
@@ -183,7 +184,7 @@ export function barsOf(operations, verdict, width) {
     const isWrong = operation === operations[0];
     const words = make(
       "div.who", isWrong ? make("b.wrong", `\u2715 ${verdict}: `) : "",
-      `client ${client}`, fits ? "" : make("b", ` ${deed}`), where,
+      `client ${client}`, fits ? "" : make("b", ` ${action}`), where,
     );
     return make(isWrong ? "div.operation.first" : "div.operation",
       make("div.line", make("i"), words), bar);

@@ -3,7 +3,7 @@
 import { changesOf, wordsOfInput } from "view/words";
 
 /**
- * The next record, after the one given, whose words hold the text; -1: none.
+ * Returns the next record after `from` whose words hold the text, or -1.
  *
  * @param {import("view/past").Past} past
  * @param {string} text
@@ -26,7 +26,7 @@ export function findText(past, text, from, by) {
 }
 
 /**
- * All words about a record, with the commands that it appended.
+ * Returns all words about a record, with the commands that it appended.
  *
  * @param {import("view/past").Past} past
  * @param {number} record

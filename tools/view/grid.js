@@ -23,7 +23,7 @@ import { make } from "view/dom";
 const [NAME, END] = [128, 60];
 
 /**
- * "old voter", "learner"; "" for a voter among voters.
+ * Returns "old voter", "learner"; "" for a voter among voters.
  *
  * @param {Members} members
  * @param {number} node
@@ -38,7 +38,7 @@ export function standingOf({ voters, old_voters: old, learners, witnesses }, nod
 }
 
 /**
- * The indexes to show, rising: those in question, then their neighbours.
+ * Returns the indexes to show, ascending: those in question, then their neighbours.
  *
  * @param {number[]} wanted the most important first
  * @param {number} last index of the longest log

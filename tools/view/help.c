@@ -1,4 +1,4 @@
-/* The page 'raftsim help view', but for its options. */
+/* The page 'raftsim help view', without its options. */
 #include "tools/cli/help.h"
 
 static const struct help_line description[] = {

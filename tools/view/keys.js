@@ -10,7 +10,7 @@ import { get, make } from "view/dom";
  */
 
 /** @type {Deed[]} */
-export const DEEDS = [
+export const COMMANDS = [
   { name: "view", keys: ["v"], help: "the cause of a failure, or the timeline of the run" },
   { name: "side", keys: ["s"], help: "hide or show the text at the side" },
   { name: "previous", keys: ["ArrowLeft"], help: "a step back" },
@@ -42,7 +42,7 @@ function nameOf(key) {
 
 /** Fills the panel with the keys. */
 export function buildHelp() {
-  const lines = DEEDS.flatMap(({ keys, help }) => [
+  const lines = COMMANDS.flatMap(({ keys, help }) => [
     make("dt", keys.map(nameOf).join(" or ")),
     make("dd", help),
   ]);
@@ -66,7 +66,7 @@ export function buildHelp() {
 }
 
 /**
- * Calls `act` with the name of each deed that a key asks for, and `node` with the
+ * Calls `act` with the name of each command that a key asks for, and `node` with the
  * digits.
  *
  * @param {(name: string) => void} act
@@ -80,10 +80,10 @@ export function listen(act, node, signal) {
       return;
     }
     const key = event.shiftKey && event.key.startsWith("Arrow") ? `Shift+${event.key}` : event.key;
-    const deed = DEEDS.find(({ keys }) => keys.includes(key));
-    if (deed !== undefined) {
+    const command = COMMANDS.find(({ keys }) => keys.includes(key));
+    if (command !== undefined) {
       event.preventDefault();
-      act(deed.name);
+      act(command.name);
     } else if (/^[1-9]$/.test(key)) {
       node(Number(key));
     }

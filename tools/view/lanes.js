@@ -16,7 +16,7 @@ export const FONT = "11px system-ui, sans-serif";
  */
 const THICK = { follower: 0.42, "pre-candidate": 0.75, candidate: 1, leader: 1 };
 
-/** Beyond so many steps of a node in sight, only those of this weight are told. */
+/** With more steps of a node in sight, only those of this weight are labelled. */
 const MANY = [
   { weight: MAJOR, steps: 20000 },
   { weight: USEFUL, steps: 150 },
@@ -67,34 +67,34 @@ export function nameTroubles(pen, { window, theme, troubles, labels }, lane) {
  * @param {Scene} scene
  * @param {Lane} lane
  */
-export function paintReigns(pen, scene, lane) {
+export function paintRoles(pen, scene, lane) {
   const { window, theme } = scene;
   pen.font = `600 ${FONT}`;
   let drawn = -1;
-  for (const reign of scene.reigns[lane.node]) {
-    const from = Math.max(window.x(reign.from_us), -2);
-    const to = Math.min(window.x(reign.to_us), window.width + 2);
-    if (to < 0 || from > window.width || reign.role === "down") {
+  for (const span of scene.roleSpans[lane.node]) {
+    const from = Math.max(window.x(span.from_us), -2);
+    const to = Math.min(window.x(span.to_us), window.width + 2);
+    if (to < 0 || from > window.width || span.role === "down") {
       continue;
     }
     if (to - from < 1 && Math.round(from) === drawn) {
       continue; /* one pixel shows one of them */
     }
     drawn = Math.round(from);
-    const height = (lane.wide ? BAR : Math.min(BAR, lane.height * 0.6)) * THICK[reign.role];
-    const [fill, ink] = colourOf(reign.term);
+    const height = (lane.wide ? BAR : Math.min(BAR, lane.height * 0.6)) * THICK[span.role];
+    const [fill, ink] = colourOf(span.term);
     const top = lane.bar - height / 2;
     const width = Math.max(to - from, 1);
     pen.fillStyle = fill;
-    pen.globalAlpha = reign.role === "follower" ? 0.55 : 1;
+    pen.globalAlpha = span.role === "follower" ? 0.55 : 1;
     pen.fillRect(from, top, width, height);
     pen.globalAlpha = 1;
-    const seeks = reign.role !== "leader" && reign.role !== "follower";
+    const seeks = span.role !== "leader" && span.role !== "follower";
     if (seeks) {
       pen.fillStyle = stripes(pen, theme.paper, 6, 2);
       pen.fillRect(from, top, width, height);
     }
-    const words = reign.role === "leader" ? `leader, term ${reign.term}` : "";
+    const words = span.role === "leader" ? `leader, term ${span.term}` : "";
     if (words !== "" && pen.measureText(words).width + 16 < to - Math.max(from, 0)) {
       scene.labels.write(pen, words, [[Math.max(from, 0) + 12, lane.bar + 4]], ink);
     }
@@ -102,7 +102,7 @@ export function paintReigns(pen, scene, lane) {
 }
 
 /**
- * A thin line under the bar where the disk has not caught up.
+ * Draws a thin line under the bar where the disk has not caught up.
  *
  * @param {CanvasRenderingContext2D} pen
  * @param {Scene} scene
@@ -129,7 +129,8 @@ export function paintWrites(pen, scene, lane) {
 }
 
 /**
- * The records of a node that are in sight, as places in its list: [first, last].
+ * Returns the records of a node that are in sight, as positions in its list: [first,
+ * last].
  *
  * @param {Scene} scene
  * @param {number} node
@@ -148,7 +149,7 @@ function inSight(scene, node) {
 }
 
 /**
- * What the node did, above its bar: the story's steps first, then what matters.
+ * Draws what the node did, above its bar: the explained steps first, then what matters.
  *
  * @param {CanvasRenderingContext2D} pen
  * @param {Scene} scene
@@ -181,7 +182,7 @@ export function paintWords(pen, scene, lane) {
   }
   for (const { weight, steps } of MANY) {
     for (let i = last; i >= first && last - first <= steps; i--) {
-      if (!scene.told.has(records[i])) {
+      if (!scene.explained.has(records[i])) {
         const words = changesOf(past, records[i])
           .filter((change) => change.weight === weight)
           .map((change) => change.text);

@@ -15,7 +15,7 @@ const BOX = 16;
 const SHOWN = 6;
 const GAP = 5;
 
-/** Between logs that the story does not tell. */
+/** The gap between logs that the explanation does not mention. */
 const WIDE_GAP = 16;
 
 /** Right of the moment, so that a line through it does not cross the boxes. */
@@ -80,8 +80,8 @@ function paintLog(pen, scene, record, x, y) {
 }
 
 /**
- * The log each time that it changed, as far as there is room: at the failure first,
- * then what the story tells, then from the right.
+ * Draws the log each time that it changed, as far as there is room: at the failure first,
+ * then at the explained steps, then from the right.
  *
  * @param {CanvasRenderingContext2D} pen
  * @param {Scene} scene

@@ -10,7 +10,7 @@ import { axisOf, marksOf, omissionOf, recordOf, sentenceOf, showHeadline, showSt
 import { buildStory, markStory, showLogs, showMoment } from "view/panels";
 import { Past } from "view/past";
 import { follow } from "view/pointer";
-import { readFilm } from "view/records";
+import { readRunData } from "view/records";
 import { Scene } from "view/scene";
 
 const ROUTINE = ["append_response", "pre_vote_response", "read_response", "install_response"];
@@ -19,18 +19,18 @@ const ROUTINE = ["append_response", "pre_vote_response", "read_response", "insta
 const ANYWHERE = ["view", "side", "help"];
 
 export class Page {
-  /** @param {import("view/records").Film} film */
-  constructor(film) {
-    this.film = film;
-    const past = new Past(film.run);
-    const marks = marksOf(past, film.explanation);
+  /** @param {import("view/records").RunData} data */
+  constructor(data) {
+    this.data = data;
+    const past = new Past(data.run);
+    const marks = marksOf(past, data.explanation);
     this.past = past;
     this.window = new Window(axisOf(past, marks), 800);
-    this.scene = new Scene(past, this.window, marks, film);
+    this.scene = new Scene(past, this.window, marks, data);
     const canvas = /** @type {HTMLCanvasElement} */ (get("diagram"));
     this.diagram = new Diagram(canvas, this.scene);
     this.left = new AbortController();
-    const { good, text } = sentenceOf(film.explanation, film.evidence);
+    const { good, text } = sentenceOf(data.explanation, data.evidence);
     this.headline = { text, look: good ? "good" : "wrong" };
     /** Whether the timeline has been given its first view. */
     this.isFramed = false;
@@ -38,7 +38,7 @@ export class Page {
     this.onChoice = () => {};
   }
 
-  /** Gives the page's parts free for another run. */
+  /** Releases the page's parts for another run. */
   leave() {
     this.left.abort();
   }
@@ -46,7 +46,7 @@ export class Page {
   /** @param {boolean} [isPast] false: its end is not to be given away */
   start(isPast = true) {
     const { scene, diagram, past } = this;
-    const { explanation, description, implementation, note = "" } = this.film;
+    const { explanation, description, implementation, note = "" } = this.data;
     document.title = `${explanation.file}, seed ${explanation.seed}`;
     const whose = implementation ? ` (${implementation})` : "";
     get("note").textContent = note.trimEnd();
@@ -119,8 +119,10 @@ export class Page {
     this.showRecord(this.scene.record);
   }
 
-  /** Where the timeline opens: where a rule was broken, else at the failure, or at the
-   * first leader. */
+  /**
+   * Returns where the timeline opens: at a broken rule, or else at the failure or the
+   * first leader.
+   */
   firstRecord() {
     const { marks, failed, evidence } = this.scene;
     const { records } = this.past.run;
@@ -140,7 +142,7 @@ export class Page {
     return Math.max(led, 0);
   }
 
-  /** The record that the page's address names; null: it names none. */
+  /** Returns the record that the page's address names, or null. */
   recordOfAddress() {
     const match = /^#step=(\d+)$/.exec(location.hash);
     const record = match === null ? -1 : this.past.stepRecords[Number(match[1])] ?? -1;
@@ -173,7 +175,7 @@ export class Page {
   }
 
   /**
-   * The next step from here.
+   * Returns the next step from here.
    *
    * @param {number} by 1 or -1
    * @param {number} node 0: any
@@ -236,7 +238,7 @@ export class Page {
     const middle = x > 0 && x < window.width ? x : window.width / 2;
     const node = this.past.run.records.node[scene.record];
     /** @type {Record<string, () => void>} */
-    const deeds = {
+    const commands = {
       view: () => this.showView(this.showsCause || get("view").hidden ? "timeline" : "cause"),
       side: () => document.querySelector("aside")?.toggleAttribute("hidden"),
       previous: () => this.step(-1, 0),
@@ -261,7 +263,7 @@ export class Page {
       find: () => get("find").focus(),
       help: () => /** @type {HTMLDialogElement} */ (get("help")).showModal(),
     };
-    deeds[name]?.();
+    commands[name]?.();
     this.diagram.refresh();
   }
 
@@ -310,8 +312,8 @@ export class Page {
 /* The playground has no run in its page. */
 const packed = document.getElementById("run");
 if (packed !== null) {
-  readFilm(packed.textContent ?? "").then(
-    (film) => new Page(film).start(),
+  readRunData(packed.textContent ?? "").then(
+    (data) => new Page(data).start(),
     (error) => {
       get("sentence").textContent =
         `The page is damaged, or this browser is too old for it: ${error}`;

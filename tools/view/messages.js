@@ -11,7 +11,7 @@ import { colourOf } from "view/theme";
 /** Blocks of messages, so that those out of sight cost nothing. */
 const BLOCK = 256;
 
-/** Beyond so many in sight, routine ones make way, and others merge. */
+/** With more than this many in sight, routine ones make way, and others merge. */
 const MANY = 2500;
 
 /**
@@ -88,7 +88,7 @@ export class MessageIndex {
 }
 
 /**
- * Where the line of a message runs; null: not all of its lanes are shown.
+ * Returns where the line of a message runs, or null if one of its lanes is hidden.
  *
  * @param {Scene} scene
  * @param {number} message
@@ -229,7 +229,7 @@ function paintRepeats(pen, scene) {
 }
 
 /**
- * The messages that a step came from, and those that it made.
+ * Returns the messages that a step came from, and those that it made.
  *
  * @param {Scene} scene
  * @param {number} record
@@ -260,7 +260,7 @@ export function messagesOf(scene, record) {
 }
 
 /**
- * Messages that matter now, in the colour of their term.
+ * Draws messages that matter now, in the colour of their term.
  *
  * @param {CanvasRenderingContext2D} pen
  * @param {Scene} scene

@@ -9,11 +9,11 @@ import { get } from "view/dom";
 
 export const CONTRACT = "A node broke its contract with the simulator";
 
-/** So much room the steps of a story get at first, in pixels. */
+/** The room that an explained step gets at first, in pixels. */
 const ROOM_OF_STEP = 66;
 
 /**
- * The record that a line of the story is about.
+ * Returns the record that a line of the explanation is about.
  *
  * @param {Past} past
  * @param {{step: number, time_us: number, node: number | null}} line
@@ -48,8 +48,8 @@ export function marksOf(past, explanation) {
 }
 
 /**
- * What was missed: steps that never happened come first, because what follows may come
- * from them.
+ * Returns what was missed. Steps that never happened come first, because they may have
+ * caused the rest.
  *
  * @param {Explanation} explanation
  */
@@ -59,7 +59,7 @@ export function unmetOf({ unmet = [] }) {
 }
 
 /**
- * How the run ended, in one line.
+ * Returns how the run ended, in one line.
  *
  * @param {Explanation} explanation
  * @param {import("view/evidence").Evidence} [evidence]
@@ -84,7 +84,7 @@ export function sentenceOf(explanation, evidence) {
 }
 
 /**
- * Makes it the page's headline, in the largest letters at which it is one line.
+ * Makes it the page's headline, in the largest font at which it is one line.
  *
  * @param {string} text
  * @param {string} look a class
@@ -104,7 +104,7 @@ export function showHeadline(text, look) {
 }
 
 /**
- * The axis on which a story is seen at once, or that of the whole run without one.
+ * Returns the axis that shows all explained steps at once, or else the whole run.
  *
  * @param {Past} past
  * @param {Mark[]} marks
@@ -117,7 +117,7 @@ export function axisOf(past, marks) {
 }
 
 /**
- * Shows the last steps of the story, as many as have room; the whole run without one.
+ * Shows as many of the last explained steps as have room, or else the whole run.
  *
  * @param {import("view/axis").Window} window
  * @param {Mark[]} marks
@@ -141,7 +141,7 @@ export function showStory(window, marks) {
 }
 
 /**
- * What the page leaves out; "" if it shows the whole run.
+ * Returns what the page leaves out, or "" if it shows the whole run.
  *
  * @param {import("view/records").Run} run
  */

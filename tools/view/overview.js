@@ -5,7 +5,7 @@ import { colourOf } from "view/theme";
 /** @typedef {import("view/scene").Scene} Scene */
 
 /**
- * How often the run fails if chance goes another way from a moment on.
+ * Draws how often the run fails if chance goes another way from a moment on.
  *
  * @param {CanvasRenderingContext2D} pen
  * @param {Scene} scene
@@ -44,15 +44,15 @@ export function paintOverview(pen, scene, requests, height) {
   for (let node = 1; node <= past.run.nodes; node++) {
     const y = 4 + (node - 1) * row;
     let drawn = -1;
-    for (const reign of scene.reigns[node]) {
-      const from = xOf(reign.from_us);
-      const to = xOf(reign.to_us);
-      if (reign.role === "down" || (to - from < 1 && Math.round(from) === drawn)) {
+    for (const span of scene.roleSpans[node]) {
+      const from = xOf(span.from_us);
+      const to = xOf(span.to_us);
+      if (span.role === "down" || (to - from < 1 && Math.round(from) === drawn)) {
         continue;
       }
       drawn = Math.round(from);
-      pen.fillStyle = colourOf(reign.term)[0];
-      pen.globalAlpha = reign.role === "leader" ? 1 : 0.35;
+      pen.fillStyle = colourOf(span.term)[0];
+      pen.globalAlpha = span.role === "leader" ? 1 : 0.35;
       pen.fillRect(from, y, Math.max(to - from, 1), Math.max(row - 1, 1));
     }
   }

@@ -9,11 +9,11 @@
 
 #include <stddef.h>
 
-/* The page with these `size` bytes of JSON, to be freed; `*made_size` bytes,
- * and a NUL after them. */
+/* Returns the page with these `size` bytes of JSON, to be freed. It has
+ * `*made_size` bytes, and a NUL after them. */
 char *page_make(const char *json, size_t size, size_t *made_size);
 
-/* How large it would be. */
+/* Returns how large that page would be. */
 size_t page_size(const char *json, size_t size);
 
 /* The empty page, made from the files beside this one when raftsim is built. */

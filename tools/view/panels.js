@@ -1,4 +1,4 @@
-/** What stands beside the diagram: the chosen moment, the logs, the story. */
+/** The panels beside the diagram: the chosen moment, the logs and the explanation. */
 
 import { secondsOf } from "view/axis";
 import { get, make } from "view/dom";
@@ -19,7 +19,7 @@ export function showMoment(scene) {
   const place = node === 0 ? "the world" : `node ${node}`;
   const step = past.received[records.step[record]];
   const items = changesOf(past, record).map(({ text }) => make("li", text));
-  /* What is sent to several nodes is told once. */
+  /* What is sent to several nodes is listed once. */
   /** @type {Map<string, number[]>} */
   const sent = new Map();
   for (const message of messagesOf(scene, record)) {
@@ -40,7 +40,7 @@ export function showMoment(scene) {
 }
 
 /**
- * What the checker and the rules say of the chosen step.
+ * Returns what the checker and the rules say of the chosen step.
  *
  * @param {Scene} scene
  */

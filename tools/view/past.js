@@ -6,7 +6,7 @@
 /** @typedef {import("view/records").Run} Run */
 
 /**
- * The last place in a rising list whose value is at most `value`; -1: none.
+ * Returns the last position in a sorted list whose value is at most `value`, or -1.
  *
  * @param {ArrayLike<number>} list
  * @param {number} value
@@ -161,7 +161,7 @@ export class Past {
   }
 
   /**
-   * The last record of a node up to `record`, itself included; -1: none.
+   * Returns the last record of a node up to `record`, itself included, or -1.
    *
    * @param {number} node
    * @param {number} record
@@ -173,7 +173,7 @@ export class Past {
   }
 
   /**
-   * The last record that is not after this time; -1: none.
+   * Returns the last record that is not after this time, or -1.
    *
    * @param {number} time_us
    */
@@ -182,7 +182,7 @@ export class Past {
   }
 
   /**
-   * The entry of a log at an index; 0: the log ends before.
+   * Returns the entry of a log at an index, or 0 if the log ends before it.
    *
    * @param {number} log its last entry
    * @param {number} index
@@ -197,7 +197,7 @@ export class Past {
   }
 
   /**
-   * The last entries of a log, the oldest first.
+   * Returns the last entries of a log, the oldest first.
    *
    * @param {number} log
    * @param {number} count
@@ -214,7 +214,7 @@ export class Past {
   }
 
   /**
-   * Whether the logs are the same up to the index of `entry`.
+   * Returns whether the logs are the same up to the index of `entry`.
    *
    * @param {number} log
    * @param {number} entry
@@ -224,7 +224,7 @@ export class Past {
   }
 
   /**
-   * Up to which index two logs are the same.
+   * Returns up to which index two logs are the same.
    *
    * @param {number} one
    * @param {number} other
@@ -238,7 +238,7 @@ export class Past {
   }
 
   /**
-   * A node after one of its records.
+   * Returns a node after one of its records.
    *
    * @param {number} record
    * @returns {import("view/evidence").State}
@@ -253,9 +253,8 @@ export class Past {
   }
 
   /**
-   * The first and the last index at which a leader's log differs from what was
-   * committed in terms before its own; null: it does not, as Leader Completeness
-   * promises.
+   * Returns the first and the last index at which a leader's log differs from what was
+   * committed in terms before its own, or null if Leader Completeness holds.
    *
    * @param {number} record of the leader
    * @returns {[number, number] | null}
@@ -281,7 +280,7 @@ export class Past {
   }
 
   /**
-   * Who the members are by a log.
+   * Returns the members according to a log.
    *
    * @param {number} log
    */
@@ -290,7 +289,7 @@ export class Past {
   }
 
   /**
-   * The conditions at a time; null: nothing was known yet.
+   * Returns the conditions at a time, or null if nothing was known yet.
    *
    * @param {number} time_us
    */

@@ -6,11 +6,11 @@ import { changesOf, wordsOfFate, wordsOfInput, wordsOfMessage } from "view/words
 
 /** @typedef {import("view/diagram").Diagram} Diagram */
 
-/** How near is meant, in pixels. */
+/** How near the pointer has to be, in pixels. */
 const NEAR = 14;
 
 /**
- * The record next to a place in a lane; without a lane, next to that time.
+ * Returns the record next to a point in a lane; without a lane, next to that time.
  *
  * @param {Diagram} diagram
  * @param {number} x
@@ -45,7 +45,7 @@ function recordNear({ scene }, x, node) {
 }
 
 /**
- * The message whose line runs nearest to a place; -1: none does.
+ * Returns the message whose line runs nearest to a point, or -1.
  *
  * @param {Diagram} diagram
  * @param {number} x
@@ -71,7 +71,7 @@ function messageNear({ scene, index }, x, y) {
 }
 
 /**
- * What is said about a place under the mouse; "" if there is nothing.
+ * Returns the words for a point under the mouse, or "" if there is nothing.
  *
  * @param {Diagram} diagram
  * @param {number} x

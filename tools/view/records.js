@@ -142,7 +142,7 @@
  */
 
 /**
- * @typedef {Object} Film
+ * @typedef {Object} RunData
  * @property {string} version
  * @property {string} description
  * @property {string} [implementation] that ran; the playground has only one
@@ -160,7 +160,7 @@ const LARGE = new Set([
 ]);
 
 /**
- * Columns hold differences to the row above.
+ * Returns the values of columns that hold differences to the row above.
  *
  * @param {Record<string, number[]>} columns
  * @returns {any}
@@ -210,9 +210,9 @@ export async function unpack(text) {
 
 /**
  * @param {string} text what the command put into the page
- * @returns {Promise<Film>}
+ * @returns {Promise<RunData>}
  */
-export async function readFilm(text) {
+export async function readRunData(text) {
   const data = JSON.parse(new TextDecoder().decode(await unpack(text)));
   return { ...data, run: readRun(data.run) };
 }

@@ -1,7 +1,7 @@
-/** What the painters of the diagram share: the run, what is seen of it, and where. */
+/** What all parts of the diagram share: the run, what is seen of it, and where. */
 
 import { Labels } from "view/labels";
-import { reignsOf, troublesOf, writesOf } from "view/spans";
+import { roleSpansOf, troublesOf, writesOf } from "view/spans";
 
 /** @typedef {import("view/past").Past} Past */
 /** @typedef {import("view/axis").Window} Window */
@@ -17,7 +17,7 @@ import { reignsOf, troublesOf, writesOf } from "view/spans";
  */
 
 /**
- * A step of the story, in the picture.
+ * A step of the explanation, in the picture.
  *
  * @typedef {Object} Mark
  * @property {number} number  in the story, from 1
@@ -41,7 +41,7 @@ export class Scene {
    * @param {Past} past
    * @param {Window} window
    * @param {Mark[]} marks
-   * @param {import("view/records").Film} film
+   * @param {import("view/records").RunData} data
    */
   constructor(past, window, marks, { explanation, evidence }) {
     this.past = past;
@@ -68,25 +68,25 @@ export class Scene {
     /** @type {Lane[]} */
     this.lanes = [];
     /**
-     * By node.
+     * The lane of each node.
      * @type {(Lane | undefined)[]}
      */
     this.laneOf = [];
 
     const nodes = Array.from({ length: past.run.nodes }, (_, i) => i + 1);
-    this.reigns = [[], ...nodes.map((node) => reignsOf(past, node))];
+    this.roleSpans = [[], ...nodes.map((node) => roleSpansOf(past, node))];
     this.troubles = [[], ...nodes.map((node) => troublesOf(past, node))];
     this.writes = [null, ...nodes.map((node) => writesOf(past, node))];
     /** The record of the violation; -1: there is none. */
     this.failed = explanation.violation
       ? past.stepRecords[explanation.violation.step] ?? -1
       : -1;
-    /** Steps that the story tells. */
-    this.told = new Set(marks.map((mark) => mark.record));
+    /** The steps that the explanation has. */
+    this.explained = new Set(marks.map((mark) => mark.record));
   }
 
   /** @param {number} node */
-  #isTold(node) {
+  #isExplained(node) {
     return this.marks.some((mark) => mark.node === node);
   }
 
@@ -104,8 +104,9 @@ export class Scene {
       }
     }
     const even = height / Math.max(shown.length, 1);
-    /* Where room is scarce, nodes that the story does not tell of get little. */
-    const chosen = even >= WIDE_LANE ? shown : shown.filter((node) => this.#isTold(node));
+    /* Where room is scarce, nodes that the explanation does not mention get
+     * little. */
+    const chosen = even >= WIDE_LANE ? shown : shown.filter((node) => this.#isExplained(node));
     const rest = height - (shown.length - chosen.length) * NARROW_LANE;
     const most = Math.min(Math.max(rest / Math.max(chosen.length, 1), WIDE_LANE), 180);
     const least = chosen.length === 0 ? Math.max(even, NARROW_LANE) : NARROW_LANE;

@@ -25,12 +25,12 @@ import { colourOf } from "view/theme";
 /** From a node's line to a caption beside it, in pixels. */
 const BESIDE = 15;
 
-/** Of a caption, on both sides together. */
+/** The padding of a caption, on both sides together. */
 const PADDING = 19;
 
 const [NARROWEST_LANE, WIDEST_LANE] = [32, 130];
 
-/** Beyond so many nodes, only those that take part have a line. */
+/** With more nodes than this, only those that take part have a line. */
 const ALL_NODES = 7;
 
 /** @param {Step} step */
@@ -48,7 +48,7 @@ function messagesOf(step) {
 }
 
 /**
- * The width of its longest line: a box whose text has wrapped is wider than that.
+ * Returns the width of its longest line, which is less than the box's if the text wraps.
  *
  * @param {HTMLElement} element
  */
@@ -84,7 +84,7 @@ class Sequence {
     this.notes = draw("svg", { "aria-hidden": "true" });
     this.labels = new Labels(this.width);
     /**
-     * Of the rows.
+     * The position of each row.
      * @type {number[]}
      */
     this.ys = [];
@@ -100,7 +100,7 @@ class Sequence {
   }
 
   /**
-   * Between two rows, time runs evenly.
+   * Returns the position of a time. Between two rows, time runs evenly.
    *
    * @param {number} time_us
    * @param {number} [node] whose row it is, if it has one at that time
@@ -234,22 +234,22 @@ class Sequence {
         }));
       }
     });
-    this.nodes.forEach((node) => this.#nameReigns(node));
+    this.nodes.forEach((node) => this.#nameRoles(node));
   }
 
   /**
-   * When a node led or was down, between the first row and the last.
+   * Returns when a node led or was down, between the first row and the last.
    *
    * @param {number} node
    */
-  #reignsOf(node) {
-    return this.scene.reigns[node]
+  #roleSpansOf(node) {
+    return this.scene.roleSpans[node]
       .filter(({ role, from_us, to_us }) => (role === "leader" || role === "down") &&
         to_us >= this.rows[0].step.time_us && from_us <= this.rows[this.rows.length - 1].step.time_us)
-      .map((reign) => ({
-        ...reign,
-        top: this.y(reign.from_us, node, reign.role === "down" ? "crash" : "role"),
-        end: reign.to_us >= this.scene.past.run.end_us ? this.bottom : this.y(reign.to_us, node),
+      .map((span) => ({
+        ...span,
+        top: this.y(span.from_us, node, span.role === "down" ? "crash" : "role"),
+        end: span.to_us >= this.scene.past.run.end_us ? this.bottom : this.y(span.to_us, node),
       }))
       .filter(({ top, end }) => end - top >= 6);
   }
@@ -259,19 +259,19 @@ class Sequence {
     const x = this.x(node);
     const ends = { x1: x, x2: x, y1: this.top, y2: this.bottom };
     this.picture.append(draw("line", { class: "life", ...ends }));
-    for (const { role, term, top, end } of this.#reignsOf(node)) {
+    for (const { role, term, top, end } of this.#roleSpansOf(node)) {
       const look = role === "leader" ? { stroke: colourOf(term)[0] } : { stroke: "var(--paper)" };
       this.picture.append(draw("line", { class: role, ...ends, y1: top, y2: end, ...look }));
     }
   }
 
   /** @param {number} node */
-  #nameReigns(node) {
-    for (const { role, term, top, end } of this.#reignsOf(node)) {
-      const isTold = this.rows.some(({ step }) =>
+  #nameRoles(node) {
+    for (const { role, term, top, end } of this.#roleSpansOf(node)) {
+      const isShown = this.rows.some(({ step }) =>
         step.node === node && step.about.includes(role === "down" ? "crash" : "role") &&
         step.after?.term === term && step.after.role === role);
-      if (!isTold && end - top > 24) {
+      if (!isShown && end - top > 24) {
         const aside = role === "down" ? 0 : 42;
         const places = [0.5, 0.25, 0.75].flatMap((share) =>
           [aside, -aside].map((by) => ({ x: this.x(node) + by, y: top + share * (end - top) })));
@@ -282,7 +282,7 @@ class Sequence {
 
   /**
    * @param {Message} message
-   * @param {Step} step that it is told with
+   * @param {Step} step that it is shown with
    * @param {number} y of that step
    * @param {boolean} isWrong
    */

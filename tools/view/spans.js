@@ -1,9 +1,9 @@
-/** How long something was so at a node: roles, writes, faults. */
+/** The time spans of a node's roles, writes and faults. */
 
 /** @typedef {import("view/past").Past} Past */
 
 /**
- * @typedef {Object} Reign
+ * @typedef {Object} RoleSpan
  * @property {number} from_us
  * @property {number} to_us
  * @property {string} role  of names.role, or "down"
@@ -20,33 +20,33 @@
  */
 
 /**
- * Roles and terms of a node.
+ * Returns roles and terms of a node.
  *
  * @param {Past} past
  * @param {number} node
- * @returns {Reign[]}
+ * @returns {RoleSpan[]}
  */
-export function reignsOf(past, node) {
+export function roleSpansOf(past, node) {
   const { records, names, end_us } = past.run;
-  /** @type {Reign[]} */
-  const reigns = [];
+  /** @type {RoleSpan[]} */
+  const roleSpans = [];
   for (const record of past.nodes[node].records) {
     const role = past.up[record] ? names.role[records.role[record]] : "down";
     const term = records.term[record];
-    const last = reigns[reigns.length - 1];
+    const last = roleSpans[roleSpans.length - 1];
     if (last === undefined || last.role !== role || last.term !== term) {
       const from_us = records.time_us[record];
       if (last !== undefined) {
         last.to_us = from_us;
       }
-      reigns.push({ from_us, to_us: end_us, role, term });
+      roleSpans.push({ from_us, to_us: end_us, role, term });
     }
   }
-  return reigns;
+  return roleSpans;
 }
 
 /**
- * When a node had written what its disk did not hold yet: two rising lists.
+ * Returns when a node had written what its disk did not hold yet, as two sorted lists.
  *
  * @param {Past} past
  * @param {number} node
@@ -77,7 +77,7 @@ export function writesOf(past, node) {
 }
 
 /**
- * "cut off from 3, 4"; "" if all links of the node are open.
+ * Returns "cut off from 3, 4"; "" if all links of the node are open.
  *
  * @param {[number, number][]} blocked
  * @param {number} node
@@ -104,7 +104,7 @@ function wordsOfCuts(blocked, node) {
 }
 
 /**
- * Everything that is wrong around a node in these conditions.
+ * Returns everything that is wrong around a node in these conditions.
  *
  * @param {import("view/records").Conditions} conditions
  * @param {number} node

@@ -32,7 +32,7 @@ export function colourOf(term) {
  */
 
 /**
- * The colours of the style sheet, for the canvas.
+ * Returns the colours of the style sheet, for the canvas.
  *
  * @returns {Theme}
  */
@@ -56,7 +56,7 @@ export function readTheme() {
 const patterns = new Map();
 
 /**
- * Stripes: the second sign beside a colour.
+ * Returns stripes, which are the second sign beside a colour.
  *
  * @param {CanvasRenderingContext2D} context
  * @param {string} colour

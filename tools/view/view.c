@@ -23,7 +23,7 @@
 #include "tools/report/report.h"
 #include "tools/view/page.h"
 
-/* So many lines of a story are read at a glance, as in 'raftsim explain'. */
+/* This many lines are read at a glance, as in 'raftsim explain'. */
 #define STORY_LINES 24u
 
 /* They take the built-in nodes a few seconds, and others ten times as long. */
@@ -33,8 +33,8 @@ const char *const cmd_view_lacks = NULL;
 
 /* --- where the page goes -------------------------------------------------- */
 
-/* "swarm-11.html": of a saved failure, whose name has the seed already, with
- * another ending. To be freed. */
+/* Returns a path such as "swarm-11.html", to be freed. The name of a saved
+ * failure has the seed already. */
 static char *usual_output(const struct subject *subject)
 {
     struct sim_text path = {0};
@@ -50,16 +50,16 @@ static char *usual_output(const struct subject *subject)
 
 /* --- what is in it -------------------------------------------------------- */
 
-/* Writes the records that fit into a page. */
+/* The records that fit into a page. */
 struct excerpt {
     struct runner_guest base;
     struct sim_json_writer records;
-    struct sim_json_writer evidence; /* empty without a story */
-    uint64_t limit;                  /* of the page, in bytes */
+    struct sim_json_writer evidence; /* empty without an explanation */
+    uint64_t limit;                  /* for the page, in bytes */
     uint64_t from_us, to_us, whole_us;
 };
 
-/* A moment that is always in sight: where the story ends, or the run. */
+/* Returns a moment that is always in sight: the failure, or the run's end. */
 static uint64_t focus_of(const struct sim_why_story *story, uint64_t end_us)
 {
     return story != NULL && story->n_lines > 0
@@ -72,14 +72,14 @@ static uint64_t focus_of(const struct sim_why_story *story, uint64_t end_us)
 #define USUAL_STEPS UINT64_C(250000)
 #define BYTES_OF_STEP 80u
 
-/* Keeps so many thousandths of the time before the focus and after it. */
+/* Keeps `share` thousandths of the time before the focus and after it. */
 static void narrow(struct excerpt *excerpt, uint64_t focus_us, uint64_t share)
 {
     excerpt->from_us = focus_us - (focus_us - excerpt->from_us) / 1000 * share;
     excerpt->to_us = focus_us + (excerpt->to_us - focus_us) / 1000 * share;
 }
 
-/* The page loses the same share before the focus and after it. */
+/* Writes what fits, and cuts the same share before the focus and after it. */
 static void write_excerpt(struct runner_guest *base,
                           const struct sim_simulation *simulation,
                           const struct sim_why_story *story)
@@ -112,7 +112,7 @@ static void write_excerpt(struct runner_guest *base,
     }
 }
 
-/* Nobody asked for that, so nobody is to wait for it. */
+/* Returns a small budget, because the user did not ask for this search. */
 static uint64_t steps_to_decide(const struct runner_options *runner)
 {
     return program_is_type(runner->simulation.node_type) ? 0
@@ -120,8 +120,8 @@ static uint64_t steps_to_decide(const struct runner_options *runner)
                                                          : STEPS_TO_DECIDE / 10;
 }
 
-/* The line of the title is cut off at the edge of the page, so what must be
- * read in full has a paragraph of its own. */
+/* Writes the implementation. The title's line is cut off at the edge of the
+ * page, so what must be read in full has a paragraph of its own. */
 static void put_implementation(struct sim_json_writer *json,
                                const struct subject *subject)
 {
@@ -194,7 +194,7 @@ static void put_run(struct sim_json_writer *json, struct view *view,
     }
 }
 
-/* --- the whole ------------------------------------------------------------ */
+/* --- the page ------------------------------------------------------------- */
 
 static void print_result(const struct subject *subject,
                          const struct excerpt *excerpt, const char *path,
@@ -247,8 +247,8 @@ static enum exit_code go_isolated(struct died_work *self)
     return write_page(work->view, work->path, work->death);
 }
 
-/* If the node ends its process, the page shows the run up to there. A node that
- * hung would hang again. */
+/* Writes the page in a child. If the node ends that process, the page shows the
+ * run up to there. A node that hung would hang again. */
 static enum exit_code write_page_safely(struct view *view, const char *path)
 {
     const struct subject *subject = &view->subject;

@@ -7,7 +7,7 @@
 
 struct view {
     struct subject subject;
-    uint64_t max_bytes; /* of the page; what is too much for it is left out */
+    uint64_t max_bytes; /* for the page; what does not fit is left out */
     const char *output; /* the page's path; "-": standard output; NULL:
                            NAME-SEED.html, as artifact_path() names failures */
 };

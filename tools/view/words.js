@@ -10,7 +10,7 @@ export const USEFUL = 2;
 export const ROUTINE = 1;
 
 /**
- * "3", "3 to 5"
+ * Returns "3", "3 to 5"
  *
  * @param {number} first
  * @param {number} last
@@ -20,7 +20,7 @@ function indexes(first, last) {
 }
 
 /**
- * "members 1, 3"
+ * Returns "members 1, 3"
  *
  * @param {import("view/records").Members} members
  */
@@ -126,7 +126,7 @@ function changesOfLog(past, record, previous) {
 }
 
 /**
- * What a record changed at its node.
+ * Returns what a record changed at its node.
  *
  * @param {Past} past
  * @param {number} record
@@ -151,7 +151,7 @@ export function changesOf(past, record) {
 }
 
 /**
- * "append_request of term 3 with entries 4 to 5"
+ * Returns "append_request of term 3 with entries 4 to 5"
  *
  * @param {Past} past
  * @param {number} message
@@ -186,7 +186,7 @@ const FATES = {
 };
 
 /**
- * What became of a message; "" if it arrived.
+ * Returns what became of a message; "" if it arrived.
  *
  * @param {Past} past
  * @param {number} message
@@ -202,7 +202,7 @@ export function wordsOfFate(past, message) {
 }
 
 /**
- * What a node was given in a step, or what the record stands for.
+ * Returns what a node was given in a step, or what the record stands for.
  *
  * @param {Past} past
  * @param {number} record

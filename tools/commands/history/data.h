@@ -1,10 +1,10 @@
 /* Values in EDN or JSON, read where they stand.
  *
- * JSON is EDN but for two things: `null` is `nil`, and a colon separates a key
- * from its value. So one reader serves both. It finds where a value ends and
- * what kind it is, and copies nothing: what is inside a list or a map is read
- * on demand. That is what makes files of a million operations
- * cheap. Comments, commas and what follows `#_` are passed over.
+ * JSON is EDN except for two things: `null` is `nil`, and a colon separates a
+ * key from its value. So one reader serves both. It finds where a value ends
+ * and what kind it is, and copies nothing: what is inside a list or a map is
+ * read on demand. That is what makes files of a million operations cheap.
+ * Comments, commas and what follows `#_` are passed over.
  */
 #ifndef TOOLS_HISTORY_DATA_H
 #define TOOLS_HISTORY_DATA_H

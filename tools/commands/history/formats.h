@@ -13,8 +13,8 @@ bool formats_is_comment(const char *at, const char *end);
 
 /* --- one format each ------------------------------------------------------ */
 
-/* Jepsen's logs, from `begin` on: an event in a line of its own, behind
- * whatever the logger puts there. */
+/* Reads Jepsen's logs from `begin` on: an event in a line of its own, after
+ * whatever the logger puts there. Returns false if one is refused. */
 bool log_read(struct operations *operations, const char *begin);
 
 /* The other formats consist of maps in EDN or JSON. Each function below takes

@@ -41,7 +41,7 @@ void verdict_add_reason(struct sim_text *text, const struct verdict *verdict);
 /* Makes remarks on what the user may have meant otherwise. */
 void verdict_hint(struct verdict *verdict);
 
-/* --- verdict.c: for people, who know the file as `name` ------------------- */
+/* --- verdict.c: for people; `name` is the file's -------------------------- */
 
 /* Adds "client 2 read 5". */
 void verdict_add_action(struct sim_text *text,

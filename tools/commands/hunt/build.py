@@ -50,7 +50,7 @@ class Builder:
                               capture_output=True, check=True).stdout
 
     def compile(self, source: str, changed: Path = TOP) -> str:
-        """Files below `changed` come before those of the checkout."""
+        """Compiles a file. Those below `changed` come before the checkout's."""
         text = self.call("-E", "-P", f"-I{changed}", f"-I{TOP}",
                          "-Dsim_raft_node_type=raftsim_node_type", source,
                          top=changed if (changed / source).exists() else TOP)
@@ -67,7 +67,7 @@ class Builder:
                   str(self.archive), "-o", str(self.folder / f"{name}.so"))
 
     def build(self, name: str, files: dict[str, str]) -> bool:
-        """With these texts in place of files, such as "raft/log.c"."""
+        """Builds with these texts in place of files, such as "raft/log.c"."""
         (self.folder / f"{name}.so").unlink(missing_ok=True)
         (self.folder / f"{name}.patch").write_text("".join(
             line for file, text in files.items() for line in difflib.unified_diff(
@@ -87,7 +87,7 @@ class Builder:
 
 
 def patched(patch: Path) -> dict[str, str]:
-    """The files that a patch changes."""
+    """Returns the files that a patch changes."""
     with tempfile.TemporaryDirectory() as scratch:
         copy = shutil.copytree(TOP / "raft", Path(scratch) / "raft")
         subprocess.run(["patch", "--batch", "--fuzz=0", "--strip=1", "-d", scratch],

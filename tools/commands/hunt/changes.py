@@ -64,7 +64,7 @@ class Change:
         return f"{self.file}-{self.line}-{self.column}-{self.word}"
 
     def apply(self, text: str) -> str:
-        """All lines keep their numbers."""
+        """Returns the changed text, in which all lines keep their numbers."""
         new = self.new + "\n" * self.old.count("\n")
         return text[:self.start] + new + text[self.start + len(self.old):]
 
@@ -102,7 +102,7 @@ class Source:
             at += 1
 
     def edits(self, at: int) -> Iterator[tuple[int, int, str, str]]:
-        """At a token: the first and last one to replace, by what, and the word."""
+        """Yields the changes at a token: first and last token, new text, and word."""
         word = self.words[at]
         token = self.tokens[at]
         if word in ANYWHERE:
@@ -141,7 +141,7 @@ class Source:
         return at if acts else None
 
     def partner(self, at: int) -> int:
-        """The bracket that closes this one."""
+        """Returns the bracket that closes this one."""
         opening, depth = self.words[at], 1
         while depth > 0:
             at += 1
@@ -150,8 +150,8 @@ class Source:
 
 
 def draw(changes: list[Change], count: int, seed: int) -> list[Change]:
-    """In their order. The same on every machine and with every Python; a larger
-    draw of a seed contains the smaller ones."""
+    """Returns `count` changes in their order, the same on every machine and with
+    every Python. A larger draw of a seed contains the smaller ones."""
     def rank(change: Change) -> bytes:
         return hashlib.sha256(f"{seed} {change.name}".encode()).digest()
 

@@ -3,8 +3,8 @@
  *
  * Shares are the estimates of Kaplan and Meier: a censored sample counts as
  * longer than it was seen to be, and its weight goes to all that are. Without
- * censoring, a percentile is the least sample that so many do not exceed. A
- * percentile that the samples which ended do not reach is only known to be
+ * censoring, a percentile is the least sample that this share does not exceed.
+ * A percentile that the samples which ended do not reach is only known to be
  * above the longest sample.
  *
  * The interval of the median holds the values that a sign test does not reject

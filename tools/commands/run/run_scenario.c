@@ -86,8 +86,8 @@ static void print_report(struct run *run, const struct report *report,
                          bool surplus)
 {
     bool good = report_exit_code(report) == EXIT_AS_EXPECTED;
-    bool is_hushed = run->request.quiet && !report->is_allowed;
-    if (!run->request.json && (surplus || (good && (run->many || is_hushed)))) {
+    bool is_quiet = run->request.quiet && !report->is_allowed;
+    if (!run->request.json && (surplus || (good && (run->many || is_quiet)))) {
         return; /* and the progress bar stays */
     }
     progress_bar_clear(&run->bar);
@@ -139,8 +139,9 @@ static void note_failure(struct run *run, const struct report *report)
 }
 
 /* Saves a failure, before it is printed. Returns its path, or NULL. */
-static char *keep(struct run *run, const char *path,
-                  const struct input_text *text, const struct report *report)
+static char *save_failure(struct run *run, const char *path,
+                          const struct input_text *text,
+                          const struct report *report)
 {
     char *kept = NULL;
     enum exit_code code = report_exit_code(report);
@@ -228,8 +229,8 @@ bool run_is_brief(const struct run *run)
 /* Runs a failure again, to see that it repeats and to find its obstacles.
  * Returns its last steps, to be freed. A stall of programs can take a minute,
  * so a brief report has only its beginning checked. */
-static char *look_again(const struct run *run, struct report *report,
-                        struct runner_outcome *outcome)
+static char *run_again(const struct run *run, struct report *report,
+                       struct runner_outcome *outcome)
 {
     const struct sim_result *result = &outcome->result;
     enum exit_code code = report_exit_code(report);
@@ -300,10 +301,10 @@ enum exit_code run_scenario(struct run *run, const char *path,
         remark_counts_add_run(run->counts, &remarks, seed);
     }
     guide_learn(run->guide, &outcome.result);
-    char *last_steps = look_again(run, &report, &outcome);
+    char *last_steps = run_again(run, &report, &outcome);
     report.last_steps = last_steps;
     bool surplus = is_surplus(run, path, &report);
-    char *kept = surplus ? NULL : keep(run, path, text, &report);
+    char *kept = surplus ? NULL : save_failure(run, path, text, &report);
     report.kept = kept;
     print_with_commands(run, &report, surplus);
     enum exit_code code = report_exit_code(&report);

@@ -67,8 +67,8 @@ static struct sim_scenario *begin_run(struct seed_loop *loop, int i,
     return scenario;
 }
 
-/* Silently runs the earlier seeds that a guided run learns from, so that it
- * does not depend on where the seeds begin. */
+/* Runs, without output, the earlier seeds that a guided run learns from, so
+ * that it does not depend on where the seeds begin. */
 static void learn(struct seed_loop *loop)
 {
     struct run *run = loop->run;

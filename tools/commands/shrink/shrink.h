@@ -52,8 +52,8 @@ struct shrink {
     struct control control;           /* all zero: there is none */
     enum control_answer control_said; /* about the original failure; it is asked
                                          again only if it passed that */
-    bool needs_control;        /* whatever does less fails in the same way, but
-                                  for the control */
+    bool needs_control; /* any run that does less fails too, except on the
+                           control */
     struct trial_result first; /* the failure as it was: none may be larger */
     uint64_t most_actions;     /* for a result */
     uint64_t most_all_steps;   /* for a run on the way there */

@@ -61,7 +61,8 @@ static bool try_duration(struct shrink *shrink, uint64_t us)
     return shrink_try(shrink, changed, SHRINK_SIMPLER);
 }
 
-/* Short durations come first, and together cost about as much as the last. */
+/* Tries short durations first, which together cost about as much as the
+ * last. */
 bool times_cut(struct shrink *shrink, uint64_t unused)
 {
     static const uint64_t digits[] = {1, 2, 5};

@@ -33,7 +33,7 @@
 #define COST_OF_A_PROGRAM_STEP 20u
 
 /* Counting what a run did takes long. Where a death is looked for, it is done
- * after each of the first so many events, and then only now and then. */
+ * after each of the first COUNTED_EVENTS events, and then only now and then. */
 #define COUNTED_EVENTS 256u
 
 /* Seeds are tried in parts, whatever the number of workers: at most this many,

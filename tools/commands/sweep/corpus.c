@@ -200,7 +200,7 @@ static void take_replay(struct plan *self, const struct plan_batch *batch,
     sweep_corpus_add(&sweep->report.corpus, kept);
 }
 
-/* Every shard replays the whole corpus, however long that takes. */
+/* Replays the whole corpus in every shard, however long that takes. */
 enum driver_end sweep__replay_corpus(struct sweep *sweep)
 {
     const struct sweep_options *options = &sweep->options;

@@ -43,8 +43,9 @@ extern const uint32_t test_n_topics;
 #define TEST_FOLLOW_UP (test_n_topics - 2)
 #define TEST_SWARMS (test_n_topics - 1)
 
-/* A place is a number that orders the scenarios of the plan. Each topic has
- * TEST_MAX_SCENARIOS of them, and the swarms have all further ones. */
+/* Convert between topics and places. A place is a number that orders the plan's
+ * scenarios: each topic has TEST_MAX_SCENARIOS, and the swarms have the
+ * rest. */
 uint64_t test_first_place(uint32_t topic);
 uint32_t test_topic_at(uint64_t place);
 

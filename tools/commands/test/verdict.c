@@ -359,7 +359,7 @@ bool test_verdict_is_undecided(const struct test_verdict *verdict)
     return test_verdict_doubt(verdict) != TEST_NO_DOUBT;
 }
 
-/* A defect of the Raft takes precedence over a failure of its process. */
+/* Puts a defect of the Raft before a failure of its process. */
 enum exit_code test_verdict_code(const struct test_verdict *verdict)
 {
     enum exit_code code =

@@ -29,7 +29,7 @@ const MOST_MESSAGES = 200;
  */
 
 /**
- * What can be clicked can be chosen with keys as well.
+ * Makes an element work with the mouse and with keys.
  *
  * @param {Element} element
  * @param {string} label
@@ -51,7 +51,7 @@ function makeButton(element, label, act) {
 }
 
 /**
- * The longest time for which a follower sets its timer.
+ * Returns the longest time for which a follower sets its timer.
  *
  * @param {Past} past
  * @param {Float64Array} deadlines
@@ -183,8 +183,8 @@ export class Cluster {
   }
 
   /**
-   * A request is a dot in the colour of its term, larger with entries; an answer is a
-   * ring.
+   * Draws each request as a dot in the colour of its term, larger with entries, and each
+   * answer as a ring.
    *
    * @param {Moment} moment
    */

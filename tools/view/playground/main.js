@@ -17,22 +17,22 @@ import { unpack } from "view/records";
 
 /** @typedef {import("play/script").Scenario} Scenario */
 
-/** So far ahead of the time that is shown the run is simulated. */
+/** The run is simulated this far ahead of the time that is shown. */
 const AHEAD_US = 3e6;
 
-/** So much time is seen while it runs. */
+/** This much time is seen while it runs. */
 const SEEN_US = 1e6;
 
 /** The left part of the diagram, where the names stand. */
 const GUTTER = 62;
 
-/** A message is in sight for at least so long, by the clock on the wall. */
+/** A message is in sight for at least this much wall-clock time. */
 const FLIGHT_US = 3e5;
 
-/** The timeline is drawn again after so many milliseconds; the ring for each frame. */
+/** The timeline is drawn again at this interval, and the ring for each frame. */
 const TIMELINE_MS = 200;
 
-const INVITATION = { text: "Click a server to crash it, or a link to cut it", look: "" };
+const HINT = { text: "Click a server to crash it, or a link to cut it", look: "" };
 
 class Playground {
   /**
@@ -52,7 +52,7 @@ class Playground {
     this.lastTimeline = 0;
     this.timers = { deadlines: new Float64Array(), timeout_us: 1 };
     /** How the run ends. */
-    this.verdict = INVITATION;
+    this.verdict = HINT;
     /** @type {Page | null} */
     this.page = null;
     this.cluster = new Cluster(
@@ -125,7 +125,7 @@ class Playground {
     }));
     if (problems.length === 0) {
       this.scenario = JSON.parse(text.replace(/^\uFEFF/, ""));
-      this.makeFilm();
+      this.simulate();
     }
   }
 
@@ -139,24 +139,24 @@ class Playground {
   }
 
   /** Simulates up to a little after now, and shows that run. */
-  makeFilm() {
+  simulate() {
     this.horizon_us = this.now_us + AHEAD_US;
     this.simulator.run(this.horizon_us);
-    const film = this.simulator.film();
-    this.isOver = film.explanation.verdict !== "interrupted";
-    this.now_us = Math.min(this.now_us, film.run.end_us);
-    this.horizon_us = film.run.end_us;
-    get("hash").textContent = this.isOver ? `hash ${film.hash}` : "";
+    const data = this.simulator.runData();
+    this.isOver = data.explanation.verdict !== "interrupted";
+    this.now_us = Math.min(this.now_us, data.run.end_us);
+    this.horizon_us = data.run.end_us;
+    get("hash").textContent = this.isOver ? `hash ${data.hash}` : "";
     this.page?.leave();
-    this.page = new Page(film);
+    this.page = new Page(data);
     this.verdict = this.page.headline;
-    this.page.headline = INVITATION;
-    this.timers = { deadlines: film.deadlines, timeout_us: timeoutOf(this.page.past, film.deadlines) };
+    this.page.headline = HINT;
+    this.timers = { deadlines: data.deadlines, timeout_us: timeoutOf(this.page.past, data.deadlines) };
     this.page.start(false);
-    this.page.window.axis = Axis.even(film.run.end_us);
+    this.page.window.axis = Axis.even(data.run.end_us);
     this.page.onChoice = (record) => {
       this.play(false);
-      this.now_us = film.run.records.time_us[record];
+      this.now_us = data.run.records.time_us[record];
       this.show();
     };
     this.follow();
@@ -180,7 +180,7 @@ class Playground {
     get("story").hidden = !isAtEnd;
     get("future").hidden = isAtEnd;
     get("view").hidden = !isAtEnd || scene.evidence === undefined;
-    const headline = isAtEnd ? this.verdict : INVITATION;
+    const headline = isAtEnd ? this.verdict : HINT;
     if (headline !== page.headline) {
       page.headline = headline;
       showHeadline(headline.text, headline.look);
@@ -237,7 +237,7 @@ class Playground {
         this.page?.act("view");
         return;
       }
-      this.makeFilm();
+      this.simulate();
     }
     if (time - this.lastTimeline >= TIMELINE_MS) {
       this.lastTimeline = time;

@@ -21,13 +21,13 @@ import assemble  # noqa: E402  # pylint: disable=wrong-import-position
 
 
 def packed(name: str, content: bytes) -> str:
-    """An element that a browser does not execute."""
+    """Returns an element that a browser does not execute."""
     text = base64.b64encode(zlib.compress(content, 9)).decode()
     return f'<script type="text/plain" id="{name}">{text}</script>'
 
 
 def read(name: str) -> str:
-    """A part of the page."""
+    """Returns a part of the page."""
     return (HERE / name).read_text(encoding="ascii")
 
 

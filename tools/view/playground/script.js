@@ -1,6 +1,6 @@
 /**
- * What is done by hand, as steps of the scenario: the simulator does nothing else
- * than what the scenario says, so a saved one gives the same run.
+ * What is done by hand, as steps of the scenario: the simulator does only what the
+ * scenario says, so a saved one gives the same run.
  */
 
 /** The comment of steps that were made by hand. */
@@ -34,8 +34,7 @@ function endOf(step) {
 }
 
 /**
- * The scenario without what was done by hand after this time: another way begins
- * there.
+ * Returns the scenario without what was done by hand after this time.
  *
  * @param {Scenario} scenario
  * @param {number} now_us

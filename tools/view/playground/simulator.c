@@ -23,11 +23,11 @@
 /* Events between two looks at the time. */
 #define SLICE 64u
 
-/* Lines of a story, as 'raftsim view' has them. */
+/* Lines of an explanation, as in 'raftsim view'. */
 #define STORY_LINES 24u
 
 static struct {
-    char *text; /* of the page; the scenario is read from it */
+    char *text; /* the page's; the scenario is read from it */
     struct sim_scenario *scenario;
     struct sim_simulation *simulation;
     struct sim_json_writer answer;
@@ -104,7 +104,7 @@ static void put_explanation(const struct sim_result *result)
     struct runner_outcome *outcome = calloc(1, sizeof *outcome);
     struct sim_why_story story;
     outcome->result = *result;
-    bool told =
+    bool is_explained =
         sim_simulation_tell_why(play.simulation, STORY_LINES, &story) ||
         (result->n_unmet > 0 &&
          sim_simulation_tell_missed(play.simulation, STORY_LINES, &story));
@@ -112,8 +112,8 @@ static void put_explanation(const struct sim_result *result)
         sim_simulation_tell_obstacle(play.simulation, i, outcome->obstacles[i]);
     }
     explain_put_json(&play.answer, "explanation", "this scenario", outcome,
-                     told ? &story : NULL, NULL, NULL, NULL);
-    if (told) {
+                     is_explained ? &story : NULL, NULL, NULL, NULL);
+    if (is_explained) {
         sim_simulation_put_evidence(play.simulation, &story, &play.answer,
                                     "evidence");
         sim_why_story_free(&story);
@@ -121,7 +121,7 @@ static void put_explanation(const struct sim_result *result)
     free(outcome);
 }
 
-size_t EXPORT(play_film)(void)
+size_t EXPORT(play_data)(void)
 {
     const struct sim_result *result = sim_simulation_result(play.simulation);
     struct sim_json_writer *json = &play.answer;

@@ -8,10 +8,11 @@
 
 #include <stddef.h>
 
-/* Room for a text of the page: a scenario, or any JSON. */
+/* Returns room for a text of the page: a scenario, or any JSON. */
 char *play_room(size_t size);
 
-/* What the last function had to say, of as many bytes as it returned. */
+/* Returns the last function's answer, which has as many bytes as it
+ * returned. */
 const char *play_answer(void);
 
 /* Begins the run of the scenario in the room, with its own seed, and returns 0.
@@ -21,12 +22,11 @@ size_t play_open(size_t size);
 /* Lets the run go on up to this virtual time, or to its end. */
 void play_run(double until_us);
 
-/* All that 'raftsim view' would put into its page, and the run's hash so far.
- */
-size_t play_film(void);
+/* Answers with what 'raftsim view' puts into its page, and the hash so far. */
+size_t play_data(void);
 
-/* The JSON in the room, without a space between its tokens, as people write it.
- */
+/* Answers with the JSON in the room, which has no spaces, laid out for
+ * people. */
 size_t play_pretty(size_t size);
 
 #endif

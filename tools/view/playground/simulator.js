@@ -10,7 +10,7 @@ import { readRun, sumUp } from "view/records";
  * @property {() => number} play_answer
  * @property {(size: number) => number} play_open
  * @property {(until_us: number) => void} play_run
- * @property {() => number} play_film
+ * @property {() => number} play_data
  * @property {(size: number) => number} play_pretty
  */
 
@@ -22,7 +22,7 @@ import { readRun, sumUp } from "view/records";
  * @property {string} message
  */
 
-/** @typedef {import("view/records").Film & {hash: string, deadlines: Float64Array}} HashedFilm */
+/** @typedef {import("view/records").RunData & {hash: string, deadlines: Float64Array}} HashedRunData */
 
 /** An error number of WASI: there is nothing to move to. */
 const ESPIPE = 70;
@@ -106,9 +106,9 @@ export class Simulator {
     this.exports.play_run(until_us);
   }
 
-  /** @returns {HashedFilm} */
-  film() {
-    const data = JSON.parse(this.#take(this.exports.play_film()));
+  /** @returns {HashedRunData} */
+  runData() {
+    const data = JSON.parse(this.#take(this.exports.play_data()));
     return { ...data, run: readRun(data.run), deadlines: sumUp(data.timers).deadline_us };
   }
 
