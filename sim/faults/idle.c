@@ -59,13 +59,14 @@ static void remark_nemesis(const struct sim_faults *faults, uint32_t i,
     const char *idle = state->struck ? sim_injector_why_idle(faults->injector,
                                                              &nemesis->action)
                                      : state->idle;
+    if (state->struck && idle == NULL) {
+        return;
+    }
     char event[SIM_TRIGGER_TEXT_SIZE];
     struct sim_words pointer = sim_words("/nemeses/%u", (unsigned)i);
     if (!nemesis->enabled) {
         sim_remarks_add(remarks, SIM_REMARK_LEFT_OUT, pointer.text,
                         "this nemesis was left out of the run");
-    } else if (state->struck && idle == NULL) {
-        return;
     } else if (idle != NULL) {
         sim_remarks_add(remarks, SIM_REMARK_NEVER_STRUCK, pointer.text,
                         "the nemesis \"%s\" never struck: %s", name, idle);

@@ -48,11 +48,13 @@ static bool take_state(struct sim_served *served)
                        counts->crashes + counts->changes +
                        counts->configurations +
                        sim_operator_count(served->op).done;
-    bool has_changed = changes != served->seen_changes ||
-                       served->cluster->n_running != served->seen_running;
+    if (changes == served->seen_changes &&
+        served->cluster->n_running == served->seen_running) {
+        return false;
+    }
     served->seen_changes = changes;
     served->seen_running = served->cluster->n_running;
-    return has_changed;
+    return true;
 }
 
 static void fail(struct sim_served *served, enum sim_check check,

@@ -65,12 +65,11 @@ void sim_service_look(struct sim_service *service,
         service->open[service->n_open++] = (struct sim_open_fault){
             cluster->now_us, sim_log_tree_count(cluster->tree)};
     }
-    if (service->n_open == 0 || cluster->committed == service->seen_commits) {
-        service->seen_commits = cluster->committed;
+    if (cluster->committed == service->seen_commits) {
         return;
     }
     service->seen_commits = cluster->committed;
-    sim_tip tip = find_committed(cluster);
+    sim_tip tip = service->n_open > 0 ? find_committed(cluster) : SIM_NO_TIP;
     if (tip != SIM_NO_TIP) {
         recover(service, cluster->now_us, tip);
     }
