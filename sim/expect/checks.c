@@ -234,22 +234,17 @@ static void check_log(struct sim_expect_tracker *tracker,
     for (uint64_t index = 1; index <= log->n_terms; index++) {
         uint64_t wanted = log->terms[index - 1];
         question.count = index;
-        if (index > end) {
-            expect__note(tracker, state, key, question, &late,
-                         "expected node %" PRIu32
-                         " to hold an entry of term %" PRIu64
-                         " at index %" PRIu64 ", but its log ends at %" PRIu64,
-                         log->node, wanted, index, end);
-            return;
-        }
-        sim_tip entry = sim_log_tree_ancestor(tracker->tree, tip, index);
-        uint64_t found = sim_log_tree_position(tracker->tree, entry).term;
-        if (found != wanted) {
-            expect__note(tracker, state, key, question, &late,
-                         "expected node %" PRIu32
-                         " to hold an entry of term %" PRIu64
-                         " at index %" PRIu64 ", but found term %" PRIu64,
-                         log->node, wanted, index, found);
+        bool exists = index <= end;
+        sim_tip entry =
+            exists ? sim_log_tree_ancestor(tracker->tree, tip, index) : tip;
+        uint64_t term = sim_log_tree_position(tracker->tree, entry).term;
+        if (!exists || term != wanted) {
+            expect__note(
+                tracker, state, key, question, &late,
+                "expected node %" PRIu32 " to hold an entry of term %" PRIu64
+                " at index %" PRIu64 ", but %s %" PRIu64,
+                log->node, wanted, index,
+                exists ? "found term" : "its log ends at", exists ? term : end);
             return;
         }
     }

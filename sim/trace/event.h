@@ -31,13 +31,13 @@ enum sim_world_event_kind {
     SIM_WORLD_REQUEST_LOST,  /* from a client */
     SIM_WORLD_ANSWER_LOST,   /* to a client */
     /* Events of the run: */
-    SIM_WORLD_OPERATOR,      /* action; words: a request, and its fate */
-    SIM_WORLD_SCENARIO_END,  /* everything heals */
-    SIM_WORLD_LAST_REQUESTS, /* begin */
-    SIM_WORLD_LAST_REQUEST,  /* words: which one */
-    SIM_WORLD_LIVENESS_CHECK,         /* node; words: what it has to do */
-    SIM_WORLD_OVERLOAD,      /* number: the entries that are not committed */
-    SIM_WORLD_TEXT,          /* words: of a program that uses the library */
+    SIM_WORLD_OPERATOR,       /* action; words: a request, and its fate */
+    SIM_WORLD_SCENARIO_END,   /* everything heals */
+    SIM_WORLD_LAST_REQUESTS,  /* begin */
+    SIM_WORLD_LAST_REQUEST,   /* words: which one */
+    SIM_WORLD_LIVENESS_CHECK, /* node; words: what it has to do */
+    SIM_WORLD_OVERLOAD,       /* number: the entries that are not committed */
+    SIM_WORLD_TEXT,           /* words: of a program that uses the library */
 };
 
 struct sim_world_event {

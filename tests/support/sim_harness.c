@@ -280,8 +280,8 @@ bool rig_do(struct rig *rig, uint32_t place)
     const struct sim_fault *fault = &rig->scenario->faults[place];
     if (sim_action_is_request(&fault->action)) {
         struct sim_reach reach = {0};
-        bool found =
-            sim_reach_find(&reach, &fault->action, rig->cluster, &rig->prng, SIM_NONE);
+        bool found = sim_reach_find(&reach, &fault->action, rig->cluster,
+                                    &rig->prng, SIM_NONE);
         if (found) {
             rig->request =
                 sim_operator_request(rig->op, &fault->action, &reach, true);
@@ -289,7 +289,8 @@ bool rig_do(struct rig *rig, uint32_t place)
         free(reach.links);
         return found;
     }
-    return sim_injector_apply(rig->injector, &fault->action, &rig->prng, SIM_NONE,
+    return sim_injector_apply(rig->injector, &fault->action, &rig->prng,
+                              SIM_NONE,
                               fault->has_duration ? &fault->duration_us : NULL);
 }
 

@@ -35,8 +35,8 @@ static struct sim_expect expect_of(struct sim_expect_window *during,
 }
 
 /* "pointer: text", a line each. */
-static const char *lines_of(const struct sim_expect_miss *unmet, uint32_t n_unmet,
-                            char *text, size_t size)
+static const char *lines_of(const struct sim_expect_miss *unmet,
+                            uint32_t n_unmet, char *text, size_t size)
 {
     size_t used = 0;
     text[0] = '\0';
@@ -797,8 +797,8 @@ static void draw_events(struct sim_prng *prng, struct event *events)
 }
 
 static void play(struct sim_expect_tracker *tracker, const struct event *events,
-                 uint64_t end_us, bool every_time, struct sim_expect_miss *unmet,
-                 uint32_t *n_unmet)
+                 uint64_t end_us, bool every_time,
+                 struct sim_expect_miss *unmet, uint32_t *n_unmet)
 {
     struct sim_expect_sample sample = {.leader = SIM_NONE};
     for (uint32_t e = 0; e < N_EVENTS; e++) {

@@ -81,7 +81,8 @@ Test(nemeses, act_on_each_event)
                 check_crashes(rig, cases[i].until_us, cases[i].after_us);
             cr_expect_gt(count.elections, 2, "case %zu", i);
             cr_expect_eq(count.crashes, count.elections, "case %zu", i);
-            cr_expect_eq(rig->cluster->counts.crashes, count.crashes, "case %zu", i);
+            cr_expect_eq(rig->cluster->counts.crashes, count.crashes,
+                         "case %zu", i);
             rig_free(rig);
         }
     }

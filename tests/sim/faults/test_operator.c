@@ -349,7 +349,8 @@ Test(operator, waits_for_the_end_of_a_joint_configuration)
                       " 'members': [3, 4, 5]}]}",
                 1, &ruler_node_type);
     struct ruler_node *ruler = rig_ruler(rig, 1);
-    sim_injector_context(rig->injector)->awaited_kinds = 1u << SIM_EVENT_CONFIGURED;
+    sim_injector_context(rig->injector)->awaited_kinds =
+        1u << SIM_EVENT_CONFIGURED;
     cr_assert(rig_do(rig, 0));
     cr_expect(ruler->joint);
     cr_expect(sim_configuration_is_joint(&ruler->members));
@@ -603,7 +604,8 @@ Test(operator, says_why_a_transfer_is_refused)
             rig_ruler(rig, 1)->reason = SIM_NEVER_SO;
             struct sim_reach reach = {0};
             const struct sim_action *action = &rig->scenario->faults[0].action;
-            cr_assert(sim_reach_find(&reach, action, rig->cluster, &rig->prng, SIM_NONE));
+            cr_assert(sim_reach_find(&reach, action, rig->cluster, &rig->prng,
+                                     SIM_NONE));
             rig->request =
                 sim_operator_request(rig->op, action, &reach, patient == 1);
             free(reach.links);

@@ -91,7 +91,7 @@ static struct sim_difference difference_of(const struct sim_node_type *type)
     struct sim_difference difference;
     cr_assert(sim_double_check_differs(check), "%s", type->name);
     sim_double_check_describe(check, &difference);
-    cr_expect_neq(sim_double_check_result(check)->verdict, SIM_VERDICT_RUNNING);
+    cr_expect_neq(sim_simulation_result(sim_double_check_first(check))->verdict, SIM_VERDICT_RUNNING);
     sim_double_check_free(check);
     sim_scenario_free(scenario);
     return difference;
@@ -130,7 +130,7 @@ Test(double_check, leaves_the_first_run_as_it_is)
     options.trace = &twice.base;
     options.recording = recording;
     struct sim_double_check *check = run_twice(scenario, &options, 100);
-    const struct sim_result *result = sim_double_check_result(check);
+    const struct sim_result *result = sim_simulation_result(sim_double_check_first(check));
     cr_expect(!sim_double_check_differs(check));
     cr_expect_eq(result->hash, alone.hash);
     cr_expect_eq(result->verdict, alone.verdict);

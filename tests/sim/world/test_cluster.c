@@ -473,7 +473,8 @@ Test(cluster, done_means_applied)
             rig_step(rig);
             if (rig->answers[SIM_ANSWER_DONE] > done) {
                 cr_assert_leq(rig->answers[SIM_ANSWER_DONE],
-                              rig->cluster->committed + rig->cluster->counts.reads);
+                              rig->cluster->committed +
+                                  rig->cluster->counts.reads);
             }
         }
         cr_expect_gt(rig->answers[SIM_ANSWER_DONE], 500);

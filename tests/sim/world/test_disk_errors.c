@@ -405,7 +405,8 @@ Test(disk_errors, rot_goes_with_its_record)
         }
         uint64_t index = sim_disk_read_back(b.disk).corrupt_index;
         store(&b, vote(&b, 4));
-        cr_assert_not(sim_disk_read_back(b.disk).corrupt[SIM_RECORD_HARD_STATE]);
+        cr_assert_not(
+            sim_disk_read_back(b.disk).corrupt[SIM_RECORD_HARD_STATE]);
         cr_assert(sim_disk_read_back(b.disk).corrupt[SIM_RECORD_SNAPSHOT]);
         store(&b, append(&b, 1));
         cr_assert_eq(sim_disk_read_back(b.disk).corrupt_index, index);

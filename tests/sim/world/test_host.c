@@ -213,7 +213,8 @@ Test(host, a_snapshot_of_another_node_is_taken_over)
     restore.restore.position = write.snapshot.position;
     restore.restore.image = leader->image;
     restore.restore.size = leader->image_size;
-    sim_injector_context(rig->injector)->awaited_kinds = 1u << SIM_EVENT_RESTORED;
+    sim_injector_context(rig->injector)->awaited_kinds = 1u
+                                                         << SIM_EVENT_RESTORED;
     follower->forced = &write;
     follower->extra = &restore;
     rig_run_until(rig, rig->cluster->now_us + 20 * MS);
@@ -228,7 +229,8 @@ Test(host, a_snapshot_of_another_node_is_taken_over)
     restart(rig, 2);
     cr_expect_eq(rig_ruler(rig, 2)->snapshot.index, 6);
     cr_expect_eq(rig_ruler(rig, 2)->image_entries, 0);
-    cr_expect_eq(rig->cluster->counts.installs, 1, "no second one at the start");
+    cr_expect_eq(rig->cluster->counts.installs, 1,
+                 "no second one at the start");
     expect_read(rig, 2, "k5", "v5");
     rig_free(rig);
 }
