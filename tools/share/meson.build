@@ -66,6 +66,7 @@ moved = {
   'ci': ['tools/SWEEPS'],
   'format': ['scenarios/FORMAT'],
   'install': ['tools/INSTALL'],
+  'library': ['raft/COMPARISON'],
   'measure': ['tools/MEASURE'],
   'mit-lab': ['tools/nodes/go/LAB'],
   'protocol': ['tools/nodes/PROTOCOL'],

@@ -67,6 +67,10 @@ static const struct help_line json[] = {
     {"latencies", "by operation; longest_without_us is 'no answer for'"},
     {"latencies_by_node", "how long clients waited at each node, for an "
                           "answer or a refusal, or in vain (unanswered)"},
+    {"longest_wait",
+     "its reason is session_closed, no_majority, majority_out_of_reach, "
+     "no_leader, node_down, node_paused, clients_cut_off, leader_cut_off, "
+     "node_cut_off, disk, links, not_member, backlog or no_answer"},
     {"overloaded_waits", "the waits of 'backlog'; backlog is the number of "
                          "entries at the last one"},
     {"situations", "how often each coverage point was reached"},
