@@ -45,7 +45,7 @@ static void add_block(struct sim_mail *mail)
     size_t n = mail->n_packets;
     struct sim_packet *block = sim_calloc(BLOCK, sizeof *block);
     mail->packets = sim_grow(mail->packets, &mail->capacity, n + BLOCK,
-                             sizeof(*mail->packets));
+                             sizeof(struct sim_packet *));
     for (size_t i = 0; i < BLOCK; i++) {
         block[i].slot = (uint32_t)(n + i);
         mail->packets[n + i] = &block[i];

@@ -97,7 +97,8 @@ def writes_to_cluster(top: Path) -> list[str]:
     field = r"\bcluster->(?:\w|\.|\[(?:[^][]|\[[^]]*\])*\])+"
     write = re.compile(
         rf"{field}\s*(?:(?:[-+*/%|&^]|<<|>>)?=(?!=)|\+\+|--)"
-        rf"|(?:\+\+|--|\bmem(?:cpy|move|set)\(&?|\bsim_set_(?:add|remove)\(&)[\w>-]*{field}"
+        rf"|(?:\+\+|--|\bmem(?:cpy|move|set)\(&?|\bsim_set_(?:add|remove)\(&)"
+        rf"[\w>-]*{field}"
         # Through these, a write would not be seen.
         rf"|(?<!const )\bstruct \w+ \*\w+ =\s*&[\w>-]*{field};"
         r"|(?<!const )\bstruct sim_(?:machine \*|cluster \*(?!cluster\b))"

@@ -215,10 +215,12 @@ class Causes(unittest.TestCase):
         self.open("stale-vote-counted")
         told = subprocess.run(
             [f"{MUTANTS}/raftsim-stale-vote-counted", "explain", "--json",
-             "stale-vote-counted.json"], cwd=self.folder, capture_output=True, check=False)
+             "stale-vote-counted.json"], cwd=self.folder, capture_output=True,
+            check=False)
         step = json.loads(told.stdout)["first_breach"]["step"]
         self.page.open("about:blank")
-        self.page.open(f"{(self.folder / 'stale-vote-counted.html').as_uri()}#step={step}")
+        page = self.folder / "stale-vote-counted.html"
+        self.page.open(f"{page.as_uri()}#step={step}")
         self.page.wait_for("document.querySelector('#moment h2') !== null")
         self.assertIn("leads term 2 with 1 vote of 2", self.texts("#moment li"))
 
