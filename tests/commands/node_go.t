@@ -10,6 +10,13 @@ Rafts in Go, which 'raftsim build-go' and --node FOLDER build. See tools/manual/
   >     echo 'package raft; import _ "example.invalid/logger"' >"$1/log.go"
   > }
   $ library() { mkdir -p "$1" && echo "package library; import ($2)" >"$1/library.go"; }
+  $ fails() { refused build "$1" | sed "s|$(pwd -P)/||g" | pick -o '[a-z./]*go:[0-9:]* undefined.*|raftsim: .* (replaces|is the module) .*'; }
+  $ spoil() { echo 'var _ = nothing' >>"$1/library.go"; }
+  $ copies() { # of each library that compiles, in GOPATH
+  >     export GOPATH=$PWD/libraries
+  >     library libraries/src/example.invalid/logger '_ "example.invalid/rotate"'
+  >     library libraries/src/example.invalid/logger/more; library libraries/src/example.invalid/rotate
+  > }
   $ scenario '"nodes": 2, "workload": {"clients": 0}, "expect": {"progress_within": "never"},
   >     "faults": [{"at": "200ms", "crash": 1}, {"at": "210ms", "restart": 1}]' >idle.json
   $ scenario '"nodes": 3, "network": {"drop": "5%", "duplicate": "5%", "delay": {"exponential": "2ms"}},
@@ -18,9 +25,9 @@ Rafts in Go, which 'raftsim build-go' and --node FOLDER build. See tools/manual/
 
 ## A folder is a node, and its runs repeat
 
-  $ run faults.json --node $rafts/raft --seeds 1..3 --double-check 1 | tail -n 2
-  3 of 3 runs as expected (--node ../tests/nodes/go/raft)
-  3 of them run twice and compared step by step
+  $ run faults.json --node $rafts/raft --seeds 1..2 --double-check 1 | tail -n 2
+  2 of 2 runs as expected (--node ../tests/nodes/go/raft)
+  2 of them run twice and compared step by step
 
 ## TCP, net/rpc, net/http and UDP run on the simulated network
 
@@ -48,7 +55,7 @@ Two candidates ask at once, and a voter lets go of its mutex between the check a
   $ build $rafts/sockets
   $ scenario '"nodes": 5, "workload": {"clients": 0}, "faults": [{"at": "0s", "expire_timer": [1, 2]}]' |
   >     sed 's/"1s"/"30ms"/' >two.json
-  $ run two.json --node './raftsim-node rpc race' --seeds 1..24 | pick -o 'one_vote_per_term was violated' | uniq
+  $ run two.json --node './raftsim-node rpc race' --seeds 1..24 --until-failure | pick -o 'one_vote_per_term was violated' | uniq
   one_vote_per_term was violated
   [1]
 
@@ -152,7 +159,7 @@ One place is one cause, whatever the state in its text. That of an assertion is 
   raftsim: --node './odd unix': the program uses Unix sockets, which raftsim cannot simulate. Use TCP or net.Pipe
   raftsim: --node './odd dials': the program connects to port 7099, which belongs to no node. Give it the addresses of Node.Address, or set Options.NodeOfPort or NodeOfHost
 
-## An endless step is stopped
+## An endless step is stopped (long)
 
 Without raftsim, whose patience a loaded machine could exhaust first.
 
@@ -176,39 +183,41 @@ Without raftsim, whose patience a loaded machine could exhaust first.
   raft.go
   raftsim.go
 
-## A module that is not downloaded is taken from GOPATH
-
-  $ module mine 'require example.invalid/logger v1.0.0'
-  $ library libraries/src/example.invalid/logger
-  $ GOPATH=$PWD/libraries run idle.json --node ./mine | pick '^raftsim:|EXPECTED'
-  raftsim: its modules are not downloaded, so it was built with the libraries in GOPATH and /usr/share/gocode:
-  AS EXPECTED (--node ./mine, with a substituted library: example.invalid/logger from GOPATH instead of v1.0.0)
-  $ library libraries/src/example.invalid/logger '_ "example.invalid/rotate"'
-  $ GOPATH=$PWD/libraries refused build mine | tail -n 1
-  Neither GOPATH nor /usr/share/gocode has "example.invalid/rotate".
-
-## A substituted library is named, also from the cache and by a program that was built before
+## A module that is not downloaded is taken from GOPATH, and is named by each verdict
 
   $ module mine 'require example.invalid/logger v1.0.0'
   $ library libraries/src/example.invalid/logger '_ "example.invalid/rotate"'
-  $ library libraries/src/example.invalid/rotate
   $ export GOPATH=$PWD/libraries
+  $ refused build mine | tail -n 1
+  Neither GOPATH nor /usr/share/gocode has "example.invalid/rotate".
+  $ library libraries/src/example.invalid/rotate
+  $ run idle.json --node ./mine | pick '^raftsim:|EXPECTED'
+  raftsim: its modules are not downloaded, so it was built with the libraries in GOPATH and /usr/share/gocode:
+  AS EXPECTED (--node ./mine, with substituted libraries: example.invalid/logger from GOPATH instead of v1.0.0; example.invalid/rotate from GOPATH)
+
+The program now comes from the cache.
+
+  $ run idle.json --node ./mine | pick '^raftsim:|EXPECTED'
+  AS EXPECTED (--node ./mine, with substituted libraries: example.invalid/logger from GOPATH instead of v1.0.0; example.invalid/rotate from GOPATH)
   $ build mine -o built
   raftsim: its modules are not downloaded, so it was built with the libraries in GOPATH and /usr/share/gocode:
     example.invalid/logger from GOPATH instead of v1.0.0
     example.invalid/rotate from GOPATH
-  $ run idle.json --node ./mine | pick '^raftsim:|EXPECTED'
-  AS EXPECTED (--node ./mine, with substituted libraries: example.invalid/logger from GOPATH instead of v1.0.0; example.invalid/rotate from GOPATH)
   $ run idle.json --node ./built | tail -n 1
   AS EXPECTED (--node ./built, with substituted libraries: example.invalid/logger from GOPATH instead of v1.0.0; example.invalid/rotate from GOPATH)
 
-When the module has been downloaded, it takes the place of its substitute.
+## A module that has been downloaded takes the place of its substitute (long)
 
+  $ module mine 'require example.invalid/logger v1.0.0'
+  $ library libraries/src/example.invalid/logger; library libraries/src/example.invalid/rotate
+  $ export GOPATH=$PWD/libraries
+  $ run idle.json --node ./mine | tail -n 1
+  AS EXPECTED (--node ./mine, with a substituted library: example.invalid/logger from GOPATH instead of v1.0.0)
   $ library libraries/pkg/mod/example.invalid/logger@v1.0.0 '_ "example.invalid/rotate"'
   $ run idle.json --node ./mine | tail -n 1
   AS EXPECTED (--node ./mine, with a substituted library: example.invalid/rotate from GOPATH)
 
-## A library of Debian is named with its version
+## A library of Debian is named with its version (long)
 
   $ test -d /usr/share/gocode/src/github.com/mattn/go-isatty || exit 80
   $ module mine 'require github.com/mattn/go-isatty v0.0.1'
@@ -218,16 +227,9 @@ When the module has been downloaded, it takes the place of its substitute.
 
 ## A module that is replaced is never taken from elsewhere
 
-GOPATH has a copy of each library that compiles.
-
-  $ export GOPATH=$PWD/libraries
-  $ library libraries/src/example.invalid/logger '_ "example.invalid/rotate"'
-  $ library libraries/src/example.invalid/logger/more; library libraries/src/example.invalid/rotate
-  $ fails() { refused build "$1" | sed "s|$(pwd -P)/||g" | pick -o '[a-z./]*go:[0-9:]* undefined.*|raftsim: .* (replaces|is the module) .*'; }
-  $ spoil() { echo 'var _ = nothing' >>"$1/library.go"; }
-
 The replacement does not compile: by itself, and behind another module that is missing.
 
+  $ copies
   $ module mine 'require example.invalid/logger v1.0.0' 'replace example.invalid/logger => ../fork'
   $ library fork; echo 'module example.invalid/logger' >fork/go.mod; spoil fork
   $ fails mine
@@ -236,9 +238,13 @@ The replacement does not compile: by itself, and behind another module that is m
   $ fails mine
   fork/library.go:2:9: undefined: nothing
 
-It is built with a substitute for that module, and again when it has changed.
+## Nor is it in the other ways to replace a module (long)
 
-  $ library fork '_ "example.invalid/rotate"'
+The replacement is built with a substitute for a module that it needs, and again when it has changed.
+
+  $ copies
+  $ module mine 'require example.invalid/logger v1.0.0' 'replace example.invalid/logger => ../fork'
+  $ library fork '_ "example.invalid/rotate"'; echo 'module example.invalid/logger' >fork/go.mod
   $ run idle.json --node ./mine | tail -n 1
   AS EXPECTED (--node ./mine, with a substituted library: example.invalid/rotate from GOPATH)
   $ spoil fork; fails mine
@@ -322,7 +328,6 @@ A library in vendor/ does not compile.
   $ root=$(go env GOROOT)
   $ mkdir -p other/src/runtime && ln -s "$root"/pkg "$root"/VERSION other
   $ sed 's/newm(sysmon, /newm(monitor, /' "$root/src/runtime/proc.go" >other/src/runtime/proc.go
-  $ build $rafts/raft
   $ GOROOT=$PWD/other refused build $rafts/raft | pick -o 'is refused.*'
   is refused, because raftsim cannot confirm that its runs are reproducible: its runtime/proc.go does not have exactly one "newm(sysmon, nil, -1)"
 

@@ -2,6 +2,7 @@ hashicorp/raft as a node, where Go and the library are installed.
 
   $ command -v go >/dev/null && test -d /usr/share/gocode/src/github.com/hashicorp/raft || exit 80
   $ run() { raftsim run "$@" --node hashicorp 2>&1; }
+  $ scenario '"nodes": 2, "members": [1], "faults": [{"at": "500ms", "add": 2}]' >grows.json
 
 ## It elects, restarts, takes snapshots, changes members and transfers, by the rules
 
@@ -27,10 +28,9 @@ See scenarios/hashicorp/README.md, which is about version 1.1.2. Later ones have
   $ run ../scenarios/hashicorp/*.json | tail -n 1
   6 of 6 scenarios as expected (--node hashicorp)
 
-## A failure is saved, replayed, shrunk, explained and shown
+## A failure is saved, replayed, explained and shown
 
   $ ! grep -qs RequestPreVote /usr/share/gocode/src/github.com/hashicorp/raft/commands.go || exit 80
-  $ scenario '"nodes": 2, "members": [1], "faults": [{"at": "500ms", "add": 2}]' >grows.json
   $ run grows.json --failures kept | pick '^FAILED'
   FAILED: committed_on_quorum was violated (--node hashicorp)
   [1]
@@ -40,8 +40,12 @@ See scenarios/hashicorp/README.md, which is about version 1.1.2. Later ones have
   [1]
   $ raftsim explain kept/*.json | unwrap | pick -o 'which is not a majority of 1, 2' | uniq
   which is not a majority of 1, 2
-  $ raftsim shrink kept/*.json --time 3s -j 1 -o small.json >/dev/null 2>&1
+  $ [ -n "$(left_out view)" ] || { raftsim view kept/*.json -o page.html >/dev/null 2>&1 && test -s page.html; }
+
+## A failure is shrunk (long)
+
+  $ ! grep -qs RequestPreVote /usr/share/gocode/src/github.com/hashicorp/raft/commands.go || exit 80
+  $ raftsim shrink grows.json --node hashicorp -j 1 -o small.json >/dev/null 2>&1
   $ run small.json | pick '^FAILED'
   FAILED: committed_on_quorum was violated (--node hashicorp)
   [1]
-  $ [ -n "$(left_out view)" ] || { raftsim view kept/*.json -o page.html >/dev/null 2>&1 && test -s page.html; }

@@ -1,13 +1,14 @@
-A Raft with the interface of the MIT 6.5840 labs: tools/manual/mit-lab.md.
+A Raft with the interface of the MIT 6.5840 labs: tools/manual/mit-lab.md. Which field is
+taken for what, in many layouts of structs, is tested without a cluster, in tests/kits/lab.
 
   $ command -v go >/dev/null || exit 80
   $ slow
   $ lab=../tests/nodes/lab
   $ built() { raftsim build-go "$lab" -o lab 2>/dev/null; }
   $ copy() { cp -r "$lab/" "$1"; }
-  $ first_cause() {
-  >     raftsim test --node "./lab $1" --runs 200 --stop-after 1 --no-shrink -j 1 -q --failures found 2>/dev/null |
-  >         pick -o '^\[1\] UNSAFE: [a-z_]*'
+  $ finds() { # DEFECT TOPIC FIRST_SEED
+  >     raftsim run "test/$2" --portable --seeds "$3..40" --until-failure --node "./lab $1" --failures found --json 2>/dev/null |
+  >         pick -o '"check":"[a-z_]*' | uniq | cut -d '"' -f 4
   > }
   $ passes() {
   >     raftsim run "../scenarios/test/$1.json" --portable --rules --node "$2" 2>errors | pick 'EXPECTED|FAILED'
@@ -16,10 +17,9 @@ A Raft with the interface of the MIT 6.5840 labs: tools/manual/mit-lab.md.
 ## A correct Raft passes from its folder, which stays as it is
 
   $ copy 'my lab'
-  $ raftsim test --node 'my lab' --runs 53 --rules -j 1 -q 2>found | pick '^(snapshots|PASSED|FAILED|UNDECIDED)'
-  snapshots passed 3 runs
-  PASSED: 53 runs (--node 'my lab')
-  $ sed -n '/^  /p' found
+  $ passes snapshots 'my lab'
+  AS EXPECTED (--node 'my lab')
+  $ sed -n '/^  /p' errors
     log            durable.Tail
     entry-term     Epoch
     vote           durable.Choice
@@ -38,17 +38,33 @@ A Raft with the interface of the MIT 6.5840 labs: tools/manual/mit-lab.md.
     election timeouts of 300ms to 600ms
   $ diff -r "$lab/" 'my lab'
 
+## raftsim test passes it, and finds its planted defects without a hint (long)
+
+  $ built
+  $ raftsim test --node ./lab --runs 53 --rules -j 1 -q 2>/dev/null | pick '^(snapshots|PASSED|FAILED|UNDECIDED)'
+  snapshots passed 3 runs
+  PASSED: 53 runs (--node ./lab)
+  $ for defect in forgotten-vote even-majority race figure-8; do
+  >     raftsim test --node "./lab $defect" --runs 200 --stop-after 1 --no-shrink -j 1 -q 2>/dev/null |
+  >         pick -o '^\[1\] UNSAFE: [a-z_]*'
+  > done
+  [1] UNSAFE: durable_before_acknowledged
+  [1] UNSAFE: committed_on_quorum
+  \[1\] UNSAFE: (durable_before_acknowledged|committed_on_quorum) (re)
+  [1] UNSAFE: leader_completeness
+  [1]
+
 ## Planted defects are found
 
   $ built
-  $ first_cause forgotten-vote
-  [1] UNSAFE: durable_before_acknowledged
+  $ finds forgotten-vote crashes 1
+  durable_before_acknowledged
   [1]
-  $ first_cause even-majority
-  [1] UNSAFE: committed_on_quorum
+  $ finds even-majority elections 1
+  committed_on_quorum
   [1]
-  $ first_cause race
-  \[1\] UNSAFE: (durable_before_acknowledged|committed_on_quorum) (re)
+  $ finds race partitions 6
+  (durable_before_acknowledged|committed_on_quorum) (re)
   [1]
   $ scenario '"nodes": 3, "faults": [{"at": "500ms", "crash": "leader", "for": "1ms"}]' >restart.json
   $ raftsim explain restart.json --node './lab cleared-vote' | unwrap |
@@ -71,19 +87,27 @@ A Raft with the interface of the MIT 6.5840 labs: tools/manual/mit-lab.md.
   $ raftsim run ../scenarios/hashicorp/snapshot-late.json --node './lab old-snapshot' | tail -n 1
   AS EXPECTED: state_machine_safety was violated (--node './lab old-snapshot')
 
-## Figure 8 is found, replayed, shrunk, explained and shown
+## Figure 8 is found, replayed, explained and shown
 
   $ built
-  $ first_cause figure-8
-  [1] UNSAFE: leader_completeness
+  $ finds figure-8 figure-8 1
+  leader_completeness
   [1]
   $ raftsim replay found/figure-8-*[0-9].json --node './lab figure-8' | pick 'STILL FAILING'
   STILL FAILING in the same way (--node './lab figure-8')
   [1]
-  $ raftsim shrink found/figure-8-*[0-9].json --node './lab figure-8' --time 3s -j 1 -o small.json >/dev/null 2>&1
-  $ raftsim explain small.json --node './lab figure-8' | unwrap | pick -o 'commits by counting replicas only an entry of its own term' | uniq
+  $ raftsim explain found/figure-8-*[0-9].json --node './lab figure-8' | unwrap | pick -o 'commits by counting replicas only an entry of its own term' | uniq
   commits by counting replicas only an entry of its own term
-  $ raftsim view small.json --node './lab figure-8' -o run.html >/dev/null 2>&1; test -s run.html
+  $ raftsim view found/figure-8-*[0-9].json --node './lab figure-8' -o run.html >/dev/null 2>&1; test -s run.html
+
+## Figure 8 is still there after shrinking, however far that gets (long)
+
+  $ built; finds figure-8 figure-8 1 >/dev/null
+  [1]
+  $ raftsim shrink found/figure-8-*[0-9].json --node './lab figure-8' -j 1 -o small.json >/dev/null 2>&1
+  $ raftsim run small.json --node './lab figure-8' | pick '^FAILED'
+  FAILED: leader_completeness was violated (--node './lab figure-8')
+  [1]
 
 ## Harmless habits are not blamed
 
@@ -188,7 +212,7 @@ The same holds with pre-votes, and the field can be named.
   $ passes crashes ./lab
   AS EXPECTED (--node ./lab)
 
-## A workspace may replace a library of the solution
+## A workspace may replace a library of the solution (long)
 
   $ copy src; mkdir -p fork libraries/src/example.invalid/logger
   $ sed -i 's|"6.5840/labrpc"|&; _ "example.invalid/logger"|' src/raft/raft.go
@@ -343,6 +367,8 @@ With an empty entry in each heartbeat, the commit index is never that of a comma
   $ copy busy; sed -i 's/^var variant = .*/var variant, _ = "entry-beats", os.Args/' busy/raft/variants.go
   $ passes partitions busy
   AS EXPECTED (--node busy)
+  $ pick '^(commit|note)' <errors
+  note: cannot tell which field holds the commit index, so an entry counts as committed only when it is applied; name it with --field commit=NAME
 
 A Raft that ends in the trial run keeps the fields that were found before.
 
@@ -355,8 +381,6 @@ A Raft that ends in the trial run keeps the fields that were found before.
 
 This log keeps each command in a list.
 
-  $ refused raftsim build-go "$lab" --field vote | tail -1
-  raftsim: --field vote: write MEANING=NAME, where MEANING is one of log, log-end, entry-term, vote, commit, snapshot-index, term, last-index, last-term, prev-index, prev-term, leader-commit, granted, success, match
   $ refused raftsim build-go "$lab" --field vote=ballot | tail -1
   raftsim: --field vote=ballot: there is no such field among delivered, durable.Choice, durable.Cut, durable.CutEpoch, durable.Epoch, durable.Tail[0].Epoch, durable.Tail[0].What, me, role, settled
   $ copy src
@@ -368,8 +392,6 @@ This log keeps each command in a list.
   note: no slice has structs with the commands, so only terms, leaders and what is applied are checked
   $ passes partitions ./lab
   AS EXPECTED (--node ./lab)
-  $ copy plain; raftsim build-go plain --field commit=delivered 2>&1 | pick '^commit'
-  commit delivered
 
 ## A slice may have leftovers behind the log's end
 

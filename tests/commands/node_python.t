@@ -1,4 +1,5 @@
-The Python kit: Rafts with threads, sockets and files.
+The Python kit: Rafts with threads, sockets and files. What it makes of each value of the user's
+class is tested without a cluster, in tests/kits/python.
 
 The distribution's Python starts several times as fast as one behind a script of pyenv.
 
@@ -18,7 +19,11 @@ The distribution's Python starts several times as fast as one behind a script of
   >   sed "$@" $threaded >mine.py
   >   node=./mine.py refused run short.json | sed -n "s/^raftsim: --node '[^']*': //p"
   > }
-  $ changed() { sed "$@" ../tests/python/threaded_raft.py >threaded_raft.py; cp $threaded mine.py; }
+  $ changed() { # Python takes a file with the same size and second for unchanged
+  >   sed "$@" ../tests/python/threaded_raft.py >threaded_raft.py; cp $threaded mine.py
+  >   touch -d @$((++version)) threaded_raft.py
+  > }
+  $ finds() { DEFECT=$1 run "test/$2" --portable "${@:3}" | pick '^FAILED'; }
   $ starts() { glue "s/^    def start(self):/&\n        $1/"; }
 
 `checks` runs tests/python/standard_library.py over a bad network, with a crash.
@@ -48,19 +53,19 @@ The distribution's Python starts several times as fast as one behind a script of
   short.json
   threaded_raft.py
 
-## So does that of Python 3.13
+## So does that of Python 3.13 (long)
 
   $ python=$(PYENV_VERSION=3.13 python3.13 -c 'import sys; print(sys.executable)' 2>/dev/null) || exit 80
   $ checks "$python" $all
   files holds machine holds clocks holds busy_loops holds chance holds threads holds tcp holds udp holds addresses holds http holds asyncio holds recovery holds AS EXPECTED
 
-## Flask, requests and RPyC work
+## Flask, requests and RPyC work (long)
 
   $ python=$(python_with 'flask, requests, rpyc') || exit 80
   $ checks "$python" flask rpyc
   files holds flask holds rpyc holds recovery holds AS EXPECTED
 
-## aiohttp, FastAPI and httpx work
+## aiohttp, FastAPI and httpx work (long)
 
   $ python=$(python_with 'aiohttp, fastapi, httpx, uvicorn') || exit 80
   $ checks "$python" aiohttp fastapi
@@ -68,21 +73,22 @@ The distribution's Python starts several times as fast as one behind a script of
 
 ## A correct Raft survives crashes and the loss of what it has not synced
 
-  $ run test/figure-8 --portable --rules | tail -n 1
-  AS EXPECTED (--node ../tests/python/threaded.py)
-  $ run test/crashes --portable --rules | tail -n 1
-  AS EXPECTED (--node ../tests/python/threaded.py)
   $ run test/unsynced --portable --rules | tail -n 1
   AS EXPECTED (--node ../tests/python/threaded.py)
 
-## Planted defects are found
+## A missing fsync and a race are found
 
-  $ finds() { DEFECT=$1 run "test/$2" --portable "${@:3}" | pick '^FAILED'; }
-  $ finds figure_8 figure-8
-  FAILED: leader_completeness was violated (--node ../tests/python/threaded.py)
-  [1]
   $ finds no_fsync unsynced
   FAILED: durable_before_acknowledged was violated (--node ../tests/python/threaded.py)
+  [1]
+  $ finds race partitions
+  FAILED: log_matching was violated (--node ../tests/python/threaded.py)
+  [1]
+
+## Other planted defects are found, and the Raft without them passes (long)
+
+  $ finds figure_8 figure-8
+  FAILED: leader_completeness was violated (--node ../tests/python/threaded.py)
   [1]
   $ finds forgotten_vote crashes
   FAILED: durable_before_acknowledged was violated (--node ../tests/python/threaded.py)
@@ -90,16 +96,18 @@ The distribution's Python starts several times as fast as one behind a script of
   $ finds even_majority elections --seed 2
   FAILED: election_safety was violated (--node ../tests/python/threaded.py)
   [1]
+  $ raftsim run test/figure-8 test/crashes --node $threaded --portable --rules 2>&1 | tail -n 1
+  2 of 2 scenarios as expected (--node ../tests/python/threaded.py)
 
-  $ finds race partitions
-  FAILED: log_matching was violated (--node ../tests/python/threaded.py)
-  [1]
-
-## What was found in PySyncObj
+## PySyncObj forgets its term
 
   $ python_with pysyncobj >/dev/null || exit 80
   $ node=pysyncobj run pysyncobj/term-forgotten | tail -n 1
   AS EXPECTED: durable_before_acknowledged was violated (--node pysyncobj)
+
+## What else was found in PySyncObj (long)
+
+  $ python_with pysyncobj >/dev/null || exit 80
   $ node=pysyncobj run pysyncobj/commit-goes-back | tail -n 1
   AS EXPECTED: monotonic_commit was violated (--node pysyncobj)
   $ node=pysyncobj run pysyncobj/search-starts-again | tail -n 1
@@ -256,14 +264,8 @@ Its text does not tell causes apart.
 
 ## A mistake in the class says what to write
 
-  $ glue '/election_timeout/d'
-  Threaded.election_timeout is None. Set it to the shortest and the longest election timeout of your Raft, in seconds, as in 'election_timeout = 0.15, 0.3'.
   $ glue 's/1.5, 3.0/1500, 3000/'
   Threaded.election_timeout is (1500, 3000). Set it to the shortest and the longest election timeout of your Raft, in seconds, as in 'election_timeout = 0.15, 0.3'.
-  $ glue 's/def entry/def entries/'
-  Threaded lacks a method. Write 'def entry(self, entry): return the term and the command of an element of the log'.
-  $ glue 's/run(Threaded)/run(Threaded())/'
-  run() takes a class that is derived from raftsim.Node, and not an object: write 'raftsim.run(MyNode)'.
   $ glue '/^raftsim.run/d'
   mine.py has ended. Its last line must be 'raftsim.run(MyNode)', with the name of your class.
   $ glue '1i import threaded_raft'
@@ -279,26 +281,10 @@ Its text does not tell causes apart.
 
 ## A mistake in state() or entry() says what to write
 
-  $ glue 's/, raft.commit//'
-  state() returned ('follower', 0, None, []). Write: return role, term, vote, log, number_of_committed_entries
-  $ glue 's/raft.role/0/'
-  the role in state() is 0. Return 'follower', 'candidate' or 'leader', as in ('follower', 'candidate', 'leader')[raft.role].
-  $ glue 's/raft.commit/raft.commit - 1/'
-  the last value of state() is -1. It is the number of committed entries, and so begins at 0. If your indexes begin at 0, add 1.
-  $ glue 's/raft.commit/raft.commit + 1/'
-  state() says that 1 entries are committed in an empty log. Subtract 1 from its last value.
-  $ glue 's/raft.vote/raft.vote and f"n{raft.vote}"/'
-  the vote in state() is 'n3', which names no node. Define node_id(self, node) to return what your Raft calls node 1, 2, ...
   $ glue 's/raft.vote/raft.vote and raft.vote - 1/'
   node 3 campaigns, and its vote in state() is 2. raftsim numbers nodes from 1. Define node_id(self, node) to return what your Raft calls them, such as node - 1.
-  $ glue 's/raft.log/[[0, None]] + raft.log/'
-  the log in state() has an entry of term 0: [0, None]. If that is a placeholder, leave it out: log[1:]. If your first leader has term 0, add 1 to the terms in state() and entry().
-  $ glue 's/raft.log/raft.log[20 * (raft.commit > 20):]/'
-  the log in state() has lost its first 20 entries, as by a snapshot. The kit needs the whole log: in start(), turn compaction off, or set its threshold to 10**9.
   $ glue 's/raft.term/raft.current_term/'
   state() raised AttributeError in mine.py:14 in state: 'Raft' object has no attribute 'current_term'. It is called as soon as start() blocks. If a constructor never returns, get its object with self.find('ClassName').
-  $ glue 's/entry\[0\], entry\[1\]/entry[0], entry[1][::-1]/' | sed 's/for \[.*)\./.../'
-  the log grows, but entry() returns no command: ... Its second value must contain the text that propose() was given; decode it if need be.
 
 ## A value that was right at first and goes wrong later is a finding
 
@@ -315,41 +301,10 @@ Its text does not tell causes apart.
   $ raftsim replay kept/*.json --node ./mine.py | pick STILL
   STILL FAILING in the same way (--node ./mine.py)
   [3]
-  $ later 'self.commit > 2' 'self.term = None'
-  invalid state: its term went from N to None
-  [3]
-  $ later 'self.vote' 'self.vote = 7'
-  invalid state: the vote in state() is 7, which names no node
-  [3]
-  $ later 'self.vote' 'self.role = "zombie"'
-  invalid state: the role in state() is 'zombie'
-  [3]
-  $ later 'self.commit > 2' 'self.log = None'
-  invalid state: the log in state() is None
-  [3]
-  $ later 'self.commit > 2' 'self.log = self.log + [[0, None]]'
-  invalid state: the log in state() has an entry of term 0: [0, None]
-  [3]
-  $ later 'self.commit > 2' 'self.log = self.log + [None]' | cut -d: -f1,2
-  invalid state: entry(None) raised TypeError in mine.py
-  [3]
   $ sed 's/raft.log/raft.log[0:]/' $threaded >slices.py
   $ threaded=slices.py later 'self.commit > 2' 'self.log = None' | cut -d: -f1,2
   invalid state: state() raised TypeError in mine.py
   [3]
-
-A restart reads the term as a text.
-
-  $ scenario '"workload": {"clients": 0}, "faults": [{"at": "700ms", "crash": 3, "for": "1ms"}]' >crash.json
-  $ changed 's/^    def serve.*/&\n        self.term = self.term and str(self.term)/'
-  $ node=./mine.py run crash.json | pick 'invalid state' | uniq
-  node 3: the program reached an invalid state: it restarted with the term '1'
-  [3]
-
-The name of the leader's role has never worked, although it shows only after an election.
-
-  $ changed ''; glue 's/raft.role/raft.role.replace("leader", "primary")/' | cut -d. -f1
-  the role in state() is 'primary'
 
 ## A Raft that fails to start only as node 2 has a defect
 
@@ -366,8 +321,6 @@ The name of the leader's role has never worked, although it shows only after an 
   node N reaches no other node: it has tried N.N.N.N:N, N.N.N.N:N, but address(N) is ('N.N.N.N', N). Define address(self, node) to return the host and port of each node.
   $ glue 's/self.raft.serve()/self.raft.watch_leader()/' | sed 's/[0-9]\+/N/g'
   node N listens on no port, but address(N) is ('N.N.N.N', N). start() must start the server. Define address(self, node) to return the host and port of each node.
-  $ glue 's/self.raft.submit(command)/pass/' | sed 's/[0-9]\+/N/g'
-  propose() was called N times on the leader, but the log in state() has none of the commands. It must make the leader append the text that it is given, in the form that your Raft accepts.
   $ glue 's/self.raft.submit/self.raft.put/'
   each call of propose() raised AttributeError in mine.py:20 in propose: 'Raft' object has no attribute 'put'
 
@@ -393,8 +346,6 @@ The name of the leader's role has never worked, although it shows only after an 
 
   $ starts 'import grpc'
   gRPC cannot be simulated; it is used in mine.py:9 in start. In your file, replace the functions that send and receive by ones that use socket or xmlrpc, and put a stand-in into sys.modules: see 'What is refused' in the manual's page on Python.
-  $ starts 'import zmq' | cut -d. -f1,2
-  ZeroMQ cannot be simulated; it is used in mine.py:9 in start
   $ starts 'import subprocess; subprocess.run("true")'
   A child process cannot be simulated; it is used in mine.py:9 in start. Start one node in start(), and not a launcher. If the node itself uses multiprocessing, write 'multiprocessing.Process = threading.Thread' and 'multiprocessing.Queue = queue.Queue' before you import it.
   $ starts 'import os; os.system("clear")\n        os.system("true")' | cut -d. -f1,2
