@@ -4,4 +4,4 @@ test('kit_lab', find_program('test_lab.sh'), args: meson.project_build_root(),
   suite: 'unit',
   timeout: 600, # a Go without a compiled standard library has to compile it once
 )
-test('kit_python', python, args: files('python/run.py'), suite: 'unit')
+subdir('python')

@@ -1,0 +1,5 @@
+foreach name : ['observer', 'parts']
+  test('kit_python_' + name, python, args: [files('run.py'), 'test_' + name + '.py'],
+    suite: 'unit',
+  )
+endforeach
