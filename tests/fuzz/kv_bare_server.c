@@ -39,9 +39,9 @@ void store_facts(struct store *store, const struct table_facts *facts)
     (void)facts;
 }
 
-void store_look(struct store *store, struct store_news *news)
+void store_look(struct store *store, struct store_status *news)
 {
-    *news = (struct store_news){.durable = store->durable};
+    *news = (struct store_status){.durable = store->durable};
 }
 
 void store_stop(struct store *store)

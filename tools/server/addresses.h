@@ -5,13 +5,13 @@
 #include <stdbool.h>
 #include <sys/socket.h>
 
-/* False if the text is not an address. */
+/* Returns false if the text is not an address. */
 bool address_parse(const char *text, struct sockaddr_storage *address);
 
-/* Whether only this machine reaches it. */
+/* Returns whether only this machine can reach the address. */
 bool address_is_loopback(const struct sockaddr_storage *address);
 
-/* Whether it stands for all addresses of a machine, as 0.0.0.0 does. */
+/* Returns whether it stands for all addresses of a machine, as 0.0.0.0 does. */
 bool address_is_wildcard(const struct sockaddr_storage *address);
 
 #endif

@@ -10,7 +10,7 @@
 
 #include "tools/server/addresses.h"
 
-/* Longer than a server lets a client wait. */
+/* This is longer than a server lets a client wait. */
 #define PATIENCE_S 10
 
 static bool fail(struct buffer *answer, const char *why)
@@ -44,7 +44,7 @@ static int connect_to(const char *text)
     return file;
 }
 
-/* Whether the answer is there as a whole; then it is cut out. */
+/* Returns whether the answer is complete. If so, only its content is kept. */
 static bool is_whole(struct buffer *answer)
 {
     const char *begin = (const char *)answer->bytes;
@@ -74,6 +74,7 @@ static bool is_whole(struct buffer *answer)
 static bool receive(int file, struct buffer *answer)
 {
     char room[4096];
+    bool is_error;
     answer->size = 0;
     do {
         ssize_t size = read(file, room, sizeof room);
@@ -83,16 +84,8 @@ static bool receive(int file, struct buffer *answer)
                                                   : strerror(errno));
         }
         buffer_add(answer, room, (size_t)size);
-    } while (answer->size == 0 ||
-             memchr(answer->bytes, '\n', answer->size) == NULL);
-    bool is_error = answer->bytes[0] == '-';
-    while (!is_whole(answer)) {
-        ssize_t size = read(file, room, sizeof room);
-        if (size <= 0) {
-            return fail(answer, "the answer is not whole");
-        }
-        buffer_add(answer, room, (size_t)size);
-    }
+        is_error = answer->bytes[0] == '-';
+    } while (!is_whole(answer));
     buffer_add_8(answer, 0);
     return !is_error;
 }

@@ -1,4 +1,7 @@
+#undef NDEBUG
 #include "tools/server/batch.h"
+
+#include <assert.h>
 
 void batch_begin(struct buffer *batch, uint32_t format)
 {
@@ -42,6 +45,13 @@ struct batch_command batch_read_inner(struct batch_command *transaction)
     return command;
 }
 
+uint64_t batch_read_number(struct batch_command *command)
+{
+    uint32_t size = read_32(&command->arguments);
+    assert(size == 8);
+    return read_64(&command->arguments);
+}
+
 bool batch_gives_value(const struct batch_command *command)
 {
     return command->kind == BATCH_GET ||
@@ -75,7 +85,7 @@ bool batch_add_needs(struct batch_needs *needs, struct batch_needs more)
     return true;
 }
 
-/* Whether a command has the arguments of its kind, and may stand here. */
+/* Returns whether a command has the arguments of its kind, and may be here. */
 static bool fits(const struct batch_command *command, bool is_inner)
 {
     struct byte_reader arguments = command->arguments;
@@ -96,7 +106,7 @@ static bool fits(const struct batch_command *command, bool is_inner)
     case BATCH_GET:
     case BATCH_SAY:
         return is_inner && n == 1;
-    case BATCH_ALONE: /* no server asks for that */
+    case BATCH_ALONE: /* no running server proposes this */
     case BATCH_TRANSACTION:
         break;
     }

@@ -1,10 +1,10 @@
-/* An entry of the log: a batch of commands.
+/* A batch of commands, which is one entry of the log.
  *
- * It is its format in 4 bytes, then commands. Each is its kind and its flags (a
- * byte each), the number of arguments (4 bytes), and the arguments, each with
- * its size before it. Format 2 adds transactions. A batch has the lowest format
- * that can hold it, so that servers of an earlier version can follow for as
- * long as possible. */
+ * It has its format in 4 bytes, then commands. Each has its kind and its flags
+ * (a byte each), the number of arguments (4 bytes), and the arguments, each
+ * with its size before it. Format 2 adds transactions. A batch has the lowest
+ * format that can hold it, so that servers of an earlier version can follow for
+ * as long as possible. */
 #ifndef SERVER_BATCH_H
 #define SERVER_BATCH_H
 
@@ -12,7 +12,7 @@
 
 #define BATCH_FORMAT 2u
 
-/* An address of a server is shorter. */
+/* The address of a server is shorter than this. */
 #define BATCH_MAX_ADDRESS 64u
 
 /* The answers to one batch hold so many bytes of stored values at most. A value
@@ -25,7 +25,7 @@ enum batch_kind {
     BATCH_DELETE,      /* keys */
     BATCH_ADD,         /* key: adds 1; or key, number (8 bytes): adds that */
     BATCH_JOIN,        /* address, identity (8 bytes): a new server */
-    BATCH_LEAVE,       /* id (8 bytes): a server that is to go */
+    BATCH_LEAVE,       /* id (8 bytes): a server to be removed */
     BATCH_ALONE,       /* address, identity, id (8 bytes each): the only server
                           that is left; from `raftkv recover` alone */
     BATCH_TRANSACTION, /* commands: SET, DELETE, ADD, and these two: */
@@ -53,13 +53,16 @@ struct batch_command {
     struct byte_reader arguments;
 };
 
-/* The next command of a batch. */
+/* Returns the next command of a batch. */
 struct batch_command batch_read(struct byte_reader *reader);
 
-/* The next command of a transaction. */
+/* Returns the next command of a transaction. */
 struct batch_command batch_read_inner(struct batch_command *transaction);
 
-/* Whether the answer to this command can be a stored value. */
+/* Returns the next argument, which batch_number() has added. */
+uint64_t batch_read_number(struct batch_command *command);
+
+/* Returns whether the answer to this command can be a stored value. */
 bool batch_gives_value(const struct batch_command *command);
 
 /* What commands ask of the batch that holds them. All zero: nothing. */
@@ -70,11 +73,11 @@ struct batch_needs {
 
 struct batch_needs batch_needs_of(struct slice command);
 
-/* Adds to `needs`; false, and no change, if one batch cannot meet the sum. */
+/* Adds to `needs`, or returns false if one batch cannot meet the sum. */
 bool batch_add_needs(struct batch_needs *needs, struct batch_needs more);
 
-/* Whether the commands of a batch are known and well formed: what is not must
- * never get into the log. */
+/* Returns whether the commands of a batch are known and well formed. No other
+ * batch may get into the log. */
 bool batch_is_known(struct slice batch);
 
 #endif

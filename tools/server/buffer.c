@@ -36,8 +36,7 @@ struct slice slice_of_text(const char *text)
     return (struct slice){(const uint8_t *)text, strlen(text)};
 }
 
-/* Each step can be taken back: a number that differs leads to another sum,
- * whatever follows. */
+/* Each step is reversible, so any change of one number changes the sum. */
 uint64_t checksum_number(uint64_t before, uint64_t number)
 {
     uint64_t sum = (before ^ number) * 0x9e3779b97f4a7c15;
@@ -142,7 +141,7 @@ void buffer_free(struct buffer *buffer)
     *buffer = (struct buffer){0};
 }
 
-/* The next `size` bytes, or NULL. */
+/* Returns the next `size` bytes, or NULL. */
 static const uint8_t *take(struct byte_reader *reader, size_t size)
 {
     if (reader->failed || size > reader->left) {

@@ -1,9 +1,8 @@
-/* Bytes that grow, and how the server's parts are read from bytes and written
- * to them: little-endian, as in raft/bytes.h.
+/* Growing buffers, and the little-endian encoding of raft/bytes.h.
  *
- * All memory of the server comes from here or from libuv and SQLite. Where
- * there is none left, the process ends and says so: what is durable is safe,
- * and the other servers go on. */
+ * All memory of the server comes from here or from libuv and SQLite. If none is
+ * left, the process says so and ends: durable data is safe, and the other
+ * servers go on. */
 #ifndef SERVER_BUFFER_H
 #define SERVER_BUFFER_H
 
@@ -11,10 +10,10 @@
 #include <stddef.h>
 #include <stdint.h>
 
-/* As realloc(), but never NULL for a `size` above 0; 0 frees. */
+/* Works as realloc(), but never returns NULL for a `size` above 0; 0 frees. */
 void *memory_resize(void *block, size_t size);
 
-/* As calloc(1, size). */
+/* Works as calloc(1, size). */
 void *memory_new(size_t size);
 
 /* Bytes that belong to other code. */
@@ -25,9 +24,8 @@ struct slice {
 
 struct slice slice_of_text(const char *text);
 
-/* 64 bits that tell whether bytes, and the numbers that were put in before
- * them, have changed. Any change within 8 bytes is seen, others by chance are
- * not once in 2^64. */
+/* Return a checksum that continues `before`. It detects any change within 8
+ * bytes, and misses others with a chance of 2^-64. */
 uint64_t checksum(uint64_t before, struct slice bytes);
 uint64_t checksum_number(uint64_t before, uint64_t number);
 
@@ -38,7 +36,7 @@ struct buffer {
     size_t capacity;
 };
 
-/* `size` bytes more at its end, to be filled. */
+/* Adds `size` bytes at the end, and returns them to be filled. */
 uint8_t *buffer_grow(struct buffer *buffer, size_t size);
 
 void buffer_add(struct buffer *buffer, const void *bytes, size_t size);
@@ -46,26 +44,26 @@ void buffer_add_8(struct buffer *buffer, uint8_t value);
 void buffer_add_32(struct buffer *buffer, uint32_t value);
 void buffer_add_64(struct buffer *buffer, uint64_t value);
 
-/* The size in 4 bytes, then the bytes. */
+/* Adds the size in 4 bytes, then the bytes. */
 void buffer_add_slice(struct buffer *buffer, struct slice slice);
 
-/* As printf(), without the final 0. */
+/* Adds what printf() would print, without the final 0. */
 __attribute__((format(printf, 2, 3))) void
 buffer_print(struct buffer *buffer, const char *format, ...);
 
 /* Drops bytes from the front. */
 void buffer_drop(struct buffer *buffer, size_t size);
 
-/* What it holds, until it changes. */
+/* Returns its bytes, which are valid until it changes. */
 struct slice buffer_slice(const struct buffer *buffer);
 
-/* Empties it, and keeps its memory only if that is little. */
+/* Empties it, and keeps its memory only if that is small. */
 void buffer_clear(struct buffer *buffer);
 
 void buffer_free(struct buffer *buffer);
 
-/* Reads what was written with buffer_add...(). Beyond the end, everything is 0
- * and `failed` is set: it is enough to look at the end. */
+/* Reads what was written with buffer_add...(). Beyond the end, each value is 0
+ * and `failed` is set, so one check after the last read is enough. */
 struct byte_reader {
     const uint8_t *at;
     size_t left;

@@ -8,11 +8,11 @@
 #include "tools/server/members.h"
 #include "tools/server/server.h"
 
-/* Requests that are read while earlier ones wait for the cluster. */
+/* So many bytes are read while earlier requests wait for the cluster. */
 #define READ_AHEAD ((size_t)512 << 10)
 
-/* The same while a client does not take its answers. Some libraries send a
- * whole pipeline before they read anything. */
+/* So many are read while a client does not take its answers. Some libraries
+ * send a whole pipeline before they read anything. */
 #define MAX_BACKLOG ((size_t)64 << 20)
 
 /* What is read from a client, and from a server, before others have a turn. */
@@ -29,7 +29,7 @@
 
 static bool is_closed(const struct kv_client *client)
 {
-    return client->of_all.queue == NULL;
+    return client->in_all.queue == NULL;
 }
 
 static void on_close(uv_handle_t *handle)
@@ -47,15 +47,15 @@ void clients_close(struct kv_client *client)
 {
     struct clients *clients = &client->server->clients;
     forget_guest(client);
-    queue_leave(&client->of_all);
-    queue_leave(&client->of_busy);
+    queue_leave(&client->in_all);
+    queue_leave(&client->in_busy);
     clients->count--;
     clients->weight -= client->weight;
     requests_free(client);
     connection_close(&client->connection, on_close);
 }
 
-/* Closed at once, because its file is needed. */
+/* Closes the client at once, because its descriptor is needed. */
 static void refuse(struct kv_client *client)
 {
     resp_error(&client->connection.out, "ERR max number of clients reached");
@@ -68,9 +68,9 @@ static void refuse(struct kv_client *client)
 static struct kv_client *heaviest(const struct clients *clients)
 {
     struct kv_client *found = queue_first(&clients->all);
-    for (const struct queue_place *place = clients->all.first; place != NULL;
-         place = place->after) {
-        found = place->client->weight > found->weight ? place->client : found;
+    for (const struct queue_link *link = clients->all.first; link != NULL;
+         link = link->after) {
+        found = link->client->weight > found->weight ? link->client : found;
     }
     return found;
 }
@@ -103,7 +103,7 @@ static bool needs_to_send(const struct kv_client *client)
            client->requests.need == REQUESTS_ROOM;
 }
 
-/* How much may be read from it now. */
+/* Returns how many bytes may be read from the client now. */
 static size_t room_to_read(const struct kv_client *client, bool can_send)
 {
     const struct connection *connection = &client->connection;
@@ -132,8 +132,8 @@ static size_t room_to_read(const struct kv_client *client, bool can_send)
 
 void clients_touch(struct kv_client *client)
 {
-    if (client->of_busy.queue == NULL) {
-        queue_add(&client->server->clients.busy, &client->of_busy);
+    if (client->in_busy.queue == NULL) {
+        queue_add(&client->server->clients.busy, &client->in_busy);
     }
     weigh(client);
 }
@@ -164,8 +164,8 @@ static void take_frames(struct kv_client *client)
     }
 }
 
-/* Closing a socket with unread bytes resets the connection, and the client may
- * lose its last answers. So the client is the one to close. */
+/* Returns whether the client can be closed. It has to close first, because
+ * closing a socket with unread bytes may cost it its last answers. */
 static bool is_over(struct kv_client *client)
 {
     struct connection *connection = &client->connection;
@@ -211,7 +211,7 @@ void clients_serve(struct server *server)
     struct queue *busy = &server->clients.busy;
     while (busy->first != NULL) {
         struct kv_client *client = queue_first(busy);
-        queue_leave(&client->of_busy);
+        queue_leave(&client->in_busy);
         serve(client);
     }
 }
@@ -228,9 +228,9 @@ void clients_add(struct server *server, int socket)
     }
     client->server = server;
     client->connection.poll.data = client;
-    client->of_all.client = client;
-    client->of_busy.client = client;
-    queue_add(&clients->all, &client->of_all);
+    client->in_all.client = client;
+    client->in_busy.client = client;
+    queue_add(&clients->all, &client->in_all);
     clients->count++;
     clients->n_opened++;
     requests_open(client, clients->n_opened);
@@ -254,7 +254,7 @@ static void on_connection(uv_poll_t *listener, int status, int events)
         int socket = accept4(server->clients.socket, NULL, NULL,
                              SOCK_NONBLOCK | SOCK_CLOEXEC);
         if (socket < 0) {
-            if (errno != EAGAIN) { /* no file to be had: until the next tick */
+            if (errno != EAGAIN) { /* no descriptor is free: wait for a tick */
                 uv_poll_stop(listener);
             }
             return;
@@ -263,7 +263,7 @@ static void on_connection(uv_poll_t *listener, int status, int events)
     }
 }
 
-/* As many as there may be, and as the system lets be. */
+/* Raises the limit of open files, and returns how many clients fit into it. */
 static size_t most_clients(void)
 {
     struct rlimit files;
@@ -289,14 +289,15 @@ void clients_open(struct server *server, int socket)
 
 /* --- time ----------------------------------------------------------------- */
 
-/* Whether the client has taken nothing for long. */
+/* Returns whether the client has read nothing for a long time. */
 static bool is_still(const struct kv_client *client)
 {
     return uv_now(&client->server->loop) - client->connection.sent_ms >=
            SERVER_PATIENCE_US / 1000;
 }
 
-/* Neither side reads. If the client is waiting to send, that lasts for ever. */
+/* Returns whether neither side reads. A client that is blocked in sending would
+ * then wait for ever. */
 static bool is_in_stalemate(const struct kv_client *client)
 {
     return !is_closed(client) && client->connection.events == UV_WRITABLE &&
@@ -333,10 +334,10 @@ void clients_tick(struct server *server)
 {
     struct clients *clients = &server->clients;
     uint64_t now_us = server_now_us();
-    /* Once around, without a pointer to the next, which may get closed. */
+    /* Rotates the queue once, because the next client may get closed. */
     for (size_t n = clients->count; n > 0 && clients->count > 0; n--) {
         struct kv_client *client = queue_first(&clients->all);
-        queue_add(&clients->all, &client->of_all);
+        queue_add(&clients->all, &client->in_all);
         look_at(client, now_us);
     }
     if (!clients->are_leaving &&
@@ -356,9 +357,9 @@ void clients_leave(struct server *server)
 
 bool clients_are_waiting(const struct server *server)
 {
-    const struct queue_place *place = server->clients.all.first;
-    while (place != NULL && place->client->requests.need != REQUESTS_CLUSTER) {
-        place = place->after;
+    const struct queue_link *link = server->clients.all.first;
+    while (link != NULL && link->client->requests.need != REQUESTS_CLUSTER) {
+        link = link->after;
     }
-    return place != NULL;
+    return link != NULL;
 }

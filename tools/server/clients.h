@@ -1,10 +1,9 @@
-/* Connections: of clients, and of other servers, which connect in the same way
+/* Connections of clients, and of other servers, which connect in the same way
  * and then identify themselves.
  *
- * Whatever happens to a client, it is served: its requests are taken up as far
- * as they can be (requests.h), its answers are sent, and it is weighed. What it
- * waits for next is then derived from its state alone, so no event is missed.
- */
+ * After any event, a client is served: its requests are processed as far as
+ * possible (requests.h), its answers are sent, and its memory is counted. What
+ * it waits for next follows from its state alone, so no event is missed. */
 #ifndef SERVER_CLIENTS_H
 #define SERVER_CLIENTS_H
 
@@ -15,15 +14,14 @@
 #include "tools/server/queue.h"
 #include "tools/server/requests.h"
 
-/* At most, if the system allows for so many open files. */
+/* The most clients, if the system allows so many open files. */
 #define CLIENTS_MAX 4096u
 
 /* Beyond that, so many may connect for a moment: they may be other servers. */
 #define CLIENTS_GUESTS 16u
 
-/* What the buffers of all clients together may hold. A client is weighed each
- * time that it has grown, and the heaviest ones are closed until the sum fits.
- */
+/* The most that the buffers of all clients may hold. A client is weighed each
+ * time that it grows, and the heaviest are closed until the sum fits. */
 #define CLIENTS_MAX_BYTES ((size_t)256 << 20)
 
 struct server;
@@ -32,26 +30,26 @@ struct kv_client {
     struct server *server;
     struct connection connection;
     struct requests requests;
-    struct queue_place of_all; /* in no queue: it is closed */
-    struct queue_place of_busy;
+    struct queue_link in_all; /* in no queue if it is closed */
+    struct queue_link in_busy;
     size_t weight; /* bytes of its buffers, as counted */
     raft_id peer;  /* the server that sends messages here; or RAFT_NONE */
     uint64_t guest_since_us; /* 0: it is not a guest */
 };
 
 struct clients {
-    int socket; /* that listens */
+    int socket; /* the listening socket */
     uv_poll_t listener;
     struct queue all;
     struct queue busy; /* those that are to be served */
     size_t count;
     size_t most; /* without guests */
     size_t n_guests;
-    size_t weight;     /* of all */
+    size_t weight;     /* the sum over all clients */
     uint64_t n_opened; /* since the start */
     bool are_leaving;
     bool has_said_http;
-    struct resp_request request; /* that is being taken up */
+    struct resp_request request; /* the one that is being processed */
 };
 
 /* Accepts connections at this socket, which listens already. */
@@ -60,23 +58,23 @@ void clients_open(struct server *server, int socket);
 /* Takes over a connected socket. */
 void clients_add(struct server *server, int socket);
 
-/* Something has happened to it: it is weighed now, which may close it or
- * others, and served in this round of the loop. */
+/* Schedules the client for this round of the loop, after an event. It is
+ * weighed at once, which may close it or others. */
 void clients_touch(struct kv_client *client);
 
 /* Serves those that were touched. */
 void clients_serve(struct server *server);
 
-/* Ends what takes too long. */
+/* Ends the waits that have timed out. */
 void clients_tick(struct server *server);
 
 /* Takes no further connections, and asks the cluster for nothing new. */
 void clients_leave(struct server *server);
 
-/* Whether a client waits for the cluster. */
+/* Returns whether a client waits for the cluster. */
 bool clients_are_waiting(const struct server *server);
 
-/* Its struct stays until the end of this round of the loop. */
+/* Closes the client. Its struct stays until this round of the loop ends. */
 void clients_close(struct kv_client *client);
 
 #endif

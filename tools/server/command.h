@@ -1,5 +1,5 @@
-/* What raftkv can be told to do. Each gets its own words, with its name first,
- * and gives the exit code. */
+/* The commands of raftkv. Each gets its own words, with its name first, and
+ * returns the exit code. */
 #ifndef SERVER_COMMAND_H
 #define SERVER_COMMAND_H
 
@@ -11,7 +11,7 @@ int command_remove(int argc, char **argv);
 int command_recover(int argc, char **argv);
 int command_demo(int argc, char **argv);
 
-/* Says what is wrong with the command line; `which` may be NULL. Gives 2. */
+/* Prints an error in the command line; `which` may be NULL. Returns 2. */
 int usage_error(const char *what, const char *which);
 
 #endif

@@ -205,7 +205,7 @@ static enum commands_kind take_own(const struct call *call)
 
 /* --- all ------------------------------------------------------------------ */
 
-/* What becomes of a command after MULTI. */
+/* How a command is treated after MULTI. */
 enum role {
     WRITES, /* it is queued; and it depends on nothing but the request */
     QUEUED,
@@ -242,7 +242,7 @@ static const struct command commands[] = {
     {"RAFTKV", 2, 7, REFUSED, take_own},
 };
 
-/* NULL, with an error as answer, if the request fits no command. */
+/* Returns the request's command, or NULL with an error as the answer. */
 static const struct command *find(const struct resp_request *request,
                                   struct buffer *out)
 {
@@ -267,17 +267,18 @@ static const struct command *find(const struct resp_request *request,
     return NULL;
 }
 
-/* An answer that needs no data is made now, and travels with the transaction.
- * That includes errors in the arguments, which Redis reports at EXEC. But what
- * raftkv lacks is refused now, like an unknown command: without it, the others
- * would do what the client has not asked for. */
+/* Queues a command. An answer that needs no data is made now, and travels with
+ * the transaction. That includes errors in the arguments, which Redis reports
+ * at EXEC. But a feature that raftkv lacks is refused now, like an unknown
+ * command: without it, the others would do what the client has not asked
+ * for. */
 static void queue(const struct command *command, const struct call *call)
 {
     struct buffer *out = call->out;
     struct buffer queued = {0};
     enum commands_kind kind = command->take(call);
     if (kind == COMMANDS_LACKS) {
-        dialogue_spoil(call->dialogue);
+        dialogue_abort(call->dialogue);
         return;
     }
     if (kind == COMMANDS_WRITE) {
@@ -302,12 +303,12 @@ enum commands_kind commands_take(const struct server *server,
     const struct call call = {server, dialogue, request, out};
     const struct command *command = find(request, out);
     if (command == NULL) {
-        dialogue_spoil(dialogue);
+        dialogue_abort(dialogue);
     } else if (dialogue->state == DIALOGUE_PLAIN || command->role == AT_ONCE) {
         return command->take(&call);
     } else if (command->role == REFUSED) {
         resp_error(out, "ERR Command not allowed inside a transaction");
-        dialogue_spoil(dialogue);
+        dialogue_abort(dialogue);
     } else {
         queue(command, &call);
     }

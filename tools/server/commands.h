@@ -1,4 +1,4 @@
-/* What a request asks for. */
+/* The Redis commands: what a request asks for. */
 #ifndef SERVER_COMMANDS_H
 #define SERVER_COMMANDS_H
 
@@ -12,22 +12,22 @@ enum commands_kind {
     COMMANDS_LACKS, /* `out` is an error where Redis may have none */
     COMMANDS_READ,  /* the value of the key that is the first argument */
     COMMANDS_WRITE, /* `out` is a command for a batch */
-    COMMANDS_LINK,  /* another server begins to speak */
+    COMMANDS_LINK,  /* another server greets this one */
 };
 
-/* Takes up a request with one argument or more; `out` is empty. A READ changes
- * nothing, so it may be taken up again. */
+/* Processes a request with at least one argument; `out` must be empty. A READ
+ * changes nothing, so it may be processed again. */
 enum commands_kind commands_take(const struct server *server,
                                  struct dialogue *dialogue,
                                  const struct resp_request *request,
                                  struct buffer *out);
 
-/* The same for a valid SET, DEL or INCR outside of a transaction. False for any
- * other request. Changes nothing but `out`. */
+/* Does the same for a valid SET, DEL or INCR outside of a transaction, and
+ * returns false for any other request. Changes nothing but `out`. */
 bool commands_take_write(const struct resp_request *request,
                          struct buffer *out);
 
-/* Whether it is a server's greeting. */
+/* Returns whether the request is a server's greeting. */
 bool commands_is_link(const struct resp_request *request);
 
 #endif

@@ -1,5 +1,5 @@
-/* A socket that never blocks, with the bytes that came and those that are to
- * go. The system holds no pointer to either, so closing frees them at once. */
+/* A non-blocking socket with its input and output buffers. The system holds no
+ * pointer to either, so closing frees them at once. */
 #ifndef SERVER_CONNECTION_H
 #define SERVER_CONNECTION_H
 
@@ -10,22 +10,22 @@
 struct connection {
     uv_poll_t poll; /* its `data` is the owner's */
     int socket;
-    int events; /* that are watched */
+    int events; /* those that are watched */
     struct buffer in;
     size_t in_at;     /* what is before it was taken */
     uint64_t n_taken; /* bytes, since the connection began */
     struct buffer out;
     size_t out_at;    /* what is before it was sent */
     uint64_t sent_ms; /* by the loop's clock: when the system last took bytes */
-    bool is_at_end;   /* nothing more comes */
-    bool is_shut;     /* nothing more goes */
+    bool is_at_end;   /* the other side sends nothing more */
+    bool is_shut;     /* this side sends nothing more */
     bool is_broken;
 };
 
-/* A socket that listens at this address; or -1, and errno says why not. */
+/* Returns a socket that listens at this address, or -1 with errno set. */
 int connection_listen(const char *address);
 
-/* Takes the socket over. False, with the socket closed, if that fails. */
+/* Takes the socket over. If that fails, closes it and returns false. */
 bool connection_open(struct connection *connection, uv_loop_t *loop,
                      int socket);
 
@@ -34,10 +34,10 @@ bool connection_open(struct connection *connection, uv_loop_t *loop,
 void connection_watch(struct connection *connection, int events,
                       uv_poll_cb callback);
 
-/* Reads what has come, `most` bytes at most. */
+/* Reads what has arrived, but at most `most` bytes. */
 void connection_read(struct connection *connection, size_t most);
 
-/* What was read and not taken; valid until the next read or take. */
+/* Returns what was read and not taken; valid until the next read or take. */
 struct slice connection_unread(const struct connection *connection);
 void connection_take(struct connection *connection, size_t size);
 

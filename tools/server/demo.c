@@ -53,7 +53,7 @@ static pid_t start(const char *folder, int i, const sigset_t *signals)
     return child;
 }
 
-/* Waits until the server answers; false if it, or the user, ends that. */
+/* Waits for an answer. Returns false if the server or the user gives up. */
 static bool wait_for(pid_t child, int i, const sigset_t *signals)
 {
     const struct timespec pause = {.tv_nsec = 20000000};
@@ -70,8 +70,8 @@ static bool wait_for(pid_t child, int i, const sigset_t *signals)
     return answers;
 }
 
-/* New ones join one after the other, and so have the numbers of their folders.
- * False if one of them ends. */
+/* Starts the servers, and returns false if one ends. New ones join one after
+ * the other, so that they get the numbers of their folders. */
 static bool start_all(const char *folder, pid_t *children,
                       const sigset_t *signals)
 {
@@ -87,16 +87,16 @@ static bool start_all(const char *folder, pid_t *children,
     return all_run;
 }
 
-static void stop(const pid_t *children, int n)
+static void stop(const pid_t *children)
 {
-    for (int i = 0; i < n; i++) {
+    for (int i = 0; i < SERVERS; i++) {
         kill(children[i], SIGTERM);
     }
     while (wait(NULL) > 0) {
     }
 }
 
-/* Until the user ends it, or all servers have ended. */
+/* Waits until the user interrupts, or all servers have ended. */
 static void watch(const pid_t *children, const sigset_t *signals)
 {
     int number = SIGCHLD;
@@ -129,13 +129,12 @@ int command_demo(int argc, char **argv)
     sigaddset(&signals, SIGTERM);
     sigaddset(&signals, SIGCHLD);
     sigprocmask(SIG_BLOCK, &signals, NULL);
-    if (!start_all(folder, children, &signals)) {
-        stop(children, SERVERS);
-        return 1;
+    bool all_run = start_all(folder, children, &signals);
+    if (all_run) {
+        printf(guide, folder, folder);
+        fflush(stdout);
+        watch(children, &signals);
     }
-    printf(guide, folder, folder);
-    fflush(stdout);
-    watch(children, &signals);
-    stop(children, SERVERS);
-    return 0;
+    stop(children);
+    return all_run ? 0 : 1;
 }

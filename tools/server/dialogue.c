@@ -2,9 +2,9 @@
 
 #include "tools/server/batch.h"
 
-/* --- who the client is ---------------------------------------------------- */
+/* --- the client's identity ------------------------------------------------ */
 
-/* False, with an error as answer, unless it is one printable word. */
+/* Returns whether it is one printable word, and otherwise adds an error. */
 static bool is_name(struct slice name, struct buffer *out)
 {
     for (size_t i = 0; i < name.size; i++) {
@@ -128,7 +128,7 @@ void dialogue_queue(struct dialogue *dialogue, struct slice command,
 {
     if (dialogue->n_queued == DIALOGUE_MAX_COMMANDS ||
         dialogue->queued.size + 4 + command.size > DIALOGUE_MAX_BYTES) {
-        dialogue_spoil(dialogue);
+        dialogue_abort(dialogue);
         resp_error(out,
                    "ERR the transaction has more than %u commands or %zu MiB; "
                    "split it, or use a pipeline without MULTI",
@@ -160,7 +160,7 @@ bool dialogue_exec(struct dialogue *dialogue, struct buffer *out)
         buffer_add(out, dialogue->queued.bytes, dialogue->queued.size);
     } else if (dialogue->state == DIALOGUE_QUEUING) {
         resp_array(out, 0);
-    } else if (dialogue->state == DIALOGUE_SPOILT) {
+    } else if (dialogue->state == DIALOGUE_ABORTED) {
         resp_error(out, "EXECABORT Transaction discarded because of previous "
                         "errors.");
     } else {
@@ -170,10 +170,10 @@ bool dialogue_exec(struct dialogue *dialogue, struct buffer *out)
     return is_command;
 }
 
-void dialogue_spoil(struct dialogue *dialogue)
+void dialogue_abort(struct dialogue *dialogue)
 {
     if (dialogue->state == DIALOGUE_QUEUING) {
-        drop_queue(dialogue, DIALOGUE_SPOILT);
+        drop_queue(dialogue, DIALOGUE_ABORTED);
     }
 }
 

@@ -1,5 +1,5 @@
-/* What a connection remembers from one request to the next, and the commands
- * that change it. Each function adds the answer to `out`. */
+/* The state that a connection keeps between requests, and the commands that
+ * change it. Each function adds the answer to `out`. */
 #ifndef SERVER_DIALOGUE_H
 #define SERVER_DIALOGUE_H
 
@@ -8,15 +8,15 @@
 /* The version of Redis whose commands these are; libraries ask for it. */
 #define DIALOGUE_REDIS_VERSION "7.0.0"
 
-/* A transaction at most. It is one entry of the log, which has to reach the
- * other servers well within an election timeout. */
+/* The limits of a transaction. It is one entry of the log, which has to reach
+ * the other servers well within an election timeout. */
 #define DIALOGUE_MAX_COMMANDS 100000u
 #define DIALOGUE_MAX_BYTES ((size_t)8 << 20)
 
 enum dialogue_state {
     DIALOGUE_PLAIN,
     DIALOGUE_QUEUING, /* after MULTI */
-    DIALOGUE_SPOILT,  /* the same, and a request was refused since */
+    DIALOGUE_ABORTED, /* the same, and a request was refused since */
 };
 
 struct dialogue {
@@ -38,14 +38,13 @@ void dialogue_queue(struct dialogue *dialogue, struct slice command,
                     struct buffer *out);
 void dialogue_discard(struct dialogue *dialogue, struct buffer *out);
 
-/* True if `out` is not the answer but the transaction, a command for a batch.
- */
+/* Returns true if `out` is not the answer, but the transaction for a batch. */
 bool dialogue_exec(struct dialogue *dialogue, struct buffer *out);
 
-/* A request was refused. If a transaction has begun, none of it is applied. */
-void dialogue_spoil(struct dialogue *dialogue);
+/* Aborts the transaction, if one has begun, after a refused request. */
+void dialogue_abort(struct dialogue *dialogue);
 
-/* Bytes of its buffers. */
+/* Returns the bytes that its buffers hold. */
 size_t dialogue_weight(const struct dialogue *dialogue);
 
 void dialogue_free(struct dialogue *dialogue);

@@ -45,7 +45,7 @@ static bool sync_folder(struct folder *folder, const char *path)
     return synced;
 }
 
-/* The N of table-N, or of a file that SQLite has beside it; 0 for others. */
+/* Returns the N of table-N or of SQLite's files beside it, and 0 for others. */
 static uint64_t generation_of(const char *name, bool *is_table)
 {
     static const char *const endings[] = {"", "-wal", "-shm", "-journal"};
@@ -65,7 +65,7 @@ static uint64_t generation_of(const char *name, bool *is_table)
     return 0;
 }
 
-/* The highest N, or 0; false if the folder cannot be read. */
+/* Finds the highest N, or 0. Returns false if the folder cannot be read. */
 static bool find_table(const char *path, uint64_t *highest)
 {
     DIR *files = opendir(path);
@@ -91,7 +91,7 @@ bool folder_is_used(const char *path)
     return find_table(path, &generation) && generation > 0;
 }
 
-/* What is left does no harm: the next start tries again. */
+/* Ignores errors: an old table does no harm, and the next start tries again. */
 static void remove_older_tables(const struct folder *folder)
 {
     DIR *files = opendir(folder->path);
@@ -110,11 +110,11 @@ static void remove_older_tables(const struct folder *folder)
 
 static uint64_t sum_of_count(uint64_t commits)
 {
-    return checksum_number(2, commits); /* the format that has it first */
+    return checksum_number(2, commits); /* format 2 introduced it */
 }
 
-/* False if the count is damaged. In format 1 that cannot be told, and the file
- * is empty before the first commit. */
+/* Returns false if the count is damaged. In format 1 that cannot be detected,
+ * and the file is empty before the first commit. */
 static bool read_count(struct folder *folder, uint64_t format)
 {
     uint8_t bytes[16] = {0};
@@ -138,7 +138,7 @@ bool folder_count(struct folder *folder, uint64_t commits)
            fail(folder, "cannot count a commit");
 }
 
-/* It is made only where there is no table: an empty one counts no commits. */
+/* Creates the file only without a table: an empty one counts no commits. */
 static bool open_lock(struct folder *folder)
 {
     char name[MAX_FILE];
@@ -174,7 +174,7 @@ bool folder_open(struct folder *folder, const char *path)
     if (!open_lock(folder)) {
         return false;
     }
-    /* One that was killed may take a moment to be gone. */
+    /* A process that was killed may hold the lock for another moment. */
     int locked = flock(folder->lock, LOCK_EX | LOCK_NB);
     for (int tries = 0; tries < 100 && locked != 0; tries++) {
         usleep(20000);
@@ -276,12 +276,12 @@ bool folder_save(struct folder *folder, const struct table_content *content)
     char new_path[MAX_FILE];
     snprintf(new_path, sizeof new_path, "%s/new-table", folder->path);
     unlink(new_path);
-    /* Opened before anything is written, it hears of every error. */
+    /* A descriptor gets the errors of all writes after it was opened. */
     int file = open(new_path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
     if (file < 0) {
         return fail(folder, "cannot make a file");
     }
-    /* Whoever repairs the folder, the server has to open it. */
+    /* The server has to open it, even if another user makes the repair. */
     struct stat owner;
     if (fstat(folder->lock, &owner) != 0 ||
         (owner.st_uid != geteuid() &&

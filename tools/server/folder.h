@@ -9,8 +9,8 @@
  *
  * Each start reads the table, writes what it holds into a new one, and syncs
  * that. So a start after a failed write, after a crash, and any other are the
- * same: what is read may be in the system's cache only, and the system may have
- * given up to write it. */
+ * same: what is read may be only in the system's cache, and the system may have
+ * given up writing it. */
 #ifndef SERVER_FOLDER_H
 #define SERVER_FOLDER_H
 
@@ -20,18 +20,18 @@
 
 struct folder {
     char path[FOLDER_MAX_PATH];
-    int lock;            /* a file */
+    int lock;            /* the descriptor of that file */
     uint64_t generation; /* N; 0: there is no table yet */
 
-    /* As of the last time that it was loaded: */
-    uint64_t counted;  /* commits that were durable, */
-    uint64_t n_lost;   /* and are not in the table */
+    /* These are set by each load. */
+    uint64_t counted;  /* the commits that were durable */
+    uint64_t n_lost;   /* those of them that are not in the table */
     bool is_uncounted; /* the count is damaged, so neither is known */
 
     char problem[PROBLEM_SIZE];
 };
 
-/* Whether a server has stored something at this path. */
+/* Returns whether a server has stored something at this path. */
 bool folder_is_used(const char *path);
 
 /* Makes the folder if need be, and locks it. */
@@ -43,7 +43,7 @@ bool folder_load(struct folder *folder, struct table_content *content);
 /* Puts `content` in a new table, in place of all others. */
 bool folder_save(struct folder *folder, const struct table_content *content);
 
-/* The path of the present table. */
+/* Writes the path of the present table. */
 void folder_table(const struct folder *folder,
                   char path[static FOLDER_MAX_PATH + 64]);
 

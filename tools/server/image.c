@@ -42,8 +42,7 @@ void machine_image(const struct machine *machine, struct buffer *out)
         const struct machine_session *session = &machine->sessions[i];
         buffer_add_64(out, session->name);
         buffer_add_64(out, session->sequence);
-        buffer_add_slice(
-            out, (struct slice){session->answers.bytes, session->answers.size});
+        buffer_add_slice(out, buffer_slice(&session->answers));
     }
 }
 

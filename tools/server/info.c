@@ -4,6 +4,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "tools/server/members.h"
 #include "tools/server/server.h"
 
 static const char *role_of(const struct server *server)
@@ -23,21 +24,16 @@ static const char *role_of(const struct server *server)
     return "leader";
 }
 
-/* A server joins with an entry of the state machine, and becomes a learner and
- * a voter of the node's members after that. */
+/* Returns a server's state of membership. It joins with an entry of the state
+ * machine, and then becomes a learner and a voter. */
 static const char *kind_of(const struct server *server, raft_id id)
 {
-    uint32_t n = 0;
-    const struct raft_member *members =
-        server->raft == NULL ? NULL : raft_members(server->raft, &n);
+    const struct raft_member *member = members_find(server, id);
     bool stays = server->machine.n_servers == 0 ||
                  machine_server(&server->machine, id) != NULL;
-    for (uint32_t i = 0; i < n; i++) {
-        if (members[i].id == id) {
-            return !stays                                        ? "leaving"
-                   : (members[i].flags & RAFT_MEMBER_VOTER) != 0 ? "voter"
-                                                                 : "learner";
-        }
+    if (member != NULL) {
+        bool votes = (member->flags & RAFT_MEMBER_VOTER) != 0;
+        return !stays ? "leaving" : votes ? "voter" : "learner";
     }
     return stays ? "joining" : "gone";
 }
@@ -65,7 +61,7 @@ static void print_member(const struct server *server, raft_id id,
     }
 }
 
-/* Before a leader has told what is committed, those that were known last. */
+/* Prints the last known servers until a leader has told what is committed. */
 static void print_members(const struct server *server, struct buffer *out)
 {
     for (size_t i = 0; i < server->machine.n_servers; i++) {

@@ -1,5 +1,4 @@
-/* What INFO tells of a server, a line each: "name:value". `raftkv status` reads
- * it as well. */
+/* The answer to INFO, which `raftkv status` reads: lines of "name:value". */
 #ifndef SERVER_INFO_H
 #define SERVER_INFO_H
 
@@ -7,7 +6,7 @@
 
 struct server;
 
-/* The sections with these names; without a name, all. */
+/* Prints the sections with these names, or all of them if there is no name. */
 void info_print(const struct server *server, const struct slice *names,
                 size_t n_names, struct buffer *out);
 

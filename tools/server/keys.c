@@ -6,7 +6,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "raft/bytes.h"
 #include "tools/server/resp.h"
 
 /* The size of a key that is not there. */
@@ -15,7 +14,7 @@
 /* The longest value that an ADD makes. */
 #define MAX_NUMBER (sizeof "-9223372036854775808" - 1)
 
-/* What a pair with a value of this size counts for. */
+/* Returns how many bytes a pair with a value of this size counts for. */
 static size_t cost_of(struct slice key, size_t size)
 {
     return size == ABSENT ? 0 : key.size + size + 64;
@@ -38,7 +37,7 @@ static void say_full(struct buffer *out)
                KEYS_MAX_BYTES >> 20);
 }
 
-/* Whether the flags of a SET allow it. */
+/* Returns whether the flags of a SET allow it. */
 static bool applies(const struct batch_command *set, bool is_present)
 {
     return (set->flags & (is_present ? BATCH_IF_ABSENT : BATCH_IF_PRESENT)) ==
@@ -47,7 +46,7 @@ static bool applies(const struct batch_command *set, bool is_present)
 
 /* --- single commands ------------------------------------------------------ */
 
-/* False, with an error as answer, if there is no room for a new value. */
+/* Returns whether a new value fits, and otherwise adds an error. */
 static bool has_room(const struct map *map, struct slice key, size_t size,
                      struct buffer *out)
 {
@@ -104,18 +103,6 @@ static void delete_keys(struct map *map, struct batch_command *command,
     resp_integer(out, deleted);
 }
 
-/* The number to add; false if the sum would not be one. */
-static bool add_to(int64_t *number, struct batch_command *command)
-{
-    int64_t more = 1;
-    if (command->n_arguments == 2) {
-        struct slice bytes = read_slice(&command->arguments);
-        assert(bytes.size == 8);
-        more = (int64_t)raft__get64(bytes.bytes);
-    }
-    return !__builtin_add_overflow(*number, more, number);
-}
-
 static void add(struct map *map, struct batch_command *command,
                 struct buffer *out)
 {
@@ -127,7 +114,9 @@ static void add(struct map *map, struct batch_command *command,
         resp_error(out, "ERR value is not an integer or out of range");
         return;
     }
-    if (!add_to(&number, command)) {
+    int64_t more =
+        command->n_arguments == 2 ? (int64_t)batch_read_number(command) : 1;
+    if (__builtin_add_overflow(number, more, &number)) {
         resp_error(out, "ERR increment or decrement would overflow");
         return;
     }
@@ -161,69 +150,69 @@ static void apply_single(struct map *map, struct batch_command *command,
 
 /* A transaction must not run into a limit halfway, so it is first tried on the
  * sizes of the values alone. They are exact, or too large after an ADD. */
-struct trial {
+struct dry_run {
     const struct map *map;
-    struct map sizes; /* of the keys that it has changed, each a size_t */
-    size_t total;     /* of the data */
+    struct map sizes; /* a size_t for each key that it has changed */
+    size_t total;     /* bytes of all data */
     size_t answered;  /* bytes of values */
 };
 
-static size_t size_in(const struct trial *trial, struct slice key)
+static size_t size_in(const struct dry_run *run, struct slice key)
 {
     struct slice found;
     size_t size;
-    if (!map_get(&trial->sizes, key, &found)) {
-        return size_of(trial->map, key);
+    if (!map_get(&run->sizes, key, &found)) {
+        return size_of(run->map, key);
     }
     memcpy(&size, found.bytes, sizeof size);
     return size;
 }
 
-static void resize(struct trial *trial, struct slice key, size_t size)
+static void resize(struct dry_run *run, struct slice key, size_t size)
 {
-    size_t old = size_in(trial, key);
+    size_t old = size_in(run, key);
     if (size != old) {
-        trial->total += cost_of(key, size) - cost_of(key, old);
-        map_set(&trial->sizes, key,
+        run->total += cost_of(key, size) - cost_of(key, old);
+        map_set(&run->sizes, key,
                 (struct slice){(const uint8_t *)&size, sizeof size});
     }
 }
 
-static void try_single(struct trial *trial, struct batch_command *command)
+static void try_single(struct dry_run *run, struct batch_command *command)
 {
     struct slice key = read_slice(&command->arguments);
-    size_t size = size_in(trial, key);
+    size_t size = size_in(run, key);
     if (batch_gives_value(command) && size != ABSENT) {
-        trial->answered += size;
+        run->answered += size;
     }
     if (command->kind == BATCH_SET && applies(command, size != ABSENT)) {
-        resize(trial, key, read_slice(&command->arguments).size);
+        resize(run, key, read_slice(&command->arguments).size);
     } else if (command->kind == BATCH_ADD &&
                (size == ABSENT || size < MAX_NUMBER)) {
-        resize(trial, key, MAX_NUMBER);
+        resize(run, key, MAX_NUMBER);
     } else if (command->kind == BATCH_DELETE) {
-        resize(trial, key, ABSENT);
+        resize(run, key, ABSENT);
         for (uint32_t i = 1; i < command->n_arguments; i++) {
-            resize(trial, read_slice(&command->arguments), ABSENT);
+            resize(run, read_slice(&command->arguments), ABSENT);
         }
     }
 }
 
-/* False, with an error as answer, if it would run into a limit. */
+/* Returns whether it stays within the limits, and otherwise adds an error. */
 static bool fits(const struct map *map, struct batch_command transaction,
                  size_t room, struct buffer *out)
 {
-    struct trial trial = {.map = map, .total = total_of(map)};
+    struct dry_run run = {.map = map, .total = total_of(map)};
     bool has_fit = true;
     for (uint32_t i = 0; i < transaction.n_arguments && has_fit; i++) {
         struct batch_command command = batch_read_inner(&transaction);
-        try_single(&trial, &command);
-        has_fit = trial.total <= KEYS_MAX_BYTES && trial.answered <= room;
+        try_single(&run, &command);
+        has_fit = run.total <= KEYS_MAX_BYTES && run.answered <= room;
     }
-    map_free(&trial.sizes);
-    if (trial.total > KEYS_MAX_BYTES) {
+    map_free(&run.sizes);
+    if (run.total > KEYS_MAX_BYTES) {
         say_full(out);
-    } else if (trial.answered > room) {
+    } else if (run.answered > room) {
         resp_error(out,
                    "EXECABORT Transaction discarded because it reads more than "
                    "%zu MiB; split it, or use a pipeline without MULTI",

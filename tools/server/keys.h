@@ -5,9 +5,9 @@
 #include "tools/server/batch.h"
 #include "tools/server/map.h"
 
-/* Keys and values, with 64 bytes for each pair, at most. A snapshot is made
- * between two steps of the node, and written between two commits: neither must
- * take as long as an election timeout. */
+/* The limit for keys and values, with 64 bytes for each pair. A snapshot is
+ * made between two steps of the node, and written between two commits: neither
+ * may take as long as an election timeout. */
 #define KEYS_MAX_BYTES ((size_t)64 << 20)
 
 /* Applies a SET, DELETE, ADD or TRANSACTION, and adds its answer, in RESP 2, to

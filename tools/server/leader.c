@@ -3,18 +3,18 @@
 #include "tools/server/resp.h"
 #include "tools/server/server.h"
 
-/* The place for what this lane waits for: it waits for one thing at a time. */
-static struct leader_wish *wish_of(struct server *server, raft_id from,
-                                   uint32_t lane)
+/* Returns the slot of this lane, which waits for one request at a time. */
+static struct leader_request *request_of(struct server *server, raft_id from,
+                                         uint32_t lane)
 {
-    struct leader_wish *wishes = server->leader.wishes;
-    struct leader_wish *found = &wishes[0];
-    for (size_t i = 0; i < LEADER_WISHES; i++) {
-        if (wishes[i].from == from && wishes[i].lane == lane) {
-            return &wishes[i];
+    struct leader_request *requests = server->leader.requests;
+    struct leader_request *found = &requests[0];
+    for (size_t i = 0; i < LEADER_REQUESTS; i++) {
+        if (requests[i].from == from && requests[i].lane == lane) {
+            return &requests[i];
         }
-        if (wishes[i].from == RAFT_NONE) {
-            found = &wishes[i];
+        if (requests[i].from == RAFT_NONE) {
+            found = &requests[i];
         }
     }
     return found;
@@ -34,29 +34,29 @@ void leader_open_session(struct server *server, raft_id from, uint32_t lane)
 {
     struct raft_input input = {.kind = RAFT_INPUT_SESSION};
     input.session.tag = server_tag(SERVER_SESSION, from, lane);
-    *wish_of(server, from, lane) =
-        (struct leader_wish){.from = from, .lane = lane};
+    *request_of(server, from, lane) =
+        (struct leader_request){.from = from, .lane = lane};
     server_give(server, &input);
 }
 
-/* Whether this batch is in the log already, and will be applied unless the
- * leader changes. A lane repeats a batch that takes long; another copy would
- * make all that follows take longer still. */
+/* Returns whether this batch is in the log already, and will be applied unless
+ * the leader changes. A lane repeats a batch that takes long; another copy
+ * would delay all that follows even more. */
 static bool is_under_way(const struct raft_view *view,
-                         const struct leader_wish *wish, uint64_t session,
+                         const struct leader_request *request, uint64_t session,
                          uint64_t sequence)
 {
-    return wish->session == session && wish->sequence == sequence &&
+    return request->session == session && request->sequence == sequence &&
            view->role == RAFT_LEADER &&
-           wish->entry.term == view->hard_state.current_term &&
-           wish->entry.index > view->last_applied;
+           request->entry.term == view->hard_state.current_term &&
+           request->entry.index > view->last_applied;
 }
 
 void leader_propose(struct server *server, raft_id from, uint32_t lane,
                     uint64_t session, uint64_t sequence, struct slice commands)
 {
-    struct leader_wish *wish = wish_of(server, from, lane);
-    if (is_under_way(&server->view, wish, session, sequence)) {
+    struct leader_request *request = request_of(server, from, lane);
+    if (is_under_way(&server->view, request, session, sequence)) {
         return;
     }
     struct raft_input input = {.kind = RAFT_INPUT_PROPOSAL};
@@ -65,7 +65,7 @@ void leader_propose(struct server *server, raft_id from, uint32_t lane,
     input.proposal.sequence = sequence;
     input.proposal.data = commands.bytes;
     input.proposal.size = (uint32_t)commands.size;
-    *wish = (struct leader_wish){
+    *request = (struct leader_request){
         .from = from, .lane = lane, .session = session, .sequence = sequence};
     server_give(server, &input);
 }
@@ -94,61 +94,62 @@ void leader_receive(struct server *server, raft_id from, uint8_t kind,
 void leader_accepted(struct server *server, uint64_t tag,
                      struct raft_position position)
 {
-    struct leader_wish *wish =
-        wish_of(server, tag >> 8 & UINT32_MAX, tag & 255);
+    struct leader_request *request =
+        request_of(server, tag >> 8 & UINT32_MAX, tag & 255);
     if (tag >> 56 == SERVER_SESSION) {
-        wish->opening = position;
+        request->opening = position;
     } else if (tag >> 56 == SERVER_PROPOSAL) {
-        wish->entry = position;
+        request->entry = position;
     }
 }
 
 void leader_rejected(struct server *server, uint64_t tag)
 {
-    struct leader_wish *wish =
-        wish_of(server, tag >> 8 & UINT32_MAX, tag & 255);
+    struct leader_request *request =
+        request_of(server, tag >> 8 & UINT32_MAX, tag & 255);
     struct buffer frame = {0};
-    buffer_add_32(&frame, wish->lane);
-    answer(server, wish->from, PEERS_REFUSED,
-           (struct slice){frame.bytes, frame.size});
-    *wish = (struct leader_wish){0};
+    buffer_add_32(&frame, request->lane);
+    answer(server, request->from, PEERS_REFUSED, buffer_slice(&frame));
+    *request = (struct leader_request){0};
     buffer_free(&frame);
 }
 
-/* Tells what became of a wish, if it was for this entry. */
-static void look(struct server *server, struct leader_wish *wish,
-                 uint64_t index, const struct raft_entry *entry,
-                 struct slice answers)
+/* Sends the outcome of a request, if this entry belongs to it. */
+static void send_outcome(struct server *server, struct leader_request *request,
+                         uint64_t index, const struct raft_entry *entry,
+                         struct slice answers)
 {
     struct buffer frame = {0};
     bool opens =
-        wish->opening.index == index && wish->opening.term == entry->term;
-    bool is_command =
-        entry->kind == RAFT_ENTRY_COMMAND && wish->session == entry->session &&
-        wish->sequence == entry->sequence && entry->verdict != RAFT_EXPIRED;
-    /* Each server applies the entry itself as well. The own lanes need no more,
-     * long answers can wait for that, and answers that the leader has not kept
-     * may be found there. */
-    if (!opens && (!is_command || wish->from == server->facts.id ||
+        request->opening.index == index && request->opening.term == entry->term;
+    bool is_command = entry->kind == RAFT_ENTRY_COMMAND &&
+                      request->session == entry->session &&
+                      request->sequence == entry->sequence &&
+                      entry->verdict != RAFT_EXPIRED;
+    /* Each server also applies the entry itself. That is enough for the
+     * leader's own lanes and for long answers, and it may find answers that the
+     * leader has not kept. */
+    if (!opens && (!is_command || request->from == server->facts.id ||
                    answers.size == 0 || answers.size > RESP_MAX_BYTES)) {
         return;
     }
-    buffer_add_32(&frame, wish->lane);
-    buffer_add_64(&frame, opens ? index : wish->session);
-    buffer_add_64(&frame, wish->sequence);
+    buffer_add_32(&frame, request->lane);
+    buffer_add_64(&frame, opens ? index : request->session);
+    buffer_add_64(&frame, request->sequence);
     buffer_add(&frame, answers.bytes, opens ? 0 : answers.size);
-    answer(server, wish->from, opens ? PEERS_OPENED : PEERS_APPLIED,
-           (struct slice){frame.bytes, frame.size});
-    *wish = (struct leader_wish){0};
+    answer(server, request->from, opens ? PEERS_OPENED : PEERS_APPLIED,
+           buffer_slice(&frame));
+    *request = (struct leader_request){0};
     buffer_free(&frame);
 }
 
 void leader_applied(struct server *server, uint64_t index,
                     const struct raft_entry *entry, struct slice answers)
 {
-    for (size_t i = 0; i < LEADER_WISHES; i++) {
-        if (server->leader.wishes[i].from != RAFT_NONE) {
-            look(server, &server->leader.wishes[i], index, entry, answers);
+    for (size_t i = 0; i < LEADER_REQUESTS; i++) {
+        if (server->leader.requests[i].from != RAFT_NONE) {
+            send_outcome(server, &server->leader.requests[i], index, entry,
+                         answers);
         }
     }
 }

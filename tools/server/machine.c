@@ -24,6 +24,11 @@ const struct machine_server *machine_server(const struct machine *machine,
                : NULL;
 }
 
+bool machine_has_left(const struct machine *machine, raft_id id)
+{
+    return id <= machine->n_servers && machine_server(machine, id) == NULL;
+}
+
 static size_t count_present(const struct machine *machine)
 {
     size_t present = 0;
@@ -33,7 +38,7 @@ static size_t count_present(const struct machine *machine)
     return present;
 }
 
-/* Whether this server may not join, or has: then that is the answer. */
+/* Returns true, with an answer, if this server has joined or must not join. */
 static bool is_known(const struct machine *machine,
                      const struct machine_server *server, struct buffer *out)
 {
@@ -60,15 +65,19 @@ static bool is_known(const struct machine *machine,
     return false;
 }
 
+static struct machine_server read_server(struct batch_command *command)
+{
+    struct slice address = read_slice(&command->arguments);
+    struct machine_server server = {.identity = batch_read_number(command)};
+    assert(address.size < sizeof server.address);
+    memcpy(server.address, address.bytes, address.size);
+    return server;
+}
+
 static void join(struct machine *machine, struct batch_command *command,
                  struct buffer *out)
 {
-    struct machine_server server = {0};
-    struct slice address = read_slice(&command->arguments);
-    struct slice identity = read_slice(&command->arguments);
-    assert(address.size < sizeof server.address && identity.size == 8);
-    memcpy(server.address, address.bytes, address.size);
-    server.identity = raft__get64(identity.bytes);
+    struct machine_server server = read_server(command);
     if (is_known(machine, &server, out)) {
         return;
     }
@@ -92,9 +101,7 @@ static void join(struct machine *machine, struct batch_command *command,
 static void leave(struct machine *machine, struct batch_command *command,
                   struct buffer *out)
 {
-    struct slice bytes = read_slice(&command->arguments);
-    assert(bytes.size == 8);
-    uint64_t id = raft__get64(bytes.bytes);
+    uint64_t id = batch_read_number(command);
     if (id < 1 || id > machine->n_servers) {
         resp_error(out, "ERR there is no server %" PRIu64, id);
     } else if (machine_server(machine, id) != NULL &&
@@ -107,20 +114,13 @@ static void leave(struct machine *machine, struct batch_command *command,
     }
 }
 
-/* Whatever the list says of it: the log may end before this server had joined,
- * or after it was removed. */
+/* Makes this server the only one, whatever the list says: the log may end
+ * before it had joined, or after it was removed. */
 static void stay_alone(struct machine *machine, struct batch_command *command,
                        struct buffer *out)
 {
-    struct machine_server server = {0};
-    struct slice address = read_slice(&command->arguments);
-    struct slice identity = read_slice(&command->arguments);
-    struct slice bytes = read_slice(&command->arguments);
-    assert(address.size < sizeof server.address && identity.size == 8 &&
-           bytes.size == 8);
-    memcpy(server.address, address.bytes, address.size);
-    server.identity = raft__get64(identity.bytes);
-    uint64_t id = raft__get64(bytes.bytes);
+    struct machine_server server = read_server(command);
+    uint64_t id = batch_read_number(command);
     if (machine->n_servers < id) {
         machine->servers =
             memory_resize(machine->servers, id * sizeof *machine->servers);
@@ -165,7 +165,7 @@ static void apply_command(struct machine *machine,
     command->arguments.failed = true;
 }
 
-/* A server that cannot apply what the others can must not go on. */
+/* Ends the process: a server must not go on if it cannot apply an entry. */
 static void refuse_entry(uint64_t index)
 {
     fprintf(stderr,
@@ -245,8 +245,7 @@ static struct slice apply_in_session(struct machine *machine, uint64_t index,
     assert(session != NULL);
     if (entry->verdict == RAFT_REPEATED) {
         return session->sequence == entry->sequence
-                   ? (struct slice){session->answers.bytes,
-                                    session->answers.size}
+                   ? buffer_slice(&session->answers)
                    : (struct slice){0};
     }
     answers->size = 0;
@@ -256,7 +255,7 @@ static struct slice apply_in_session(struct machine *machine, uint64_t index,
     if (answers->size <= MAX_KEPT_ANSWERS) {
         buffer_add(&session->answers, answers->bytes, answers->size);
     }
-    return (struct slice){answers->bytes, answers->size};
+    return buffer_slice(answers);
 }
 
 struct slice machine_apply(struct machine *machine, uint64_t index,

@@ -12,7 +12,7 @@ struct slice map_value(const struct map_item *item)
     return (struct slice){item->bytes + item->key_size, item->value_size};
 }
 
-/* Where the item of this key hangs, or would. */
+/* Returns the link that points to the item of this key, or that would. */
 static struct map_item **find(const struct map *map, struct slice key,
                               uint64_t hash)
 {
@@ -60,7 +60,7 @@ static void make_room(struct map *map)
     map->n_slots = larger.n_slots;
 }
 
-static void unhang(struct map *map, struct map_item **at)
+static void remove_item(struct map *map, struct map_item **at)
 {
     struct map_item *item = *at;
     *at = item->next;
@@ -86,7 +86,7 @@ void map_set(struct map *map, struct slice key, struct slice value)
     }
     struct map_item **at = find(map, key, hash);
     if (*at != NULL) {
-        unhang(map, at);
+        remove_item(map, at);
     }
     item->next = *at;
     *at = item;
@@ -103,7 +103,7 @@ bool map_remove(struct map *map, struct slice key)
     if (*at == NULL) {
         return false;
     }
-    unhang(map, at);
+    remove_item(map, at);
     return true;
 }
 
@@ -117,7 +117,7 @@ const struct map_item *map_next(const struct map *map,
     while (slot < map->n_slots && map->slots[slot] == NULL) {
         slot++;
     }
-    /* Items lie anywhere: fetched one by one, they take four times as long. */
+    /* Items are scattered in memory: a prefetch makes this 4 times as fast. */
     if (slot + 16 < map->n_slots && map->slots[slot + 16] != NULL) {
         __builtin_prefetch(map->slots[slot + 16]);
         __builtin_prefetch((const char *)map->slots[slot + 16] + 64);

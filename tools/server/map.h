@@ -5,7 +5,7 @@
 #include "tools/server/buffer.h"
 
 struct map_item {
-    struct map_item *next; /* of the same slot */
+    struct map_item *next; /* in the same slot */
     uint64_t hash;
     uint32_t key_size;
     uint32_t value_size;
@@ -20,16 +20,16 @@ struct map {
     size_t n_bytes; /* of all keys and values */
 };
 
-/* False if there is no such key. The value is valid until the key changes. */
+/* Returns false for an unknown key. `value` is valid until the key changes. */
 bool map_get(const struct map *map, struct slice key, struct slice *value);
 
-/* `value` may be the present one. */
+/* Sets a key. `value` may point to the present value. */
 void map_set(struct map *map, struct slice key, struct slice value);
 
-/* False if there was no such key. */
+/* Returns false if there was no such key. */
 bool map_remove(struct map *map, struct slice key);
 
-/* All items, one by one, in no order: begins with NULL, and NULL is the end. */
+/* Returns the next item in no order, the first for NULL; NULL at the end. */
 const struct map_item *map_next(const struct map *map,
                                 const struct map_item *item);
 

@@ -4,8 +4,8 @@
 
 #include "tools/server/server.h"
 
-/* The members as they are to be next. */
-struct wish {
+/* The next configuration. */
+struct next_members {
     struct raft_member members[RAFT_MAX_MEMBERS];
     uint32_t n;
 };
@@ -15,31 +15,24 @@ static bool is_committed(const struct raft_view *view)
     return view->configuration.index <= view->commit_index;
 }
 
-static struct raft_member *find(struct wish *wish, raft_id id)
+const struct raft_member *members_find(const struct server *server, raft_id id)
 {
-    for (uint32_t i = 0; i < wish->n; i++) {
-        if (wish->members[i].id == id) {
-            return &wish->members[i];
+    uint32_t n = 0;
+    const struct raft_member *members =
+        server->raft == NULL ? NULL : raft_members(server->raft, &n);
+    for (uint32_t i = 0; i < n; i++) {
+        if (members[i].id == id) {
+            return &members[i];
         }
     }
     return NULL;
 }
 
-/* Whether it is to go, and is no member any more by the log of this server. */
+/* Returns whether a server has to leave, and is not a member in this log. */
 static bool is_out(const struct server *server, raft_id id)
 {
-    uint32_t n = 0;
-    if (server->raft == NULL || id > server->machine.n_servers ||
-        machine_server(&server->machine, id) != NULL) {
-        return false;
-    }
-    const struct raft_member *members = raft_members(server->raft, &n);
-    for (uint32_t i = 0; i < n; i++) {
-        if (members[i].id == id) {
-            return false;
-        }
-    }
-    return true;
+    return server->raft != NULL && machine_has_left(&server->machine, id) &&
+           members_find(server, id) == NULL;
 }
 
 bool members_is_gone(const struct server *server, raft_id id)
@@ -47,9 +40,9 @@ bool members_is_gone(const struct server *server, raft_id id)
     return is_out(server, id) && is_committed(&server->view);
 }
 
-/* This server is out, and has to know whether that is committed. It no longer
+/* Finds out whether the removal of this server is committed. It no longer
  * receives the log, but a server that knows says so when a link begins. */
-static void take_leave(struct server *server)
+static void check_removal(struct server *server)
 {
     if (is_committed(&server->view)) {
         server_end(server);
@@ -58,37 +51,37 @@ static void take_leave(struct server *server)
     }
 }
 
-static bool is_well(const struct server *server, raft_id id)
+static bool is_caught_up(const struct server *server, raft_id id)
 {
     struct raft_progress progress;
     return id == server->facts.id ||
            (raft_follow(server->raft, id, &progress) && progress.caught_up);
 }
 
-/* Whether the others can go on without this one, as far as is known. */
-static bool is_dispensable(const struct server *server, const struct wish *wish,
-                           raft_id id)
+/* Returns whether the others can go on without this one, as far as is known. */
+static bool is_dispensable(const struct server *server,
+                           const struct next_members *next, raft_id id)
 {
     uint32_t voters = 0;
-    uint32_t well = 0;
-    for (uint32_t i = 0; i < wish->n; i++) {
-        const struct raft_member *member = &wish->members[i];
+    uint32_t caught_up = 0;
+    for (uint32_t i = 0; i < next->n; i++) {
+        const struct raft_member *member = &next->members[i];
         if (member->id != id && (member->flags & RAFT_MEMBER_VOTER) != 0) {
             voters++;
-            well += is_well(server, member->id) ? 1 : 0;
+            caught_up += is_caught_up(server, member->id) ? 1 : 0;
         }
     }
-    return well > voters / 2;
+    return caught_up > voters / 2;
 }
 
-/* A learner that has caught up becomes a voter. */
-static bool promote(const struct server *server, struct wish *wish)
+/* Promotes a learner that has caught up. Returns false if there is none. */
+static bool promote(const struct server *server, struct next_members *next)
 {
-    for (uint32_t i = 0; i < wish->n; i++) {
-        struct raft_member *member = &wish->members[i];
+    for (uint32_t i = 0; i < next->n; i++) {
+        struct raft_member *member = &next->members[i];
         if ((member->flags & RAFT_MEMBER_LEARNER) != 0 &&
             machine_server(&server->machine, member->id) != NULL &&
-            is_well(server, member->id)) {
+            is_caught_up(server, member->id)) {
             member->flags = RAFT_MEMBER_VOTER;
             return true;
         }
@@ -96,36 +89,35 @@ static bool promote(const struct server *server, struct wish *wish)
     return false;
 }
 
-static bool drop(const struct server *server, struct wish *wish)
+static bool drop(const struct server *server, struct next_members *next)
 {
-    for (uint32_t i = 0; i < wish->n; i++) {
-        struct raft_member *member = &wish->members[i];
+    for (uint32_t i = 0; i < next->n; i++) {
+        struct raft_member *member = &next->members[i];
         if (machine_server(&server->machine, member->id) == NULL &&
-            is_dispensable(server, wish, member->id)) {
-            wish->n--;
-            memmove(member, member + 1, (wish->n - i) * sizeof *member);
+            is_dispensable(server, next, member->id)) {
+            next->n--;
+            memmove(member, member + 1, (next->n - i) * sizeof *member);
             return true;
         }
     }
     return false;
 }
 
-static bool add(const struct server *server, struct wish *wish)
+static bool add(const struct server *server, struct next_members *next)
 {
     for (raft_id id = 1; id <= server->machine.n_servers; id++) {
         if (machine_server(&server->machine, id) != NULL &&
-            find(wish, id) == NULL) {
-            wish->members[wish->n] =
+            members_find(server, id) == NULL) {
+            next->members[next->n] =
                 (struct raft_member){.id = id, .flags = RAFT_MEMBER_LEARNER};
-            wish->n++;
+            next->n++;
             return true;
         }
     }
     return false;
 }
 
-/* The founder is a member from the start, and joins the machine's list as the
- * others do. */
+/* Adds the founder, which is a member from the start, to the machine's list. */
 static void join_first(struct server *server)
 {
     struct buffer command = {0};
@@ -138,9 +130,9 @@ static void join_first(struct server *server)
 
 void members_tick(struct server *server)
 {
-    struct wish wish;
+    struct next_members next;
     if (server->view.role != RAFT_LEADER && is_out(server, server->facts.id)) {
-        take_leave(server);
+        check_removal(server);
         return;
     }
     if (server->raft == NULL || server->view.role != RAFT_LEADER ||
@@ -151,13 +143,13 @@ void members_tick(struct server *server)
         join_first(server);
         return;
     }
-    const struct raft_member *members = raft_members(server->raft, &wish.n);
-    memcpy(wish.members, members, wish.n * sizeof *members);
-    if (promote(server, &wish) || drop(server, &wish) || add(server, &wish)) {
+    const struct raft_member *members = raft_members(server->raft, &next.n);
+    memcpy(next.members, members, next.n * sizeof *members);
+    if (promote(server, &next) || drop(server, &next) || add(server, &next)) {
         struct raft_input input = {.kind = RAFT_INPUT_CHANGE};
         input.change.tag = server_tag(SERVER_CHANGE, server->facts.id, 0);
-        input.change.members = wish.members;
-        input.change.n_members = wish.n;
+        input.change.members = next.members;
+        input.change.n_members = next.n;
         server_give(server, &input);
     }
 }

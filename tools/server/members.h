@@ -10,11 +10,14 @@
 
 struct server;
 
+/* Returns the node's member with this id, or NULL. */
+const struct raft_member *members_find(const struct server *server, raft_id id);
+
 /* Makes the next change that is due and can be made. */
 void members_tick(struct server *server);
 
-/* Whether this server has left, permanently and as far as this server
- * knows: the others no longer need its vote or its copy of the log. */
+/* Returns whether the removal of a server is committed, as far as this one
+ * knows. The others then no longer need its vote or its copy of the log. */
 bool members_is_gone(const struct server *server, raft_id id);
 
 #endif

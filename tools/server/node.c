@@ -14,8 +14,8 @@
 #define COMPACT_BYTES ((uint64_t)16 << 20)
 #define KEEP_BYTES ((uint64_t)4 << 20)
 
-/* Not all servers are busy with a snapshot at the same time: each id has a
- * limit of its own, up to twice the first one's. */
+/* Returns a limit that differs for each id, up to twice the first one's, so
+ * that not all servers are busy with a snapshot at the same time. */
 static uint64_t limit_of(const struct server *server, uint64_t bytes)
 {
     return bytes + bytes / MACHINE_MAX_SERVERS *
@@ -55,7 +55,7 @@ static void set_timer(struct server *server, uint64_t deadline_us)
     uv_timer_start(&server->deadline, on_deadline, (left_us + 999) / 1000, 0);
 }
 
-/* The log is empty up to this index, or nothing of it was applied yet. */
+/* Resets the counts for a log that begins, or is applied, after this index. */
 static void begin_log(struct server *server, uint64_t index)
 {
     server->log_bytes = 0;
@@ -89,7 +89,7 @@ static void rejected(struct server *server, uint64_t tag)
     case SERVER_READ:
         reads_rejected(server, tag);
         break;
-    case SERVER_CHANGE: /* wished for again, as long as it is due */
+    case SERVER_CHANGE: /* members_tick() asks again while it is due */
     case SERVER_TRANSFER:
         break;
     }
@@ -268,7 +268,7 @@ bool node_start(struct server *server)
     }
     machine_free(&server->machine);
     begin_log(server, 0);
-    server->disk = (struct store_news){0};
+    server->disk = (struct store_status){0};
     server->store = store_start(folder, &server->news);
     struct raft_input input = {.kind = RAFT_INPUT_START};
     server_give(server, &input);
@@ -315,7 +315,7 @@ void node_look_at_disk(struct server *server)
 void node_tick(struct server *server)
 {
     uint64_t now_us = server_now_us();
-    node_look_at_disk(server); /* which may hang, and then brings no news */
+    node_look_at_disk(server); /* a disk that hangs sends no signal */
     if (server->raft == NULL && now_us >= server->again_us) {
         server->again_us = now_us + RETRY_US;
         if (node_start(server)) {

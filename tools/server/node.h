@@ -1,5 +1,5 @@
-/* The Raft node and its disk: created together from what is durable, and given
- * up together. */
+/* The Raft node and its disk, which start together from the durable state, and
+ * stop together. */
 #ifndef SERVER_NODE_H
 #define SERVER_NODE_H
 
@@ -7,18 +7,18 @@
 
 struct server;
 
-/* Starts both from the folder; false after saying why not. */
+/* Starts both from the folder. Returns false after printing why it cannot. */
 bool node_start(struct server *server);
 
-/* Takes in what the disk has done. If it has failed, that is the end of both;
- * node_tick() starts them again, if it can. */
+/* Takes the disk's progress. If the disk has failed, it stops both, and
+ * node_tick() tries to start them again. */
 void node_look_at_disk(struct server *server);
 void node_tick(struct server *server);
 
 /* Makes a snapshot if the log has grown enough. */
 void node_compact(struct server *server);
 
-/* Ends both. */
+/* Stops both. */
 void node_stop(struct server *server);
 
 #endif

@@ -1,11 +1,11 @@
-/* Options and addresses on the command line. What is wrong is said, and the
- * exit code given; 0: all is well. */
+/* Options and addresses on the command line. Each function prints what is wrong
+ * and returns the exit code, or returns 0. */
 #ifndef SERVER_OPTIONS_H
 #define SERVER_OPTIONS_H
 
 #include <stdbool.h>
 
-/* One of the two is there: an option with a value, or one without. */
+/* An option has either `value` or `flag`. */
 struct command_option {
     const char *name; /* NULL after the last */
     const char **value;
@@ -17,14 +17,14 @@ struct command_option {
 int options_read(int argc, char **argv, const struct command_option *options,
                  const char **folder);
 
-/* Whether it is an address, if one was given. */
+/* Checks that `given` is an address or NULL. */
 int options_check_address(const char *given);
 
-/* Whether an address can become that of a member. */
+/* Checks that an address can become that of a member. */
 int options_check_advertised(const char *text);
 
-/* Takes an address over, if one was given. One that is there already has to be
- * the same. `present` has room for 64 bytes. */
+/* Copies an address, if one was given, to the 64 bytes of `present`. An address
+ * that is there already has to be the same. */
 int options_set_address(char *present, const char *given, const char *option);
 
 #endif

@@ -15,27 +15,26 @@
 #include "tools/server/resp.h"
 #include "tools/server/server.h"
 
-/* The version of what servers say to each other. */
+/* The version of the protocol between servers. */
 #define PEERS_VERSION "1"
 
-/* What waits for a link at most. */
+/* The most bytes that wait for a link. */
 #define MAX_QUEUE ((size_t)64 << 20)
 
-/* Between two attempts to connect; shorter when a link that worked has just
- * ended: a process that dies may not refuse connections at once. */
+/* The pause between attempts to connect. It is shorter when a working link has
+ * just ended, because a dying process may not refuse connections at once. */
 #define PAUSE_US ((uint64_t)100000)
 #define SHORT_PAUSE_US ((uint64_t)10000)
 
-/* A connection that gets no answer for so long is given up. So a link that was
- * cut is there again soon after the network is, and not when TCP tries again.
- */
+/* A connection without an answer for so long is closed. So a link that was cut
+ * is back soon after the network is, and not only when TCP tries again. */
 #define SILENCE_US ((uint64_t)1000000)
 
-/* One connection. It may live a little longer than what it was made for. */
+/* One connection. It may briefly outlive its use by a peer. */
 struct peers_link {
     uv_tcp_t tcp; /* first */
     struct server *server;
-    struct peer *peer; /* NULL: given up */
+    struct peer *peer; /* NULL after cut() */
     uv_connect_t connecting;
     uv_write_t writing;
     bool is_writing;
@@ -63,7 +62,7 @@ static void on_close(uv_handle_t *handle)
     memory_resize(link, 0);
 }
 
-/* Says what is wrong, once for each problem. */
+/* Closes the link, and prints the problem unless it repeats the last one. */
 static void cut(struct peers_link *link, const char *problem)
 {
     struct peer *peer = link->peer;
@@ -97,7 +96,7 @@ static void on_room(uv_handle_t *handle, size_t suggested, uv_buf_t *room)
                         (unsigned)(sizeof link->room - 1 - link->n_read));
 }
 
-/* The other one says +OK, or an error, and nothing more. */
+/* The other server sends +OK or an error, and nothing more. */
 static void on_read(uv_stream_t *stream, ssize_t size, const uv_buf_t *room)
 {
     struct peers_link *link = stream->data;
@@ -236,21 +235,14 @@ void peers_open(struct server *server)
     }
 }
 
-/* Whether the state machine knows that this server has left. */
-static bool has_left(const struct server *server, raft_id id)
-{
-    return id <= server->machine.n_servers &&
-           machine_server(&server->machine, id) == NULL;
-}
-
-/* What is known of the others goes to the disk if that is news. */
+/* Stores the addresses of the other servers, if they have changed. */
 static void note_others(struct server *server)
 {
     char others[TABLE_MAX_OTHERS] = "";
     size_t size = 0;
     for (const struct peer *peer = server->peers.first; peer != NULL;
          peer = peer->next) {
-        if (!has_left(server, peer->id) &&
+        if (!machine_has_left(&server->machine, peer->id) &&
             sizeof others - size > BATCH_MAX_ADDRESS + 24) {
             size +=
                 (size_t)snprintf(others + size, sizeof others - size,

@@ -1,9 +1,9 @@
 /* Links to the other servers. Each server connects to each other one, and only
- * sends there; what that has to say comes over its own link.
+ * sends on that link. Replies come over the other server's link.
  *
  * A link begins like a client's: RAFTKV LINK VERSION CLUSTER FROM TO ADDRESS,
- * all as text. After the answer +OK follow frames: the size of what comes after
- * the kind in 4 bytes, the kind in one. */
+ * all as text. After the answer +OK follow frames: the size of the payload in 4
+ * bytes, the kind in one, and the payload. */
 #ifndef SERVER_PEERS_H
 #define SERVER_PEERS_H
 
@@ -13,7 +13,7 @@
 #include "tools/server/buffer.h"
 
 enum peers_kind {
-    PEERS_MESSAGE = 1, /* of the node */
+    PEERS_MESSAGE = 1, /* a message of the Raft node */
     PEERS_PROPOSAL,    /* to the leader: a lane (4 bytes), session, sequence (8
                           each), commands */
     PEERS_SESSION,     /* to the leader: a lane that needs one */
@@ -33,11 +33,11 @@ struct peer {
     raft_id id;
     char address[64];
     struct peers_link *link; /* NULL: there is none */
-    bool is_up;              /* and was greeted */
+    bool is_up;              /* the greeting was accepted */
     struct buffer queue;     /* frames that wait for their turn */
     uint64_t again_us;       /* when to connect */
     uint64_t lost_us;        /* when a link that worked ended last */
-    char problem[200];       /* said last */
+    char problem[200];       /* the one that was printed last */
 };
 
 /* A message that waits for the disk. */
@@ -52,43 +52,43 @@ struct peers {
     struct buffer held; /* each a struct peers_held and the message */
 };
 
-/* Looks for the others where they were last. */
+/* Adds the other servers with their last known addresses. */
 void peers_open(struct server *server);
 
-/* Queues a frame. If there is no link, or too much waits for it already, the
- * frame is lost, as the network might have lost it. */
+/* Queues a frame. If there is no link, or its queue is full, the frame is
+ * dropped, as the network might have dropped it. */
 void peers_send(struct server *server, raft_id to, enum peers_kind kind,
                 struct slice bytes);
 
-/* A node's message, which may leave when the write is durable. */
+/* Sends a message of the node as soon as the write is durable. */
 void peers_hold(struct server *server, raft_id to, uint64_t after_write,
                 struct slice message);
 
-/* Further writes are durable. */
+/* Sends the held messages whose writes have become durable. */
 void peers_release(struct server *server);
 
-/* Forgets what waits for the disk: it has failed. */
+/* Drops the held messages, because the disk has failed. */
 void peers_reset(struct server *server);
 
-/* The state machine's servers have changed. */
+/* Updates the list after a change of the state machine's servers. */
 void peers_learn(struct server *server);
 
 /* Connects where there is no link. */
 void peers_tick(struct server *server);
 
-/* Begins all links again, if they are not new. */
+/* Reconnects all links that are not new. */
 void peers_renew(struct server *server);
 
 /* Writes what was queued. */
 void peers_flush(struct server *server);
 
-/* Another server wants to begin a link: its words from VERSION on. Gives its
- * id, or RAFT_NONE, and the answer. */
+/* Answers the greeting of another server, given its words from VERSION on.
+ * Returns its id, or RAFT_NONE if it is refused. */
 raft_id peers_greet(struct server *server, const struct slice *words, size_t n,
                     struct buffer *answer);
 
-/* Takes the frames that are whole, and gives their size; more than there is if
- * they make no sense. */
+/* Takes the complete frames and returns their size, or more than the size of
+ * `bytes` if they are malformed. */
 size_t peers_receive(struct server *server, raft_id from, struct slice bytes);
 
 #endif

@@ -2,13 +2,13 @@
 
 #include <stddef.h>
 
-void queue_add(struct queue *queue, struct queue_place *place)
+void queue_add(struct queue *queue, struct queue_link *link)
 {
-    queue_leave(place);
-    place->queue = queue;
-    place->before = queue->last;
-    *(queue->last == NULL ? &queue->first : &queue->last->after) = place;
-    queue->last = place;
+    queue_leave(link);
+    link->queue = queue;
+    link->before = queue->last;
+    *(queue->last == NULL ? &queue->first : &queue->last->after) = link;
+    queue->last = link;
 }
 
 struct kv_client *queue_first(const struct queue *queue)
@@ -16,15 +16,14 @@ struct kv_client *queue_first(const struct queue *queue)
     return queue->first == NULL ? NULL : queue->first->client;
 }
 
-void queue_leave(struct queue_place *place)
+void queue_leave(struct queue_link *link)
 {
-    struct queue *queue = place->queue;
+    struct queue *queue = link->queue;
     if (queue == NULL) {
         return;
     }
-    *(place->before == NULL ? &queue->first : &place->before->after) =
-        place->after;
-    *(place->after == NULL ? &queue->last : &place->after->before) =
-        place->before;
-    *place = (struct queue_place){.client = place->client};
+    *(link->before == NULL ? &queue->first : &link->before->after) =
+        link->after;
+    *(link->after == NULL ? &queue->last : &link->after->before) = link->before;
+    *link = (struct queue_link){.client = link->client};
 }

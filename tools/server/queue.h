@@ -1,5 +1,4 @@
-/* Clients in a row, first come, first served. A client can leave at any time.
- */
+/* A FIFO queue of clients, which a client can leave at any time. */
 #ifndef SERVER_QUEUE_H
 #define SERVER_QUEUE_H
 
@@ -7,25 +6,25 @@ struct kv_client;
 
 /* All zero is an empty one. */
 struct queue {
-    struct queue_place *first;
-    struct queue_place *last;
+    struct queue_link *first;
+    struct queue_link *last;
 };
 
-/* Part of a client; in one queue at a time. */
-struct queue_place {
+/* A part of a client, which is in at most one queue. */
+struct queue_link {
     struct kv_client *client;
     struct queue *queue; /* NULL: it is in none */
-    struct queue_place *before;
-    struct queue_place *after;
+    struct queue_link *before;
+    struct queue_link *after;
 };
 
-/* Takes the place out of its queue, if it is in one, and puts it last. */
-void queue_add(struct queue *queue, struct queue_place *place);
+/* Takes the link out of its queue, if it is in one, and puts it last. */
+void queue_add(struct queue *queue, struct queue_link *link);
 
-/* NULL if the queue is empty. */
+/* Returns NULL if the queue is empty. */
 struct kv_client *queue_first(const struct queue *queue);
 
-/* Does nothing if the place is in no queue. */
-void queue_leave(struct queue_place *place);
+/* Does nothing if the link is in no queue. */
+void queue_leave(struct queue_link *link);
 
 #endif

@@ -2,21 +2,20 @@
 
 #include "tools/server/server.h"
 
-/* Questions on their way at a time; meanwhile, further clients gather. */
+/* The most queries in flight; further clients gather meanwhile. */
 #define MAX_OPEN 8u
 
 #define PAUSE_US ((uint64_t)20000)
 
 uint64_t reads_wait(struct server *server, struct kv_client *client)
 {
-    queue_add(&server->reads.waiting, &client->requests.of_waiting);
+    queue_add(&server->reads.waiting, &client->requests.in_waiting);
     return server->reads.asked + 1;
 }
 
-bool reads_are_permitted(const struct server *server, uint64_t question)
+bool reads_are_permitted(const struct server *server, uint64_t query)
 {
-    return question > server->reads.forgotten &&
-           question <= server->reads.permitted;
+    return query > server->reads.forgotten && query <= server->reads.permitted;
 }
 
 void reads_send(struct server *server)
@@ -28,7 +27,7 @@ void reads_send(struct server *server)
     }
     if (reads->was_rejected
             ? server_now_us() >= reads->again_us
-            : reads->waiting.last->client->requests.question > reads->asked) {
+            : reads->waiting.last->client->requests.query > reads->asked) {
         struct raft_input input = {.kind = RAFT_INPUT_READ};
         reads->asked++;
         reads->n_open++;
@@ -38,7 +37,7 @@ void reads_send(struct server *server)
     }
 }
 
-static uint64_t question_of(uint64_t tag)
+static uint64_t query_of(uint64_t tag)
 {
     return tag & ~server_tag(SERVER_READ, 0, 0);
 }
@@ -47,13 +46,12 @@ void reads_ready(struct server *server, uint64_t tag)
 {
     struct reads *reads = &server->reads;
     reads->n_open--;
-    if (question_of(tag) > reads->permitted) {
-        reads->permitted = question_of(tag);
+    if (query_of(tag) > reads->permitted) {
+        reads->permitted = query_of(tag);
     }
     while (reads->waiting.first != NULL &&
-           queue_first(&reads->waiting)->requests.question <=
-               reads->permitted) {
-        requests_permit(queue_first(&reads->waiting));
+           queue_first(&reads->waiting)->requests.query <= reads->permitted) {
+        requests_resume(queue_first(&reads->waiting));
     }
 }
 
@@ -61,7 +59,7 @@ void reads_rejected(struct server *server, uint64_t tag)
 {
     struct reads *reads = &server->reads;
     reads->n_open--;
-    if (question_of(tag) == reads->asked) {
+    if (query_of(tag) == reads->asked) {
         reads->was_rejected = true;
         reads->again_us = server_now_us() + PAUSE_US;
     }

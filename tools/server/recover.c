@@ -43,7 +43,7 @@ static int read_options(int argc, char **argv, struct options *options)
     return code;
 }
 
-/* New ones replace those that the folder has. */
+/* Replaces the folder's addresses by those that were given. */
 static int set_addresses(struct table_facts *facts,
                          const struct options *options)
 {
@@ -72,13 +72,13 @@ static struct raft_position last_of(const struct raft_image *image)
                                            image->first_index + n - 1};
 }
 
-/* The folder's content, as far as it is sound. */
+/* Loads the folder's content, as far as it is intact. */
 static bool load(struct folder *folder, const char *path,
                  struct table_content *content)
 {
     struct raft_image *image = &content->image;
     snprintf(folder->path, sizeof folder->path, "%s", path);
-    if (!folder_is_used(path)) { /* no server's: nothing is made there */
+    if (!folder_is_used(path)) { /* creates nothing in a foreign folder */
         snprintf(folder->problem, sizeof folder->problem, "%s", no_data);
         return false;
     }
@@ -137,7 +137,7 @@ static bool save_alone(struct folder *folder, struct table_content *content)
     image->first_index = image->n_entries == 0 ? next : image->first_index;
     image->entries = content->entries;
     image->n_entries += N_ENTRIES;
-    content->commits += folder->n_lost; /* which nobody can bring back */
+    content->commits += folder->n_lost; /* they cannot be recovered */
     bool saved = folder_save(folder, content);
     buffer_free(&command);
     return saved;
@@ -149,8 +149,8 @@ static int fail(const struct folder *folder, const char *problem)
     return 1;
 }
 
-static void tell(const struct folder *folder,
-                 const struct table_content *content)
+static void print_end(const struct folder *folder,
+                      const struct table_content *content)
 {
     struct raft_position last = last_of(&content->image);
     printf("The data of server %" PRIu64 " end in term %" PRIu64
@@ -173,7 +173,7 @@ static int recover(const struct options *options, struct table_content *content)
     if (content->facts.id == RAFT_NONE || last_of(&content->image).index == 0) {
         return fail(&folder, no_data);
     }
-    tell(&folder, content);
+    print_end(&folder, content);
     if (!options->alone) {
         return 0;
     }

@@ -6,7 +6,7 @@
 #include "tools/server/commands.h"
 #include "tools/server/server.h"
 
-/* Nothing more is taken up from a client that has so much to read. */
+/* No further request is processed for a client that has so much to read. */
 #define MAX_UNSENT ((size_t)64 << 10)
 
 #define NOT_APPLIED "TRYAGAIN the command was not applied: %s"
@@ -15,14 +15,14 @@ void requests_open(struct kv_client *client, uint64_t id)
 {
     client->requests = (struct requests){
         .dialogue = {.id = id, .protocol = RESP_2},
-        .of_waiting.client = client,
+        .in_waiting.client = client,
         .lane = (uint32_t)(id % WRITES_LANES),
     };
 }
 
-/* --- taking up ------------------------------------------------------------ */
+/* --- processing ----------------------------------------------------------- */
 
-/* The position after all that was read. */
+/* Returns the position after all that was read. */
 static uint64_t end_of_input(const struct kv_client *client)
 {
     return client->connection.n_taken +
@@ -60,7 +60,7 @@ static bool take_read(struct kv_client *client,
         return refuse(client);
     }
     if (!ends_before(client, request, requests->readable_until) ||
-        !reads_are_permitted(client->server, requests->question)) {
+        !reads_are_permitted(client->server, requests->query)) {
         return stop(client, REQUESTS_CLUSTER);
     }
     if (map_get(&client->server->machine.map, request->arguments[1], &value)) {
@@ -71,7 +71,7 @@ static bool take_read(struct kv_client *client,
     return true;
 }
 
-/* The first of a run, which always has room. */
+/* Takes the first write of a run, which always has room. */
 static bool take_write(struct kv_client *client,
                        const struct resp_request *request, struct slice command)
 {
@@ -126,7 +126,7 @@ static void say_http(struct server *server)
     }
 }
 
-/* All earlier requests are answered. */
+/* Takes a request when all earlier ones are answered. */
 static bool take_first(struct kv_client *client, enum resp_status status,
                        const struct resp_request *request, struct buffer *made)
 {
@@ -139,7 +139,7 @@ static bool take_first(struct kv_client *client, enum resp_status status,
                     connection->is_at_end ? REQUESTS_END : REQUESTS_INPUT);
     case RESP_TOO_LARGE:
         resp_error(&connection->out, "%s", request->problem);
-        dialogue_spoil(&client->requests.dialogue);
+        dialogue_abort(&client->requests.dialogue);
         return true;
     case RESP_BROKEN:
         resp_error(&connection->out, "%s", request->problem);
@@ -151,7 +151,7 @@ static bool take_first(struct kv_client *client, enum resp_status status,
     return stop(client, REQUESTS_END);
 }
 
-/* A run has begun: only another write can join it. */
+/* Takes a request when a run has begun, which only another write can join. */
 static bool take_further(struct kv_client *client, enum resp_status status,
                          const struct resp_request *request,
                          struct buffer *made)
@@ -177,7 +177,7 @@ static void begin_to_wait(struct kv_client *client)
         writes_wait(server, client);
     } else {
         requests->readable_until = end_of_input(client);
-        requests->question = reads_wait(server, client);
+        requests->query = reads_wait(server, client);
     }
 }
 
@@ -218,19 +218,14 @@ bool requests_take(struct kv_client *client)
 
 /* --- the end of waiting --------------------------------------------------- */
 
-static void go_on(struct kv_client *client)
+void requests_resume(struct kv_client *client)
 {
     struct requests *requests = &client->requests;
     assert(requests->need == REQUESTS_CLUSTER);
     requests->need = REQUESTS_ROOM;
     writes_clear(&requests->run);
-    queue_leave(&requests->of_waiting);
+    queue_leave(&requests->in_waiting);
     clients_touch(client);
-}
-
-void requests_permit(struct kv_client *client)
-{
-    go_on(client);
 }
 
 void requests_answer(struct kv_client *client, struct byte_reader *answers)
@@ -245,11 +240,10 @@ void requests_answer(struct kv_client *client, struct byte_reader *answers)
             resp_translate(out, answer, client->requests.dialogue.protocol);
         }
     }
-    go_on(client);
+    requests_resume(client);
 }
 
-/* What has come behind the failed requests has waited as well, and is refused
- * with them. */
+/* The requests behind the failed ones have waited too, and are refused. */
 void requests_fail(struct kv_client *client, const char *why)
 {
     struct requests *requests = &client->requests;
@@ -265,7 +259,7 @@ void requests_fail(struct kv_client *client, const char *why)
             refuse(client);
         }
     }
-    go_on(client);
+    requests_resume(client);
 }
 
 void requests_tick(struct kv_client *client, uint64_t now_us)
@@ -273,7 +267,7 @@ void requests_tick(struct kv_client *client, uint64_t now_us)
     const struct requests *requests = &client->requests;
     uint64_t since_us = requests->since_us;
     uint64_t moved_us = client->server->writes.lanes[requests->lane].moved_us;
-    /* A queue that moves brings each run its turn, however long it is. */
+    /* While the queue moves, each run gets its turn, however late. */
     if (requests->run.n_commands > 0 && moved_us > since_us) {
         since_us = moved_us;
     }
@@ -292,7 +286,7 @@ size_t requests_weight(const struct requests *requests)
 
 void requests_free(struct kv_client *client)
 {
-    queue_leave(&client->requests.of_waiting);
+    queue_leave(&client->requests.in_waiting);
     buffer_free(&client->requests.run.commands);
     dialogue_free(&client->requests.dialogue);
 }

@@ -16,21 +16,13 @@ bool resp_number(struct slice argument, int64_t *number)
 {
     bool negative = argument.size > 0 && argument.bytes[0] == '-';
     size_t first = negative ? 1 : 0;
-    size_t digits = argument.size - first;
-    uint64_t most = (uint64_t)INT64_MAX + (negative ? 1 : 0);
-    uint64_t value = 0;
-    if (digits == 0 || digits > 19 ||
+    uint64_t value;
+    if (argument.size == first ||
         (argument.bytes[first] == '0' && argument.size > 1)) {
         return false;
     }
-    for (size_t i = first; i < argument.size; i++) {
-        uint8_t digit = argument.bytes[i];
-        if (digit < '0' || digit > '9') {
-            return false;
-        }
-        value = value * 10 + (uint64_t)(digit - '0'); /* below 10^19 */
-    }
-    if (value > most) {
+    struct slice digits = {argument.bytes + first, argument.size - first};
+    if (!resp_unsigned(digits, &value) || value > (uint64_t)INT64_MAX + first) {
         return false;
     }
     *number = negative ? (int64_t)(0 - value) : (int64_t)value;
@@ -81,8 +73,7 @@ void resp_integer(struct buffer *out, int64_t number)
 void resp_string(struct buffer *out, struct slice string)
 {
     buffer_print(out, "$%zu\r\n", string.size);
-    /* In one piece: the line end would double a buffer that the string fills.
-     */
+    /* Grows the buffer once: a separate line end could double a full one. */
     uint8_t *to = buffer_grow(out, string.size + 2);
     if (string.size > 0) {
         memcpy(to, string.bytes, string.size);
@@ -123,7 +114,7 @@ void resp_map(struct buffer *out, size_t n_pairs, enum resp_protocol protocol)
     }
 }
 
-/* The size of the first line, with the string that it announces. */
+/* Returns the size of the first line, with the string that it announces. */
 static size_t element_size(struct slice answer)
 {
     const uint8_t *end = memchr(answer.bytes, '\n', answer.size);

@@ -5,11 +5,11 @@
 
 #include "tools/server/buffer.h"
 
-/* A request's arguments and bytes at most. */
+/* The most arguments and bytes in a request. */
 #define RESP_MAX_ARGUMENTS 1024u
 #define RESP_MAX_BYTES ((size_t)1 << 20)
 
-/* A line ends after so many bytes, or is broken. */
+/* A longer line is a protocol error. */
 #define RESP_MAX_LINE ((size_t)64 << 10)
 
 /* What is still to come of a request that is too large, and is dropped as it
@@ -22,10 +22,10 @@ struct resp_rest {
 struct resp_request {
     struct slice arguments[RESP_MAX_ARGUMENTS]; /* the first is the command */
     size_t n_arguments;           /* 0: bytes that get no answer */
-    size_t size;                  /* of what was read */
-    struct resp_rest rest;        /* after that */
+    size_t size;                  /* the bytes that were read */
+    struct resp_rest rest;        /* what is to be dropped after those */
     const char *problem;          /* the answer, if it is too large or broken */
-    uint8_t words[RESP_MAX_LINE]; /* those of a line, without their quotes */
+    uint8_t words[RESP_MAX_LINE]; /* the words of a line, without quotes */
 };
 
 enum resp_status {
@@ -33,7 +33,7 @@ enum resp_status {
     RESP_PARTIAL,   /* more has to come */
     RESP_TOO_LARGE, /* the requests after it can be read */
     RESP_BROKEN,    /* what follows cannot be read */
-    RESP_HTTP, /* what follows must not be: a stranger may have chosen it */
+    RESP_HTTP,      /* what follows must not be read: it may be an attack */
 };
 
 /* Reads the request at the front of `bytes`: an array of strings, or a line of
@@ -41,7 +41,7 @@ enum resp_status {
 enum resp_status resp_parse(struct slice bytes, struct resp_rest rest,
                             struct resp_request *request);
 
-/* Whether an argument is this word, in capitals or not. */
+/* Returns whether an argument is this word, in any case. */
 bool resp_is(struct slice argument, const char *word);
 
 /* Reads a number from -2^63 to 2^63 - 1 in its only form: no sign '+', no
@@ -53,7 +53,7 @@ bool resp_unsigned(struct slice argument, uint64_t *number);
 
 enum resp_protocol { RESP_2 = 2, RESP_3 };
 
-/* Answers. An error begins with a word in capitals: "ERR no such command". */
+/* Add an answer. An error begins with a word in capitals, such as "ERR". */
 void resp_line(struct buffer *out, const char *text);
 __attribute__((format(printf, 2, 3))) void resp_error(struct buffer *out,
                                                       const char *format, ...);
@@ -61,11 +61,11 @@ void resp_integer(struct buffer *out, int64_t number);
 void resp_string(struct buffer *out, struct slice string);
 void resp_null(struct buffer *out, enum resp_protocol protocol);
 
-/* A string that is meant for people. */
+/* Adds a string that is meant for people. */
 void resp_text(struct buffer *out, struct slice text,
                enum resp_protocol protocol);
 
-/* The elements follow; of a map, each key and then its value. */
+/* Begin an array or a map. The elements follow, each key before its value. */
 void resp_array(struct buffer *out, size_t n);
 void resp_map(struct buffer *out, size_t n_pairs, enum resp_protocol protocol);
 

@@ -5,11 +5,11 @@
 
 #include "tools/server/resp.h"
 
-/* Beyond what Redis takes, a count is not believed to belong to a request. */
+/* A count above the limits of Redis is a protocol error. */
 #define MAX_STRINGS ((int64_t)INT32_MAX)
 #define MAX_STRING ((int64_t)512 << 20)
 
-/* Where a request is read, and how far that came. */
+/* The bytes of a request, and the position in them. */
 struct cursor {
     struct slice bytes;
     size_t at;
@@ -20,7 +20,7 @@ static size_t left_of(const struct cursor *cursor)
     return cursor->bytes.size - cursor->at;
 }
 
-/* The line at the cursor, without its end. */
+/* Takes the line at the cursor, without its end. */
 static enum resp_status take_line(struct cursor *cursor, struct slice *line)
 {
     const uint8_t *begin = cursor->bytes.bytes + cursor->at;
@@ -41,8 +41,8 @@ static enum resp_status take_line(struct cursor *cursor, struct slice *line)
 
 /* --- arrays --------------------------------------------------------------- */
 
-/* A line with '*' and the number of strings, or '$' and the size of one. An
- * array with a negative number is empty. */
+/* Takes a line with '*' and the number of strings, or '$' and the size of one.
+ * An array with a negative number is empty. */
 static enum resp_status take_count(struct cursor *cursor, char sign,
                                    size_t *count)
 {
@@ -120,7 +120,7 @@ static enum resp_status drop_rest(struct cursor *cursor, struct resp_rest *rest)
 
 /* --- lines of words ------------------------------------------------------- */
 
-/* What a backslash between double quotes means; a byte follows it. */
+/* Returns the byte for an escape. The cursor is after its backslash. */
 static uint8_t take_escape(struct cursor *line)
 {
     const uint8_t *at = line->bytes.bytes + line->at;
@@ -137,7 +137,7 @@ static uint8_t take_escape(struct cursor *line)
     return letter == NULL ? at[0] : meanings[letter - letters];
 }
 
-/* The rest of a word after an opening quote. False unless a quote ends it. */
+/* Copies the rest of a quoted word. Returns false unless a quote ends it. */
 static bool take_quoted(struct cursor *line, uint8_t quote, uint8_t **to)
 {
     const uint8_t *bytes = line->bytes.bytes;
@@ -178,7 +178,7 @@ static bool begins_with(struct slice word, const char *beginning)
            resp_is((struct slice){word.bytes, size}, beginning);
 }
 
-/* Whether it is the first line of an HTTP request, whatever its method. */
+/* Returns whether it is the first line of an HTTP request, with any method. */
 static bool is_request_line(struct slice line)
 {
     const size_t size = sizeof " HTTP/1.1" - 1;

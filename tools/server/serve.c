@@ -86,7 +86,7 @@ static bool save(struct folder *folder, struct table_content *content)
     return folder_save(folder, content) || fail(folder);
 }
 
-/* A cluster of one, which others join. */
+/* Founds a cluster of one, which others can join. */
 static bool found(struct folder *folder, struct table_content *content)
 {
     const struct raft_member self = {.id = 1, .flags = RAFT_MEMBER_VOTER};
@@ -98,8 +98,8 @@ static bool found(struct folder *folder, struct table_content *content)
     return save(folder, content);
 }
 
-/* Asks the cluster for the server's number, until it answers. False if it
- * refuses. */
+/* Asks the cluster for the server's number until it answers. Returns false if
+ * it refuses. */
 static bool ask_for_number(struct table_facts *facts, const char *address)
 {
     struct buffer answer = {0};
@@ -130,7 +130,7 @@ static bool ask_for_number(struct table_facts *facts, const char *address)
     return done;
 }
 
-/* A folder gets one number, however often it asks: so it is made first. */
+/* Saves the folder first, so that asking again gives it the same number. */
 static bool join(struct folder *folder, struct table_content *content,
                  const char *address)
 {
@@ -138,24 +138,12 @@ static bool join(struct folder *folder, struct table_content *content,
            save(folder, content);
 }
 
-static int listen_at(const char *address, int *socket)
-{
-    *socket = connection_listen(address);
-    if (*socket < 0) {
-        fprintf(stderr, "raftkv: cannot listen on %s: %s\n", address,
-                strerror(errno));
-        return 1;
-    }
-    return 0;
-}
-
 static const char no_server[] =
     "the folder has no server yet; a first one needs --new, another one --join "
     "ADDRESS";
 
-/* Makes sure that the folder has a server, and gives what it is and where it
- * listens. It listens first, so that no member has an address that it cannot
- * use. */
+/* Makes sure that the folder has a server, and sets its facts and its socket.
+ * It listens first, so that no member has an address that it cannot use. */
 static int prepare(struct folder *folder, const struct options *options,
                    struct table_facts *facts, int *socket)
 {
@@ -178,16 +166,19 @@ static int prepare(struct folder *folder, const struct options *options,
     } else if (code == 0 && !is_server && !makes_one) {
         code = usage_error(no_server, options->folder);
     }
-    if (code == 0) {
-        code = listen_at(content.facts.listen, socket);
+    *socket = code == 0 ? connection_listen(content.facts.listen) : -1;
+    if (code == 0 && *socket < 0) {
+        fprintf(stderr, "raftkv: cannot listen on %s: %s\n",
+                content.facts.listen, strerror(errno));
+        code = 1;
     }
     if (code == 0 && !is_server) {
-        uint64_t chance[2];
-        uv_random(NULL, NULL, chance, sizeof chance, 0, NULL);
+        uint64_t drawn[2];
+        uv_random(NULL, NULL, drawn, sizeof drawn, 0, NULL);
         if (content.facts.identity == 0) {
-            content.facts.identity = chance[0];
+            content.facts.identity = drawn[0];
         }
-        content.facts.cluster = chance[1];
+        content.facts.cluster = drawn[1];
         code = (options->is_new ? found(folder, &content)
                                 : join(folder, &content, options->join))
                    ? 0

@@ -14,8 +14,8 @@
 
 #define TICK_MS 10u
 
-/* How long it takes at most to leave. */
-#define FAREWELL_US ((uint64_t)3000000)
+/* The longest time that a shutdown takes. */
+#define SHUTDOWN_US ((uint64_t)3000000)
 
 uint64_t server_now_us(void)
 {
@@ -81,8 +81,8 @@ static void on_news(uv_async_t *handle)
     node_look_at_disk(handle->data);
 }
 
-/* Leadership goes first, because no other server can lead before that;
- * then the commands that clients wait for. */
+/* Shuts down in steps. It first transfers the leadership, because no other
+ * server can lead before that, and then finishes the commands of clients. */
 static void leave(struct server *server)
 {
     uint64_t since_us = server_now_us() - server->leaving_since_us;
@@ -92,7 +92,7 @@ static void leave(struct server *server)
         clients_leave(server);
     }
     if ((!is_handing_over && !clients_are_waiting(server)) ||
-        since_us > FAREWELL_US) {
+        since_us > SHUTDOWN_US) {
         uv_stop(&server->loop);
     }
 }
@@ -171,7 +171,7 @@ int server_run(struct server *server, int socket)
     clients_serve(server); /* sends the last answers */
     node_look_at_disk(server);
     if (server->disk.busy_since_us != 0 &&
-        server_now_us() - server->disk.busy_since_us > FAREWELL_US) {
+        server_now_us() - server->disk.busy_since_us > SHUTDOWN_US) {
         server_say(server, "the disk does not answer; ended without it");
         _exit(1);
     }

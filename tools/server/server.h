@@ -34,7 +34,7 @@
 #include "tools/server/succession.h"
 #include "tools/server/writes.h"
 
-/* A client gets an error if the cluster does not move for this time. */
+/* A client gets an error if the cluster makes no progress for this time. */
 #define SERVER_PATIENCE_US ((uint64_t)5000000)
 
 #define SERVER_DISK_FAILED "the disk of this server has failed"
@@ -51,16 +51,16 @@ struct server {
     struct raft *raft;
     struct store *store;
     struct raft_view view; /* as it was after the latest step */
-    struct store_news disk;
+    struct store_status disk;
     uint64_t again_us; /* when the disk is tried again */
     bool has_said_corrupt;
 
     struct machine machine;
-    uint64_t n_changes;    /* of its servers that were taken in */
-    uint64_t log_bytes;    /* applied since the last snapshot */
-    uint64_t keep_from;    /* where the log is to begin after the next one, */
-    uint64_t then_from;    /* and after that, */
-    uint64_t recent_bytes; /* with so many from there on */
+    uint64_t n_changes; /* the changes of its servers that `peers` has seen */
+    uint64_t log_bytes; /* applied since the last snapshot */
+    uint64_t keep_from; /* where the log begins after the next snapshot */
+    uint64_t then_from; /* the next value of `keep_from` */
+    uint64_t recent_bytes; /* applied from `then_from` on */
 
     struct clients clients;
     struct writes writes;
@@ -70,16 +70,15 @@ struct server {
     struct succession succession;
 
     uint64_t leaving_since_us; /* 0: it stays */
-    bool is_removed;
-    uv_timer_t deadline;  /* the node's, */
-    uint64_t deadline_us; /* at which it is due */
+    uv_timer_t deadline;       /* the node's timer */
+    uint64_t deadline_us;      /* when that is due */
     uv_timer_t tick;
-    uv_async_t news; /* of the disk */
+    uv_async_t news; /* the disk has finished a commit, or failed */
     uv_prepare_t settle;
     uv_signal_t signals[2];
 };
 
-/* What the answer to an input belongs to. */
+/* The kind of input that an answer of the node belongs to. */
 enum server_tag {
     SERVER_PROPOSAL,
     SERVER_SESSION,
@@ -88,30 +87,30 @@ enum server_tag {
     SERVER_TRANSFER,
 };
 
-/* `from`: the server that asked; `place`: where it waits there; below 256. */
+/* Returns the tag for a request of the server `from`; `place` is below 256. */
 uint64_t server_tag(enum server_tag kind, raft_id from, uint32_t place);
 
 uint64_t server_now_us(void);
 
-/* Gives the node an input, and carries out its outputs. Not to be called by
- * what an output calls. */
+/* Gives the node an input, and carries out its outputs. Must not be called
+ * while an output is carried out. */
 void server_give(struct server *server, struct raft_input *input);
 
-/* Serves until it is told to end, by a signal or by the cluster. The folder is
- * open, `facts` are its own, and `socket` listens. Gives the exit code. */
+/* Serves until a signal or the cluster ends it, and returns the exit code. The
+ * folder must be open, `facts` must be its own, and `socket` must listen. */
 int server_run(struct server *server, int socket);
 
-/* The end of a round of the loop. */
+/* Ends a round of the loop. */
 void server_settle(struct server *server);
 
-/* A frame came from another server. */
+/* Takes a frame from another server. */
 void server_receive(struct server *server, raft_id from, uint8_t kind,
                     struct slice frame);
 
-/* The cluster has removed this server: it ends. */
+/* Ends this server, because the cluster has removed it. */
 void server_end(struct server *server);
 
-/* Says something to the operator. */
+/* Prints a line for the operator. */
 __attribute__((format(printf, 2, 3))) void
 server_say(const struct server *server, const char *format, ...);
 

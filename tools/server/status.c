@@ -9,7 +9,7 @@
 #include "tools/server/options.h"
 #include "tools/server/resp.h"
 
-/* The value of a line "name:value" of INFO; "" if there is none. */
+/* Copies the value of a line "name:value" of INFO, or "" if there is none. */
 static void value_of(const char *info, const char *name, char *value,
                      size_t size)
 {

@@ -23,12 +23,12 @@ struct store {
     uv_async_t *news;
     uv_thread_t thread;
 
-    uv_mutex_t mutex; /* of all that follows */
+    uv_mutex_t mutex; /* guards the fields below */
     uv_cond_t has_work;
     struct job *first;
     struct job **last;
     bool is_stopping;
-    struct store_news state;
+    struct store_status state;
 };
 
 static struct job *copy_of(const struct raft_write *write)
@@ -80,7 +80,7 @@ void store_facts(struct store *store, const struct table_facts *facts)
     add_job(store, job);
 }
 
-void store_look(struct store *store, struct store_news *news)
+void store_look(struct store *store, struct store_status *news)
 {
     uv_mutex_lock(&store->mutex);
     *news = store->state;
@@ -89,7 +89,7 @@ void store_look(struct store *store, struct store_news *news)
 
 /* --- the thread ----------------------------------------------------------- */
 
-/* All writes that wait, or NULL if the store is to stop. */
+/* Waits for writes and returns them all, or NULL if the store is to stop. */
 static struct job *take_jobs(struct store *store)
 {
     uv_mutex_lock(&store->mutex);
@@ -149,7 +149,7 @@ static void report(struct store *store, uint64_t durable, const char *problem)
     uv_async_send(store->news);
 }
 
-/* The latest write among them; 0 if there is none. */
+/* Returns the id of the latest write among them, or 0 if there is none. */
 static uint64_t last_id(const struct job *jobs)
 {
     uint64_t id = 0;

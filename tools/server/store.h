@@ -1,5 +1,5 @@
 /* The disk: one thread that makes writes durable, in their order. While one
- * commit is on its way, further writes gather for the next.
+ * commit is in progress, further writes gather for the next.
  *
  * After an error nothing more is written: the server stops the store, and
  * starts anew from what its folder holds. */
@@ -13,28 +13,27 @@
 struct store;
 
 /* Starts the thread, which signals `news` after each commit and each error. The
- * folder belongs to it until it is stopped. Ends the process if there is no
- * thread to be had. */
+ * folder belongs to it until it is stopped. Ends the process if no thread can
+ * be started. */
 struct store *store_start(struct folder *folder, uv_async_t *news);
 
 /* Takes a copy of the write, except for the bytes of a snapshot: those stay
  * where they are until the write is reported as durable. */
 void store_write(struct store *store, const struct raft_write *write);
 
-/* The facts change, in the same order. */
+/* Stores new facts, in order with the writes. */
 void store_facts(struct store *store, const struct table_facts *facts);
 
-struct store_news {
-    uint64_t durable; /* the latest write that is; 0: none */
-    bool has_failed;  /* what comes after it may not be */
+struct store_status {
+    uint64_t durable; /* the latest durable write; 0: none */
+    bool has_failed;  /* later writes may not be durable */
     char problem[PROBLEM_SIZE];
-    uint64_t busy_since_us; /* of uv_hrtime(); 0: it has nothing to do */
+    uint64_t busy_since_us; /* by uv_hrtime(); 0: it is idle */
 };
 
-void store_look(struct store *store, struct store_news *news);
+void store_look(struct store *store, struct store_status *news);
 
-/* Waits for the commit that is on its way, leaves out what comes after it, and
- * frees the store. */
+/* Waits for the commit in progress, drops later writes, and frees the store. */
 void store_stop(struct store *store);
 
 #endif

@@ -3,40 +3,35 @@
 #include "raft/message.h"
 #include "tools/server/server.h"
 
-/* An election takes less. */
+/* An election takes less than this. */
 #define TURN_US ((uint64_t)50000)
 
-/* What was said is forgotten after this time. */
+/* Reports are forgotten after this time. */
 #define MEMORY_US ((uint64_t)1000000)
 
-static bool is_voter(const struct raft_member *member)
-{
-    return (member->flags & RAFT_MEMBER_VOTER) != 0;
-}
-
-/* A majority, this server among it, decides that it is time. Those with lower
- * ids have their turn first. */
+/* Schedules a campaign if a majority, with this server, has reported. Servers
+ * with lower ids have their turn first. */
 static void count(struct server *server)
 {
     struct succession *succession = &server->succession;
     uint32_t n = 0;
     uint32_t voters = 0;
-    uint32_t said = 0;
+    uint32_t reports = 0;
     uint64_t before = 0;
     bool is_own = false;
     const struct raft_member *members = raft_members(server->raft, &n);
     for (uint32_t i = 0; i < n; i++) {
-        bool counts = is_voter(&members[i]);
+        bool counts = (members[i].flags & RAFT_MEMBER_VOTER) != 0;
         voters += counts ? 1 : 0;
-        said += counts && succession->is_said[i] ? 1 : 0;
+        reports += counts && succession->has_reported[i] ? 1 : 0;
         before += counts && members[i].id < server->facts.id &&
                           members[i].id != succession->dead
                       ? 1
                       : 0;
-        is_own = is_own ||
-                 (members[i].id == server->facts.id && succession->is_said[i]);
+        is_own = is_own || (members[i].id == server->facts.id &&
+                            succession->has_reported[i]);
     }
-    if (is_own && said > voters / 2 && succession->due_us == 0) {
+    if (is_own && reports > voters / 2 && succession->due_us == 0) {
         succession->due_us = server_now_us() + before * TURN_US;
         succession_tick(server);
     }
@@ -58,8 +53,8 @@ static void note(struct server *server, raft_id from, raft_id dead,
     }
     const struct raft_member *members = raft_members(server->raft, &n);
     for (uint32_t i = 0; i < n; i++) {
-        succession->is_said[i] =
-            succession->is_said[i] || members[i].id == from;
+        succession->has_reported[i] =
+            succession->has_reported[i] || members[i].id == from;
     }
     count(server);
 }
@@ -77,7 +72,7 @@ void succession_begin(struct server *server, raft_id dead)
     const struct raft_member *members = raft_members(server->raft, &n);
     for (uint32_t i = 0; i < n; i++) {
         peers_send(server, members[i].id, PEERS_REFUSED_BY,
-                   (struct slice){frame.bytes, frame.size});
+                   buffer_slice(&frame));
     }
     buffer_free(&frame);
     note(server, server->facts.id, dead, term);
@@ -104,7 +99,7 @@ void succession_tick(struct server *server)
     if (server->raft == NULL || server->view.leader != dead) {
         return;
     }
-    /* What the leader would have said to hand over (dissertation, 3.10). */
+    /* This is the message of a leadership transfer (dissertation, 3.10). */
     const struct raft_message message = {
         .kind = RAFT_MESSAGE_TIMEOUT_NOW,
         .term = server->view.hard_state.current_term,

@@ -1,17 +1,17 @@
-/* When the leader's process has died, others need not wait until they miss it.
+/* Fast elections: when the leader's process has died, the other servers need
+ * not wait for their election timeouts.
  *
  * A machine refuses connections to a port without a listener. Servers that are
  * refused by the leader's address tell each other. When a majority reports it,
- * they campaign, as if the leader had handed over before it died. They do
- * this one after the other, since two at once may prevent each other.
+ * they campaign, as if the leader had transferred its leadership. They do this
+ * one after the other, because two at once may split the vote.
  *
- * A firewall may refuse as well, and the leader live on. Where that is so for a
+ * A firewall may refuse as well, while the leader lives on. If that is so for a
  * majority, an election is due in any case. But if the node had leases for
- * reads, the old leader might still answer from one, and none of this would be
- * right.
+ * reads, the old leader might still answer from one, and this would be unsafe.
  *
- * Where the whole machine is gone, nothing refuses, and elections begin after
- * the ordinary timeout. */
+ * If the whole machine is gone, nothing refuses, and elections begin after the
+ * ordinary timeout. */
 #ifndef SERVER_SUCCESSION_H
 #define SERVER_SUCCESSION_H
 
@@ -20,19 +20,19 @@
 
 struct server;
 
-/* What is said of a leader that refuses connections. All zero: nothing. */
+/* The reports about a leader that refuses connections. All zero: none. */
 struct succession {
     raft_id dead;
-    uint64_t term;     /* in which it led */
-    uint64_t since_us; /* of the first report */
-    uint64_t due_us;   /* when it is this server's turn; 0: too few say so */
-    bool is_said[RAFT_MAX_MEMBERS]; /* by the members, in their order */
+    uint64_t term;     /* the term that it led */
+    uint64_t since_us; /* the time of the first report */
+    uint64_t due_us;   /* this server's turn; 0: there are too few reports */
+    bool has_reported[RAFT_MAX_MEMBERS]; /* for each member, in their order */
 };
 
-/* This server refuses connections. */
+/* Notes that the server `dead` refuses connections. */
 void succession_begin(struct server *server, raft_id dead);
 
-/* Another server says the same: PEERS_REFUSED_BY. */
+/* Takes such a report from another server: PEERS_REFUSED_BY. */
 void succession_receive(struct server *server, raft_id from,
                         struct slice frame);
 

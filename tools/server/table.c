@@ -28,7 +28,7 @@ static const char *const statement_texts[TABLE_N_STATEMENTS] = {
     [TABLE_ENTRY] = "INSERT INTO entries VALUES (?, ?, ?, ?, ?, ?, ?, ?)",
 };
 
-/* What the checksums of rows but the facts begin with, in all formats. */
+/* All checksums but that of the facts begin with this, in all formats. */
 #define SEED 1u
 
 /* --- checksums ------------------------------------------------------------ */
@@ -256,8 +256,7 @@ static bool put_entry(struct table *table, uint64_t index,
     return run(table, TABLE_ENTRY);
 }
 
-/* In the order that struct raft_write asks for; within a transaction, that
- * would not matter. */
+/* Keeps the order of struct raft_write, although a transaction is atomic. */
 bool table_put_write(struct table *table, const struct raft_write *write)
 {
     if (write->has_hard_state) {

@@ -13,34 +13,34 @@
 #include "raft/raft.h"
 #include "tools/server/buffer.h"
 
-/* Of the whole folder. Tables of format 1 have the same rows; beside them, the
- * count of commits has no checksum (folder.h), and their logs hold batches of
- * format 1 only. */
+/* The format of the whole folder. Tables of format 1 have the same rows, but
+ * their count of commits has no checksum (folder.h), and their logs hold only
+ * batches of format 1. */
 #define TABLE_FORMAT 2u
 
 /* Room for eight addresses and their servers' numbers. */
 #define TABLE_MAX_OTHERS 1024u
 
-/* Functions that can fail return false, and leave here what went wrong. */
+/* A function that fails returns false, and leaves a `problem` of this size. */
 #define PROBLEM_SIZE 512u
 
 struct table_facts {
     uint64_t cluster;  /* drawn when the cluster was founded */
     uint64_t identity; /* drawn when the folder was made */
     raft_id id;        /* RAFT_NONE: it has not joined yet */
-    char listen[64];   /* where clients and other servers reach it, */
-    char address[64];  /* and what they are told */
+    char listen[64];   /* where it accepts connections */
+    char address[64];  /* the address that it advertises */
 
-    /* The others as they were known last, each "ID=ADDRESS ". After a start
-     * this is where they are looked for: the state machine knows no more than
-     * that before there is a leader. */
+    /* The other servers as they were last known, each as "ID=ADDRESS ". A
+     * server looks for them there after a start, because its state machine may
+     * not know them before there is a leader. */
     char others[TABLE_MAX_OTHERS];
 };
 
-/* Changed with each commit. */
+/* This changes with each commit. */
 struct table_state {
     struct raft_hard_state hard_state;
-    uint64_t first_index; /* of the entries; after last_index: there are none */
+    uint64_t first_index; /* above last_index if there are no entries */
     uint64_t last_index;
     uint64_t commits;
 };
@@ -73,10 +73,10 @@ enum table_use {
 
 bool table_open(struct table *table, const char *path, enum table_use use);
 
-/* Writes nothing: the next one that opens it finds what was committed. */
+/* Closes the file without a write. The next open finds what was committed. */
 void table_close(struct table *table);
 
-/* Between a begin and a commit: */
+/* A transaction: table_begin(), any table_put...(), and table_commit(). */
 bool table_begin(struct table *table);
 bool table_put_facts(struct table *table, const struct table_facts *facts);
 bool table_put_write(struct table *table, const struct raft_write *write);
@@ -93,13 +93,13 @@ struct table_content {
     uint64_t commits;
     struct raft_image image;
     struct raft_entry *entries;
-    struct buffer data; /* of all entries */
+    struct buffer data; /* the data of all entries */
     struct buffer meta;
     struct buffer snapshot;
     uint64_t n_damaged; /* entries at the end of the log that are left out */
 };
 
-/* False as well if entries are damaged; what is before them is there then. */
+/* Also returns false if entries are damaged, but loads those before them. */
 bool table_load(struct table *table, struct table_content *content);
 
 /* Goes on after the last commit of a file that was opened to write. */

@@ -1,4 +1,4 @@
-/* What is written with a row, and compared when it is read. */
+/* The checksums that are written with a row, and compared when it is read. */
 #ifndef SERVER_TABLE_INTERNAL_H
 #define SERVER_TABLE_INTERNAL_H
 

@@ -1,5 +1,4 @@
-/* Reads a file back, and believes nothing that its checksum does not confirm.
- */
+/* Loads a file, and accepts only rows whose checksums are right. */
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
@@ -23,8 +22,9 @@ static void text_of(sqlite3_stmt *row, int column, char *text, size_t size)
     snprintf(text, size, "%s", found == NULL ? "" : (const char *)found);
 }
 
-/* What a server does not get over: the disk has changed what it had reported as
- * durable. That may have been a vote, or the last copy of an entry. */
+/* Notes that the disk has changed durable data, and returns false. A server
+ * cannot go on then, because that may have been a vote or an entry's last
+ * copy. */
 static bool damaged(struct table *table, const char *what)
 {
     snprintf(table->problem, sizeof table->problem,
@@ -42,7 +42,7 @@ static bool broken(struct table *table)
     return false;
 }
 
-/* The next row: 1, none: 0, an error: -1. */
+/* Returns 1 for the next row, 0 at the end, and -1 for an error. */
 static int next_row(sqlite3_stmt *rows)
 {
     int result = sqlite3_step(rows);
@@ -102,7 +102,7 @@ static bool load_snapshot(struct table *table, sqlite3_stmt *row, void *to)
            damaged(table, "the snapshot");
 }
 
-/* A table of one row. */
+/* Loads a table that has one row. */
 static bool load_row(struct table *table, const char *query,
                      bool (*load)(struct table *, sqlite3_stmt *, void *),
                      void *to)
@@ -119,7 +119,7 @@ static bool load_row(struct table *table, const char *query,
     return done;
 }
 
-/* The entry of this row, with its data at the end of `data`. */
+/* Loads a row into `entry` and `data`. Returns whether it is intact. */
 static bool load_entry(sqlite3_stmt *row, uint64_t index,
                        struct raft_entry *entry, struct buffer *data)
 {

@@ -3,12 +3,11 @@
 #include "raft/bytes.h"
 #include "tools/server/server.h"
 
-/* A run and a batch grow to so many bytes; their first command may be larger.
- */
+/* The limits of a run and a batch. Their first command may be larger. */
 #define MAX_RUN ((size_t)512 << 10)
 #define MAX_BATCH ((size_t)1 << 20)
 
-/* After a refusal, and where nothing is heard. */
+/* A batch is sent again so long after a refusal, or without an answer. */
 #define PAUSE_US ((uint64_t)20000)
 #define SILENCE_US ((uint64_t)1000000)
 
@@ -34,7 +33,7 @@ void writes_clear(struct writes_run *run)
 void writes_wait(struct server *server, struct kv_client *client)
 {
     queue_add(&server->writes.lanes[client->requests.lane].waiting,
-              &client->requests.of_waiting);
+              &client->requests.in_waiting);
 }
 
 static void begin_batch(struct writes_lane *lane)
@@ -73,48 +72,47 @@ static void gather(struct writes_lane *lane)
         run->is_sent = true;
         run->n_before = n_commands;
         n_commands += run->n_commands;
-        queue_add(&lane->sent, &requests->of_waiting);
+        queue_add(&lane->sent, &requests->in_waiting);
     }
     raft__put32(lane->batch.bytes, needs.format);
 }
 
 /* --- to the leader -------------------------------------------------------- */
 
-static void send_batch(struct server *server, uint32_t place)
+static void send_batch(struct server *server, uint32_t number)
 {
-    struct writes_lane *lane = &server->writes.lanes[place];
+    struct writes_lane *lane = &server->writes.lanes[number];
     struct slice commands = buffer_slice(&lane->batch);
     if (lane->leader == server->facts.id) {
-        leader_propose(server, lane->leader, place, lane->session,
+        leader_propose(server, lane->leader, number, lane->session,
                        lane->sequence, commands);
         return;
     }
     struct buffer frame = {0};
-    buffer_add_32(&frame, place);
+    buffer_add_32(&frame, number);
     buffer_add_64(&frame, lane->session);
     buffer_add_64(&frame, lane->sequence);
     buffer_add(&frame, commands.bytes, commands.size);
-    peers_send(server, lane->leader, PEERS_PROPOSAL,
-               (struct slice){frame.bytes, frame.size});
+    peers_send(server, lane->leader, PEERS_PROPOSAL, buffer_slice(&frame));
     buffer_free(&frame);
 }
 
-static void ask_for_session(struct server *server, uint32_t place)
+static void ask_for_session(struct server *server, uint32_t number)
 {
-    struct writes_lane *lane = &server->writes.lanes[place];
+    struct writes_lane *lane = &server->writes.lanes[number];
     uint8_t frame[4];
     if (lane->leader == server->facts.id) {
-        leader_open_session(server, lane->leader, place);
+        leader_open_session(server, lane->leader, number);
         return;
     }
-    raft__put32(frame, place);
+    raft__put32(frame, number);
     peers_send(server, lane->leader, PEERS_SESSION,
                (struct slice){frame, sizeof frame});
 }
 
-static void send_lane(struct server *server, uint32_t place)
+static void send_lane(struct server *server, uint32_t number)
 {
-    struct writes_lane *lane = &server->writes.lanes[place];
+    struct writes_lane *lane = &server->writes.lanes[number];
     bool is_idle = lane->batch.size == 0;
     if (is_idle && lane->waiting.first == NULL) {
         return;
@@ -133,9 +131,9 @@ static void send_lane(struct server *server, uint32_t place)
     lane->term = view->hard_state.current_term;
     lane->again_us = now_us + SILENCE_US;
     if (lane->session == 0) {
-        ask_for_session(server, place);
+        ask_for_session(server, number);
     } else {
-        send_batch(server, place);
+        send_batch(server, number);
     }
 }
 
@@ -158,9 +156,8 @@ static void give_up(struct writes_lane *lane, const char *why)
     buffer_clear(&lane->batch);
 }
 
-/* The session was closed: nothing more is applied in it. What was sent is sent
- * again in another one, if this server has seen all entries since, and so knows
- * that it was not applied. */
+/* Handles a closed session. Its batch is sent again in another one, if this
+ * server has seen all entries since, and so knows that it was not applied. */
 static void expired(struct writes_lane *lane)
 {
     lane->session = 0;
@@ -181,7 +178,7 @@ static void opened(struct writes_lane *lane, uint64_t session)
     }
 }
 
-/* Whether this is the batch that the lane has sent. */
+/* Returns whether this is the batch that the lane has sent. */
 static bool is_sent(const struct writes_lane *lane, uint64_t session,
                     uint64_t sequence)
 {
@@ -189,8 +186,7 @@ static bool is_sent(const struct writes_lane *lane, uint64_t session,
            lane->sequence == sequence && lane->batch.size > 0;
 }
 
-/* Clients that have left or given up have answers as well, which are dropped.
- */
+/* Hands out the answers, and drops those of clients that have left. */
 static void applied(struct writes_lane *lane, struct slice answers)
 {
     struct byte_reader reader = {.at = answers.bytes, .left = answers.size};
@@ -226,11 +222,11 @@ void writes_applied(struct server *server, const struct raft_entry *entry,
 void writes_receive(struct server *server, uint8_t kind, struct slice frame)
 {
     struct byte_reader reader = {.at = frame.bytes, .left = frame.size};
-    uint32_t place = read_32(&reader);
-    if (reader.failed || place >= WRITES_LANES) {
+    uint32_t number = read_32(&reader);
+    if (reader.failed || number >= WRITES_LANES) {
         return;
     }
-    struct writes_lane *lane = &server->writes.lanes[place];
+    struct writes_lane *lane = &server->writes.lanes[number];
     if (kind == PEERS_REFUSED) {
         lane->again_us = server_now_us() + PAUSE_US;
         return;
@@ -247,7 +243,7 @@ void writes_receive(struct server *server, uint8_t kind, struct slice frame)
     }
 }
 
-/* What this server was not shown, it is told when the batch comes again. */
+/* Sends each batch again, to learn whether the skipped entries had it. */
 void writes_restored(struct server *server)
 {
     for (size_t i = 0; i < WRITES_LANES; i++) {

@@ -1,11 +1,11 @@
 /* Commands on their way into the log.
  *
  * A few lanes lead to the leader, each a session of the Raft library with one
- * batch on its way. Clients queue at a lane, each with a run of commands; the
- * next batch is made of the first runs that fit. What was sent is sent again if
- * the leader changes, or nothing is heard for a while; its session sees to it
- * that it is applied once. Each connection keeps to one lane, so a command that
- * it has given up waiting for is not applied after its later ones. */
+ * batch in flight. Clients queue at a lane, each with a run of commands; the
+ * next batch is made of the first runs that fit. A batch is sent again if the
+ * leader changes or does not answer; its session ensures that it is applied
+ * once. Each connection keeps to one lane, so a command that it has given up
+ * waiting for is not applied after its later ones. */
 #ifndef SERVER_WRITES_H
 #define SERVER_WRITES_H
 
@@ -17,7 +17,7 @@
 
 struct server;
 
-/* Commands of one client that follow each other. All zero is an empty one. */
+/* Consecutive commands of one client. All zero is an empty run. */
 struct writes_run {
     struct buffer commands; /* until it is sent */
     uint32_t n_commands;
@@ -29,46 +29,48 @@ struct writes_run {
 struct writes_lane {
     struct queue waiting; /* clients whose runs are not sent yet */
     struct queue sent;    /* those that still wait for `batch`, in its order */
-    struct buffer batch;  /* empty: nothing is on its way */
+    struct buffer batch;  /* empty if none is in flight */
     uint64_t session;     /* 0: none yet */
     uint64_t sequence;    /* of `batch` */
-    raft_id leader;       /* to which that, or the wish for a session, */
-    uint64_t term;        /* was sent last, in this term */
-    uint64_t again_us;    /* when it is sent again */
-    uint64_t moved_us;    /* when a batch was last applied */
-    bool was_passed_over; /* by a snapshot, since it was sent */
+    raft_id
+        leader;    /* where the batch, or the request for a session, was sent */
+    uint64_t term; /* the term in which it was sent last */
+    uint64_t again_us; /* when it is sent again */
+    uint64_t moved_us; /* when a batch was last applied */
+    bool
+        was_passed_over; /* a snapshot has replaced entries since it was sent */
 };
 
 struct writes {
     struct writes_lane lanes[WRITES_LANES];
 };
 
-/* Adds a command, as batch_command() and its arguments make it. False if the
- * run is full, which an empty one never is. */
+/* Adds a command, as batch_command() and its arguments make it. Returns false
+ * if the run is full, which an empty one never is. */
 bool writes_extend(struct writes_run *run, struct slice command);
 void writes_clear(struct writes_run *run);
 
-/* The client waits with its run for requests_answer() or requests_fail(). */
+/* Queues the client's run, until requests_answer() or requests_fail(). */
 void writes_wait(struct server *server, struct kv_client *client);
 
-/* A command of the server itself, whose answer is dropped. So is the command,
- * if the first lane is busy. */
+/* Submits a command of the server itself, and drops its answer. The command is
+ * dropped if the first lane is busy. */
 void writes_offer(struct server *server, struct slice command);
 
 /* Sends what can be sent. */
 void writes_send(struct server *server);
 
-/* What the leader says: PEERS_OPENED, PEERS_APPLIED or PEERS_REFUSED. */
+/* Takes the leader's reply: PEERS_OPENED, PEERS_APPLIED or PEERS_REFUSED. */
 void writes_receive(struct server *server, uint8_t kind, struct slice frame);
 
-/* An entry was applied here, with these answers. */
+/* Notes that an entry was applied here, with these answers. */
 void writes_applied(struct server *server, const struct raft_entry *entry,
                     struct slice answers);
 
-/* A snapshot came in place of entries. */
+/* Notes that a snapshot came in place of entries. */
 void writes_restored(struct server *server);
 
-/* The node is gone: tells the clients whose commands were sent. */
+/* Fails the clients whose commands were sent, because the node has stopped. */
 void writes_reset(struct server *server);
 
 #endif
