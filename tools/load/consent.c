@@ -21,7 +21,7 @@
 
 #define SPACES " \t\n"
 
-/* In place of a folder: the node counts in all. */
+/* This folder means that the node is allowed in all folders. */
 #define ANYWHERE ""
 
 /* Returns whether it names the built-in node, or an installed adapter or kit. A
@@ -36,10 +36,9 @@ static bool is_name(const char *node)
     return is && (kind == LAUNCH_NONE || kind == LAUNCH_KIT);
 }
 
-/* Whether it means the same in every folder, as far as one can tell: it is a
- * program with absolute paths, options and numbers, of which none is also the
- * name of something in this folder. Another word may be a module or a target.
- */
+/* Returns whether it seems to mean the same in every folder: a program with
+ * absolute paths, options and numbers, none of which also names something in
+ * this folder. Any other word may be a module or a target. */
 static bool is_anchored(const char *node)
 {
     static const char between[] = SPACES "'\"=";
@@ -69,15 +68,15 @@ static bool is_anchored(const char *node)
 
 enum store { IN_HOME, IN_TEMPORARY, STORES };
 
-/* NULL unless it is an absolute path: another one would lie in the working
- * tree. */
+/* Returns NULL unless the variable is an absolute path. A relative one would
+ * lie in the working tree. */
 static const char *folder_in(const char *variable)
 {
     const char *value = getenv(variable);
     return value != NULL && value[0] == '/' ? value : NULL;
 }
 
-/* Empty if there is none. */
+/* Adds the store's path, or nothing if there is no such store. */
 static void add_store(struct sim_text *path, enum store store)
 {
     const char *temporary = folder_in("TMPDIR");
@@ -103,7 +102,7 @@ static void make_folders(char *path)
     mkdir(path, 0700);
 }
 
-/* -1 unless it is there, and only this user can write to it. */
+/* Returns -1 unless the store exists, and only this user can write to it. */
 static int open_store(enum store store, bool make)
 {
     struct sim_text path = {0};
@@ -170,7 +169,7 @@ static bool put(int store, const struct record *record)
     return close(file) == 0 && written;
 }
 
-/* Whether one of the stores has it; with `add`, after adding it. */
+/* Returns whether a store has the node; with `add`, after adding it. */
 static bool is_stored(const char *node, const char *folder, bool add)
 {
     struct record record = record_of(node, folder);
@@ -204,7 +203,7 @@ void consent_remember(const char *node)
 
 /* --- asking --------------------------------------------------------------- */
 
-/* Takes the text over. */
+/* Prints the text, and frees it. */
 static void print_line(char *text)
 {
     terminal_make_plain(text, TERMINAL_ONE_LINE);
@@ -235,15 +234,10 @@ bool consent_ask(const char *node, const char *path, const char *command)
     if (is_name(node) || is_known(node, false)) {
         return true;
     }
-    struct sim_text text = {0};
-    sim_text_add(&text,
-                 "raftsim: %s names a node that you have not given with "
-                 "--node here:",
-                 input_name(path));
-    print_line(text.bytes);
-    text = (struct sim_text){0};
-    sim_text_add(&text, "    %s", node);
-    print_line(text.bytes);
+    print_line(sim_format(
+        "raftsim: %s names a node that you have not given with --node here:",
+        input_name(path)));
+    print_line(sim_format("    %s", node));
     if (terminal_is(stdin) && terminal_is(stderr) && agrees()) {
         consent_remember(node);
         return true;

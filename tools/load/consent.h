@@ -12,13 +12,13 @@
 
 #include <stdbool.h>
 
-/* The user has given this word of --node. Failing to remember it is no error:
- * they are asked later. */
+/* Remembers that the user has given this word of --node. If that fails, they
+ * are asked later. */
 void consent_remember(const char *node);
 
-/* Whether the node that the file at `path` names may run; the built-in one and
- * those that have a name always may. If not, stderr has the node and the line
- * to type: `command` with --node added. */
+/* Returns whether the node that the file at `path` names may run. The built-in
+ * one and those that have a name always may. If it may not, prints the node on
+ * stderr, and the line to type: `command` with --node added. */
 bool consent_ask(const char *node, const char *path, const char *command);
 
 #endif

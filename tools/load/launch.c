@@ -56,7 +56,7 @@ enum launch_kind launch_kind_of(const char *word)
 
 /* --- the environment ------------------------------------------------------ */
 
-/* Workers inherit it, and do this again. */
+/* Adds the folder only once: workers inherit the path, and call this again. */
 static void add_python_path(const char *folder)
 {
     const char *before = getenv("PYTHONPATH");
@@ -73,8 +73,7 @@ static void set_variables(void)
 {
     char *package = adapters_file("python", "");
     char *folder = package != NULL ? realpath(package, NULL) : NULL;
-    char *self = self_path("/proc/self/exe");
-    char *command = self != NULL ? realpath(self, NULL) : NULL;
+    char *command = realpath("/proc/self/exe", NULL);
     setenv("PYTHONUNBUFFERED", "1", 0);
     setenv("PYTHONHASHSEED", "0", 0); /* the order of sets of strings */
     if (folder != NULL) {
@@ -85,7 +84,6 @@ static void set_variables(void)
     }
     free(package);
     free(folder);
-    free(self);
     free(command);
 }
 
@@ -98,7 +96,7 @@ static bool is_assignment(const char *word)
     return size > 0 && word[size] == '=';
 }
 
-/* env(1) sets the variables that come first, for this program alone. */
+/* Splits a command. env(1) sets its leading variables, only for it. */
 static struct arguments split(const char *line, size_t *program)
 {
     struct arguments words = {0};
@@ -130,7 +128,7 @@ static struct arguments split(const char *line, size_t *program)
     return words;
 }
 
-/* What it prints; empty if it fails. It has said why on stderr. */
+/* Returns what the kit prints, or "" if it fails, after a message on stderr. */
 static struct sim_text run_kit(char *const *argv)
 {
     struct sim_text text = {0};
@@ -187,22 +185,12 @@ static struct arguments ask_kit(const char *name, const char *folder)
 
 /* --- whether it can be run ------------------------------------------------ */
 
-/* Whether there is such a program: a path, or a name along PATH. */
+/* Returns whether there is such a program: a path, or a name along PATH. */
 static bool can_be_run(const char *program)
 {
-    const char *list = getenv("PATH");
-    bool found = false;
-    if (strchr(program, '/') != NULL) {
-        return access(program, X_OK) == 0;
-    }
-    while (list != NULL && !found) {
-        size_t size = strcspn(list, ":");
-        char *path = sim_format("%.*s/%s", size == 0 ? 1 : (int)size,
-                                size == 0 ? "." : list, program);
-        found = access(path, X_OK) == 0;
-        free(path);
-        list = list[size] == ':' ? list + size + 1 : NULL;
-    }
+    char *path = self_path(program);
+    bool found = strchr(path, '/') != NULL && access(path, X_OK) == 0;
+    free(path);
     return found;
 }
 

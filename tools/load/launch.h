@@ -1,5 +1,4 @@
-/* The command line that a word of --node stands for, where that is a program.
- */
+/* The command line of a program that a word of --node names. */
 #ifndef TOOLS_LAUNCH_H
 #define TOOLS_LAUNCH_H
 
@@ -9,16 +8,16 @@ enum launch_kind {
     LAUNCH_NONE,    /* a shared object, or nothing that is known */
     LAUNCH_COMMAND, /* it has a space in it, and is not the name of a file */
     LAUNCH_KIT,     /* a name: NAME.kit prints the command line */
-    LAUNCH_FOLDER,  /* of Go code: go.kit builds it, and prints that */
-    LAUNCH_PYTHON,  /* a file *.py that is not to be run by itself */
+    LAUNCH_FOLDER,  /* a folder of Go code: go.kit builds it */
+    LAUNCH_PYTHON,  /* a file *.py that is not executable */
     LAUNCH_FILE,    /* a path that can be run, unless it can be loaded */
 };
 
 enum launch_kind launch_kind_of(const char *word);
 
-/* The words of the command line, to be freed. The
- * variables that programs get are set in this process. None, after saying so on
- * stderr, if there is no such program. */
+/* Returns the words of the command line, to be freed, and sets the variables
+ * for programs in this process. If there is no such program, prints that on
+ * stderr and returns no words. */
 struct arguments launch_words(const char *word, enum launch_kind kind);
 
 #endif

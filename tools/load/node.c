@@ -21,7 +21,7 @@
 
 #define SYMBOL "raftsim_node_type"
 
-/* Half a million steps of a program in Python take as long. */
+/* Half a million steps of a program in Python take this long. */
 #define PROGRAM_SILENCE_US UINT64_C(600000000)
 
 bool node_is_builtin(const char *word)
@@ -111,7 +111,7 @@ static enum exit_code load(const char *path, const struct sim_node_type **type)
         return advise_on_file(path);
     }
     if (library == NULL) {
-        /* The linker's words begin with the path, most of the time. */
+        /* The linker's message usually begins with the path. */
         fprintf(stderr, "raftsim: cannot load %s: %s\n", path, dlerror());
         return EXIT_BROKEN;
     }
@@ -137,8 +137,7 @@ static enum exit_code load(const char *path, const struct sim_node_type **type)
 #define ETCD_MISSING NOT_BUILT_YET
 #endif
 
-/* Why an adapter that belongs to raftsim is not there; NULL if it is none of
- * them. */
+/* Returns why an adapter of raftsim is missing, or NULL for another word. */
 static const char *why_missing(const char *word)
 {
     return strcmp(word, "libraft") == 0 ? LIBRAFT_MISSING
@@ -161,8 +160,9 @@ static enum exit_code choose(const char *word,
     if (path == NULL && access(word, R_OK) == 0) {
         return advise_on_file(word);
     }
-    if (path == NULL && strchr(word, '.') != NULL) {
+    if (path == NULL ? strchr(word, '.') != NULL : access(path, R_OK) != 0) {
         fprintf(stderr, "raftsim: --node %s: %s\n", word, strerror(errno));
+        free(path);
         return EXIT_BAD_INPUT;
     }
     const char *missing = path == NULL ? why_missing(word) : NULL;
@@ -179,11 +179,6 @@ static enum exit_code choose(const char *word,
                 "adapters installed with raftsim; to load a file, give a path "
                 "with a '/', such as ./mine.so\n",
                 word, word);
-        return EXIT_BAD_INPUT;
-    }
-    if (access(path, R_OK) != 0) {
-        fprintf(stderr, "raftsim: --node %s: %s\n", word, strerror(errno));
-        free(path);
         return EXIT_BAD_INPUT;
     }
     enum exit_code code = load(path, type);

@@ -11,12 +11,12 @@
 #include "tools/cli/terminal.h"
 #include "tools/load/program_internal.h"
 
-/* Java starts in a second, on a machine that does nothing else. */
+/* Java needs a second to start even on an idle machine. */
 #define PATIENCE_S 20u
 
 #define MAX_SPEED (UINT64_C(1) << 30)
 
-/* create() gets nothing that could lead to its type. */
+/* create() has no parameter that could lead to its type. */
 static struct program *latest;
 static bool shows_errors;
 
@@ -60,7 +60,7 @@ static struct sim_node *create(const struct sim_node_options *options,
     return &node->base;
 }
 
-/* All nodes of a run have one speed, at which the program's own election
+/* Returns the speed of all clocks of a run, at which the program's own election
  * timeout is on average that of the scenario. */
 static uint64_t speed_of(const struct program *program,
                          const struct sim_node_options *usual)
@@ -74,7 +74,7 @@ static uint64_t speed_of(const struct program *program,
                                             : MAX_SPEED;
 }
 
-/* With data of its own, a program is started here: the simulator has to know
+/* Starts a program that has data of its own, because the simulator has to know
  * what it recovers before the first step. */
 static bool begin(struct sim_node *base, const struct sim_program_start *start,
                   struct sim_image *found)
@@ -128,8 +128,9 @@ static bool waits_for_vote(const struct program_node *node)
            !sim_answers_has_voted(&node->answers);
 }
 
-/* What it has committed is shown only when its disk has caught up. By then it
- * must not have other members, or the commit would be judged by those. */
+/* Returns whether a commit waits for the leader's disk before it is shown. Its
+ * members must not change until then, or the commit would be checked against
+ * the new ones. */
 static bool owes_commit(const struct program_node *node)
 {
     return node->answers.waits && node->role == SIM_LEADER &&
@@ -153,7 +154,7 @@ static void take_input(struct program_node *node, const struct sim_input *input)
                (node->base.type->features & SIM_FEATURE_JOINT) == 0) {
         sim_answers_reject(&node->answers, input->change.tag, SIM_NEVER_SO,
                            SIM_NONE);
-    } else if (program__spares_repeat(node, input)) {
+    } else if (program__skips_repeat(node, input)) {
         sim_answers_accept(&node->answers, input->proposal.tag,
                            (struct sim_position){node->hard_state.term, 0});
     } else {
@@ -250,8 +251,8 @@ const struct arguments *program_substituted(const struct sim_node_type *type)
                                  : &none;
 }
 
-/* The names of its words without folders, as a name of a type can be: the end
- * of "python3-my-raft.py". */
+/* Names the type after its words without folders, such as the end of
+ * "python3-my-raft.py". */
 static void name_it(struct program *program)
 {
     struct sim_text name = {0};
@@ -286,7 +287,7 @@ static struct sim_node_options usual_options(uint32_t id, uint32_t n_nodes)
                                      .max_entries_per_message = 64};
 }
 
-/* The question is a "start" that any program can answer. One that fails here
+/* Asks with a "start" that any program can answer. A program that fails here
  * declares nothing, and program_check_start() says what is wrong with it. */
 static bool ask_declaration(struct program *program)
 {
@@ -416,7 +417,7 @@ bool program_check_start(void)
         setenv(HAS_STARTED, program->word, 1);
     } else {
         terminal_make_plain(problem, TERMINAL_ONE_LINE);
-        program__tell(program, problem);
+        program__print_problem(program, problem);
         fputs("It gave no valid answer to its first input, so nothing was "
               "tested. See 'raftsim help protocol'.\n",
               stderr);

@@ -9,10 +9,10 @@
 #include "sim/node.h"
 #include "tools/cli/help.h"
 
-/* The type of nodes that run `argv`, which it takes over. The program is
- * started once, to ask what it declares. The type is there until the process
- * ends; only nodes of the last one can be created. NULL, after saying so on
- * stderr, if the declaration is refused. `word` is that of --node. */
+/* Returns the type of nodes that run `argv`, which it takes over. The program
+ * is started once, to ask what it declares. The type lasts until the process
+ * ends; only nodes of the last one can be created. If the declaration is
+ * refused, prints why and returns NULL. `word` is that of --node. */
 const struct sim_node_type *program_type(const char *word,
                                          struct arguments argv);
 
@@ -28,13 +28,13 @@ void program_forget(void);
 
 bool program_is_type(const struct sim_node_type *type);
 
-/* Whether it is a program whose processes serve one run after another. */
+/* Returns whether it is a program whose processes serve several runs. */
 bool program_stays_alive(const struct sim_node_type *type);
 
-/* What a program can bear, as it declares; 0: anything. */
+/* The limits that a program declares; 0: none. */
 struct program_limits {
     uint64_t min_nodes, max_nodes, max_commands, max_value_bytes;
-    uint64_t timeouts_us; /* its own shortest and longest together */
+    uint64_t timeouts_us; /* the sum of its shortest and longest */
 };
 
 struct program_limits program_limits(const struct sim_node_type *type);
@@ -47,8 +47,8 @@ const struct arguments *program_substituted(const struct sim_node_type *type);
  * protocol, or fewer if its kit says so. */
 uint32_t program_declarable(const struct sim_node_type *type);
 
-/* Whether what nodes print on their standard error goes to this process's: not
- * if a run is only made again, to learn more of it. False at first. */
+/* Sets whether the standard error of nodes goes to this process's. It does not
+ * by default, or when a run is only repeated to learn more about it. */
 void program_show_errors(bool shows);
 
 /* The keys of a declaration and of an answer, with what they mean. No others

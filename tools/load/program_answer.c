@@ -5,12 +5,10 @@
 #include <unistd.h>
 
 #include "sim/base/memory.h"
-#include "sim/base/problems.h"
-#include "sim/scenario/scenario.h"
 #include "tools/cli/command.h"
 #include "tools/load/program_internal.h"
 
-/* Of a line that is refused, so many bytes are quoted. */
+/* An error quotes so many bytes of a line. */
 #define QUOTED_SIZE 80
 
 const struct help_line program_answer_keys[] = {
@@ -73,8 +71,7 @@ static void take_change(const struct program_answer *answer,
     const struct sim_json_value *set = sim_json_member(json, value, "set");
     const struct sim_json_value *add = sim_json_member(json, value, "add");
     const struct sim_json_value *given = set != NULL ? set : add;
-    bool deletes = program__member(json, value, "delete") != NULL &&
-                   program__boolean(json, value, "delete");
+    bool deletes = program__is_true(json, value, "delete");
     if (key == NULL || key->string == NULL ||
         (set != NULL) + (add != NULL) + deletes != 1) {
         sim_json_unfit(
@@ -131,7 +128,7 @@ static void take_data(const struct program_answer *answer)
 
 /* --- role, term and vote -------------------------------------------------- */
 
-/* A vote in `term` that the messages of the answer give away. */
+/* Returns the node's vote in `term`, as far as its messages show it. */
 static uint32_t vote_sent(const struct program_answer *answer, uint64_t term)
 {
     const struct program_node *node = answer->node;
@@ -151,8 +148,8 @@ static uint32_t vote_sent(const struct program_answer *answer, uint64_t term)
     return vote;
 }
 
-/* One that does not lead campaigns from its own vote in a new term, until it
- * hears the leader of that term. */
+/* Returns the role of a node that does not lead. It is a candidate from its own
+ * vote in a new term, until it hears the leader of that term. */
 static enum sim_role role_by_vote(const struct program_answer *answer,
                                   struct sim_hard_state state)
 {
@@ -197,9 +194,9 @@ static enum sim_role role_of(const struct program_answer *answer,
     return SIM_FOLLOWER;
 }
 
-/* A thread that waits for a sync may have raised the term, and not yet have
- * come to the role and the vote. Until that sync is over, what is left of the
- * old term is not believed. */
+/* Hides the role and the vote of the old term until the last sync is over. A
+ * thread that waits for it may have raised the term, and not yet changed
+ * them. */
 static void settle(struct program_node *node, enum sim_role *role,
                    struct sim_hard_state *state)
 {
@@ -296,7 +293,7 @@ static void take_messages(const struct program_answer *answer)
     }
 }
 
-/* Rounded up, so that it is never early by the program's clock. */
+/* Rounds the deadline up, so that it is never early by the program's clock. */
 static void take_deadline(const struct program_answer *answer)
 {
     const struct sim_json_value *value = member(answer, "deadline_us");
@@ -396,7 +393,7 @@ static void take_verdict(const struct program_answer *answer)
     }
 }
 
-/* The request with this id, which is closed now; NULL if it is not open. */
+/* Closes and returns the request with this id, or NULL if it is not open. */
 static const struct program_request *
 close_request(const struct program_answer *answer, uint64_t id)
 {
@@ -455,14 +452,7 @@ static void take_object(const struct program_answer *answer)
     take_deadline(answer);
 }
 
-static const char *text_of(const struct sim_json *json, const char *name)
-{
-    const struct sim_json_value *value =
-        program__member(json, sim_json_top(json), name);
-    return value != NULL ? sim_json_string(value) : NULL;
-}
-
-void program__tell(const struct program *program, const char *problem)
+void program__print_problem(const struct program *program, const char *problem)
 {
     const struct sim_text *errors = &program->errors;
     if (errors->size > 0) {
@@ -472,21 +462,21 @@ void program__tell(const struct program *program, const char *problem)
     fprintf(stderr, "raftsim: --node '%s': %s\n", program->word, problem);
 }
 
-bool program__tell_error(const struct program *program,
-                         const struct sim_json *json)
+bool program__print_error(const struct program *program,
+                          const struct sim_json *json)
 {
-    const char *error = text_of(json, "error");
+    const char *error = program__text(json, "error");
     /* A line with more keys is a stray one, such as a record of a log. */
     if (error == NULL || sim_json_top(json)->n_values > 1) {
         return false;
     }
-    program__tell(program, error);
+    program__print_problem(program, error);
     return true;
 }
 
-/* The first problem in the line, with the part of the line where it is. */
-static void tell_invalid(struct program_child *child, const char *line,
-                         const struct sim_json *json, bool is_answer)
+/* Reports the first problem in the line, with the text around it. */
+static void report_invalid(struct program_child *child, const char *line,
+                           const struct sim_json *json, bool is_answer)
 {
     const struct sim_json_problem *first = &json->problems[0];
     if (!is_answer) {
@@ -523,12 +513,11 @@ static bool has_known_key(const struct sim_json *json)
 bool program__take_answer(struct program_node *node,
                           const struct sim_input *input, const char *line)
 {
-    struct sim_scenario_problems problems;
     struct sim_json json;
     bool is_json = sim_json_open_foreign(&json, line, strlen(line));
-    const char *crash = is_json ? text_of(&json, "crashed") : NULL;
-    const char *invalid = is_json ? text_of(&json, "invalid") : NULL;
-    if (is_json && program__tell_error(node->program, &json)) {
+    const char *crash = is_json ? program__text(&json, "crashed") : NULL;
+    const char *invalid = is_json ? program__text(&json, "invalid") : NULL;
+    if (is_json && program__print_error(node->program, &json)) {
         program_child_abandon(&node->child);
     }
     if (crash != NULL) {
@@ -543,11 +532,10 @@ bool program__take_answer(struct program_node *node,
         sim_json_refuse(&json, sim_json_top(&json), "not an object");
     }
     if (json.n_problems > 0) {
-        tell_invalid(&node->child, line, &json,
-                     is_json ? has_known_key(&json)
-                             : strncmp(line, "{\"", 2) == 0);
+        report_invalid(&node->child, line, &json,
+                       is_json ? has_known_key(&json)
+                               : strncmp(line, "{\"", 2) == 0);
     }
-    sim_json_close(&json, &problems);
-    sim_scenario_problems_free(&problems);
+    program__close_json(&json);
     return node->child.problem[0] == '\0';
 }

@@ -17,7 +17,7 @@
 
 #define CHUNK_SIZE ((size_t)65536)
 
-/* A line is not longer. */
+/* The longest line of an answer. */
 #define LINE_MAX_SIZE ((size_t)64 << 20)
 
 /* How long a program that has closed its output may take to end. */
@@ -28,13 +28,13 @@
 
 #define FLUSH "it must end each answer with a newline, and flush its output"
 
-/* In the text of an error. */
+/* In the text of an error, a value begins with one of these. */
 #define VALUE_STARTS "0123456789'\"[{(="
 
 /* More than two runs of a usual cluster need. */
 #define MAX_RESTING 32u
 
-/* Processes between two lives. A copy of this process has no use for them. */
+/* Processes between two lives. A fork of this process cannot use them. */
 static struct {
     struct child processes[MAX_RESTING];
     size_t count;
@@ -52,8 +52,8 @@ bool program_child_fail(struct program_child *child, const char *format, ...)
     return false;
 }
 
-/* Runtimes reserve far more addresses than they use, so a worker's limit on
- * them is not for the program. Ctrl-C ends the run, not the program. */
+/* Runtimes reserve far more addresses than they use, so the program does not
+ * inherit a worker's limit on them. Ctrl-C ends the run, not the program. */
 bool program_child_start(struct program_child *child, char *const *argv)
 {
     const struct child_options options = {.argv = argv,
@@ -75,15 +75,15 @@ bool program_child_start(struct program_child *child, char *const *argv)
  * these are the same; elsewhere, a stack or a version follows the error. */
 static void end_line(struct program_child *child)
 {
-    bool tells = error_line_matches(child->line);
+    bool is_error = error_line_matches(child->line);
     char function[64];
     if (sscanf(child->line, " File \"%*[^\"]\", line %*u, in %63s", function) ==
         1) {
         snprintf(child->place, sizeof child->place, "%.40s", function);
     }
-    if (child->n_line > 0 && (tells || !child->words_tell)) {
-        memcpy(child->words, child->line, sizeof child->words - 1);
-        child->words_tell = tells;
+    if (child->n_line > 0 && (is_error || !child->states_error)) {
+        memcpy(child->last_line, child->line, sizeof child->last_line - 1);
+        child->states_error = is_error;
     }
     child->n_line = 0;
     child->line[0] = '\0';
@@ -116,7 +116,7 @@ static void pass_on_errors(struct program_child *child)
     }
 }
 
-/* Where its first line ends, if that came with this. */
+/* Reads what has arrived. Returns the first newline in that, or NULL. */
 static char *read_answer(struct program_child *child)
 {
     child->text = sim_grow(child->text, &child->capacity,
@@ -129,7 +129,7 @@ static char *read_answer(struct program_child *child)
 
 /* --- what went wrong ------------------------------------------------------ */
 
-/* The last "raft.go:120" in a text, without its folder; or NULL. */
+/* Returns the last "raft.go:120" in a text, without its folder, or NULL. */
 static const char *last_place(const char *text, size_t *size)
 {
     const char *found = NULL;
@@ -147,9 +147,9 @@ static const char *last_place(const char *text, size_t *size)
     return found;
 }
 
-/* What tells a crash from others: "KeyError in raft.py:120". The values in an
- * error differ from run to run, and may be words too. So only its beginning
- * counts, and its place. */
+/* Notes what is_error a crash from others: "KeyError in raft.py:120". The
+ * values in an error differ from run to run, and may be words too. So only its
+ * beginning and its place count. */
 static void note_crash(struct program_child *child, const char *words,
                        const char *function)
 {
@@ -183,7 +183,7 @@ static void note_crash(struct program_child *child, const char *words,
     terminal_make_plain(child->end.crash, TERMINAL_ONE_LINE);
 }
 
-/* Its output is closed: how it ended. */
+/* Notes how a program has ended whose output is closed. Returns false. */
 static bool fail_by_end(struct program_child *child)
 {
     const struct child_end *end = &child->process.end;
@@ -203,12 +203,12 @@ static bool fail_by_end(struct program_child *child)
         child_add_signal(&how, end->code);
     }
     end_line(child);
-    if (child->words_tell) {
-        note_crash(child, child->words, child->place);
+    if (child->states_error) {
+        note_crash(child, child->last_line, child->place);
     }
     return program_child_fail(child, "%s%s%s", words,
-                              child->words[0] == '\0' ? "" : ": ",
-                              child->words);
+                              child->last_line[0] == '\0' ? "" : ": ",
+                              child->last_line);
 }
 
 bool program_child_give_up(struct program_child *child)
@@ -232,7 +232,7 @@ void program_child_abandon(struct program_child *child)
     _exit(EXIT_BAD_INPUT);
 }
 
-/* One that uses the processor is only slow. */
+/* Hints at a missing flush, unless the program is busy, and so only slow. */
 static void hint(struct program_child *child)
 {
     uint64_t cpu_us = child_cpu_us(&child->process);
@@ -244,9 +244,9 @@ static void hint(struct program_child *child)
     }
 }
 
-/* --- a question ----------------------------------------------------------- */
+/* --- an input and its answer ---------------------------------------------- */
 
-/* Where the first line of the answer ends; NULL after a failure. */
+/* Sends the text. Returns the end of the answer, or NULL after a failure. */
 static char *exchange(struct program_child *child, const char *text,
                       size_t size)
 {
@@ -292,12 +292,12 @@ static char *exchange(struct program_child *child, const char *text,
     return end;
 }
 
-/* A second line is found only now, whether it came with the first or later. So
- * a stray line before an answer is always the one that is named. */
+/* A second line is detected only at the next input, whether it came with the
+ * first or later. So the error does not depend on timing. */
 bool program_child_ask(struct program_child *child, const char *text,
                        size_t size, char **line)
 {
-    child->words_tell = false;
+    child->states_error = false;
     child->place[0] = '\0';
     read_answer(child);
     if (child->size > child->answered) {
@@ -362,8 +362,8 @@ void program_child_rest(struct program_child *child)
     }
 }
 
-/* The one that has rested longest has most likely answered. One that does
- * anything else than that is not used again. */
+/* Takes the process that has rested longest, because it has most likely
+ * answered. A process that answers anything but "{}" is not used again. */
 bool program_child_wake(struct program_child *child)
 {
     own_resting();

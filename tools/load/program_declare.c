@@ -1,4 +1,4 @@
-/* What a program says of itself, in its answer to the first question. */
+/* What a program declares in its answer to the first input. */
 #include <stdio.h>
 #include <string.h>
 
@@ -129,14 +129,7 @@ uint32_t program_declarable(const struct sim_node_type *type)
     for (const struct flag *flag = features; flag->word != NULL; flag++) {
         sum |= flag->bit;
     }
-    return sum & ~((const struct program *)type)->out_of_reach;
-}
-
-static bool is_true(struct sim_json *json, const struct sim_json_value *object,
-                    const char *name)
-{
-    return program__member(json, object, name) != NULL &&
-           program__boolean(json, object, name);
+    return sum & ~((const struct program *)type)->not_offered;
 }
 
 static void take_shown(struct program *program, struct sim_json *json,
@@ -168,7 +161,7 @@ static void take_shown(struct program *program, struct sim_json *json,
     if (!program->traits.hides_log) {
         return;
     }
-    /* Messages are about a log, which nobody could hold them against. */
+    /* Without a log, there is nothing to check its messages against. */
     program->type.classify = program__classify_nothing;
     program->traits.takes_initial = false;
     if (program->traits.storage == SIM_STORAGE_LENT || shows & SHOWS_COMMIT ||
@@ -194,8 +187,9 @@ static void take_storage(struct program *program, struct sim_json *json,
         program->traits.storage = (enum sim_storage)program__word(
             json, word, words, sizeof words / sizeof *words);
     }
-    program->traits.takes_initial = is_true(json, object, "takes_initial") ||
-                                    program->traits.storage == SIM_STORAGE_LENT;
+    program->traits.takes_initial =
+        program__is_true(json, object, "takes_initial") ||
+        program->traits.storage == SIM_STORAGE_LENT;
 }
 
 static void take_timeouts(struct program *program, struct sim_json *json,
@@ -260,7 +254,7 @@ static void take_object(struct program *program, struct sim_json *json,
     struct sim_node_type *type = &program->type;
     program__refuse_unknown(json, object, program_declaration_keys);
     program->declares = true;
-    program->stays_alive = is_true(json, object, "stays_alive");
+    program->stays_alive = program__is_true(json, object, "stays_alive");
     program->limits = (struct program_limits){
         .min_nodes = program__number_or(json, object, "min_nodes", 0),
         .max_nodes = program__number_or(json, object, "max_nodes", 0),
@@ -278,9 +272,10 @@ static void take_object(struct program *program, struct sim_json *json,
     }
     type->features = read_flags(json, object, "features", features);
     if (program__member(json, object, "offers") != NULL) {
-        program->out_of_reach = ~read_flags(json, object, "offers", features);
+        program->not_offered = ~read_flags(json, object, "offers", features);
     }
-    program->traits.hides_messages = is_true(json, object, "opaque_messages");
+    program->traits.hides_messages =
+        program__is_true(json, object, "opaque_messages");
     type->assumes = read_flags(json, object, "assumes", assumptions);
     type->promises = read_flags(json, object, "promises", promises);
     if ((type->features & SIM_FEATURE_MEMBERS) != 0 ||
@@ -302,7 +297,7 @@ bool program__take_declaration(struct program *program, const char *line)
     const struct sim_json_value *top = is_json ? sim_json_top(&json) : NULL;
     const struct sim_json_value *object =
         is_json ? program__member(&json, top, "declare") : NULL;
-    bool good = !is_json || !program__tell_error(program, &json);
+    bool good = !is_json || !program__print_error(program, &json);
     if (object != NULL && object->kind != SIM_JSON_OBJECT) {
         sim_json_unfit(&json, object, "a declaration",
                        "write an object in { }");

@@ -2,7 +2,7 @@
 #include "sim/base/memory.h"
 #include "tools/load/program_internal.h"
 
-/* By the program's clock. */
+/* Writes a time as the program's clock shows it. */
 static void put_time(struct program_node *node, const char *name, uint64_t us)
 {
     uint64_t whole = us / PROGRAM_SPEED;
@@ -143,7 +143,7 @@ void program__put_start(struct program_node *node,
     open_input(line, "start");
     sim_json_put_number(line, "node", options->id);
     sim_json_put_number(line, "nodes", options->n_nodes);
-    /* Up to here a number is the same for every reader of JSON. */
+    /* Every reader of JSON keeps 53 bits of a number. */
     sim_json_put_number(line, "seed", options->random_seed >> 11);
     put_time(node, "election_timeout_min_us", options->election_timeout_min_us);
     put_time(node, "election_timeout_max_us", options->election_timeout_max_us);
@@ -163,7 +163,7 @@ void program__put_start(struct program_node *node,
 
 /* --- other inputs --------------------------------------------------------- */
 
-/* Tags are too large for most readers of JSON. */
+/* Gives the request an id: its tag is too large for most JSON readers. */
 static void put_id(struct program_node *node, const struct sim_input *input)
 {
     uint64_t tag;

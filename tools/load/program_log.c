@@ -39,7 +39,7 @@ static struct sim_position position_of(const struct program_log *log,
                                  index};
 }
 
-/* The log becomes the one that ends there, if any node has it. */
+/* Takes over the log that ends at `last`. Returns false if none does. */
 static bool replace(struct program_node *node, struct sim_position last)
 {
     struct sim_entry *entries = node->logs.read(&node->logs, last);
@@ -66,7 +66,7 @@ void program__free_log(struct program_node *node)
 
 /* --- snapshots ------------------------------------------------------------ */
 
-/* The state after the entry at `index`; its bytes belong to the answers. */
+/* Returns the state after the entry at `index`. The answers own the bytes. */
 static const uint8_t *image_at(struct program_node *node, uint64_t index,
                                size_t *size)
 {
@@ -115,8 +115,8 @@ static struct sim_snapshot make_snapshot(struct program_node *node)
     return snapshot;
 }
 
-/* A snapshot of entries that the log has is written once the simulator has seen
- * them, and has been told that they are applied. */
+/* Writes a snapshot of the node's own entries, once the simulator has seen them
+ * and has been told that they are applied. */
 static void write_snapshot(struct program_node *node)
 {
     struct program_log *log = &node->log;
@@ -178,7 +178,7 @@ static void append(struct program_node *node, const struct sim_entry *entry)
     add(&node->log, entry);
 }
 
-/* What the snapshot covers stays as it is. */
+/* Takes "truncate" and "append". Entries that the snapshot covers stay. */
 static void take_entries(const struct program_answer *answer)
 {
     struct program_node *node = answer->node;
@@ -214,8 +214,8 @@ static void take_entries(const struct program_answer *answer)
     }
 }
 
-/* Without a log, a snapshot of the node's own may cover what this answer
- * applies: then it is taken `at_last`. */
+/* Takes the snapshot of a program that hides its log. If it covers entries that
+ * this answer applies, it is taken only in the second call, `at_last`. */
 static void take_snapshot_alone(const struct program_answer *answer,
                                 bool at_last)
 {
@@ -269,10 +269,11 @@ void program__take_log(const struct program_answer *answer)
 
 /* --- the state machine ---------------------------------------------------- */
 
-static void disorder(struct program_log *log, uint64_t index, bool is_restore)
+static void note_wrong_index(struct program_log *log, uint64_t index,
+                             bool is_restore)
 {
-    if (!log->is_disordered) {
-        log->is_disordered = true;
+    if (!log->is_out_of_order) {
+        log->is_out_of_order = true;
         log->is_wrong_restore = is_restore;
         log->wrong_index = index;
     }
@@ -294,8 +295,8 @@ static void restore(struct program_node *node, uint64_t index)
     size_t size;
     log->restore = 0;
     if (index < log->applied || index > log->n_entries) {
-        disorder(log, index, true);
-    } else if (index > log->applied && !log->is_disordered) {
+        note_wrong_index(log, index, true);
+    } else if (index > log->applied && !log->is_out_of_order) {
         const uint8_t *image = image_at(node, index, &size);
         sim_answers_restore(&node->answers, position_of(log, index), image,
                             size);
@@ -303,10 +304,10 @@ static void restore(struct program_node *node, uint64_t index)
     }
 }
 
-/* Without a log, each that is skipped counts as an entry of the node's own. */
+/* Without a log, each skipped index counts as an entry of the node's own. */
 #define MAX_SKIPPED 1000u
 
-/* Applies the entries before `index` that are no commands. */
+/* Applies the entries before `index` that are not commands. */
 static void skip_to(struct program_node *node, uint64_t index)
 {
     struct program_log *log = &node->log;
@@ -340,11 +341,11 @@ static void take_entry(const struct program_answer *answer,
         program__member(json, item, "term") == NULL) {
         index = program__number_or(json, item, "index", index);
     }
-    if (!log->is_disordered) {
+    if (!log->is_out_of_order) {
         skip_to(node, index);
     }
-    if (index != log->applied + 1 || log->is_disordered) {
-        disorder(log, index, false);
+    if (index != log->applied + 1 || log->is_out_of_order) {
+        note_wrong_index(log, index, false);
         return;
     }
     bool is_logged = index <= log->n_entries;
@@ -375,7 +376,7 @@ static void take_counter(const struct program_answer *answer)
         restore(node, log->snapshot.index);
     }
     while (log->applied < index && log->applied < log->n_entries &&
-           !log->is_disordered) {
+           !log->is_out_of_order) {
         const struct sim_entry *entry = &log->entries[log->applied];
         node->applies->inferred += entry->kind == SIM_ENTRY_COMMAND;
         apply(node, entry);
@@ -448,7 +449,7 @@ struct sim_image program__recovered(struct program_node *node)
     return found;
 }
 
-/* Like what is applied, it counts once the writes before it are durable. */
+/* Shows a commit index once the writes before it are durable. */
 static void show_commit(struct program_node *node)
 {
     const struct sim_answers *answers = &node->answers;
@@ -460,7 +461,7 @@ static void show_commit(struct program_node *node)
     if (!answers->waits || answers->last_durable >= node->due_write) {
         node->shown_commit = node->due_commit;
     }
-    /* The two wait for different writes. */
+    /* Applying and committing wait for different writes. */
     if (node->shown_commit < answers->told && answers->told <= node->commit) {
         node->shown_commit = answers->told;
         node->due_commit =
@@ -475,8 +476,8 @@ void program__end_step(struct program_node *node, struct sim_outputs *outputs)
     write_snapshot(node);
     sim_answers_end(answers, outputs);
     show_commit(node);
-    if (log->is_disordered && answers->told == log->applied) {
-        /* For the checker to report. */
+    if (log->is_out_of_order && answers->told == log->applied) {
+        /* The checker reports this output. */
         struct sim_output *output =
             sim_answers_add(answers, log->is_wrong_restore ? SIM_OUTPUT_RESTORE
                                                            : SIM_OUTPUT_APPLY);

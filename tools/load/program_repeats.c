@@ -10,7 +10,7 @@
 #include "sim/base/hash.h"
 #include "tools/load/program_internal.h"
 
-/* In commands. */
+/* A backlog has at least so many commands. */
 #define LONG_BACKLOG 32u
 
 static uint64_t hash_of(const uint8_t *bytes, size_t size)
@@ -20,8 +20,8 @@ static uint64_t hash_of(const uint8_t *bytes, size_t size)
     return sim_hash_value(&hash);
 }
 
-static struct program_command *place_of(struct program_repeats *repeats,
-                                        uint64_t hash)
+static struct program_command *slot_of(struct program_repeats *repeats,
+                                       uint64_t hash)
 {
     return &repeats->commands[hash % PROGRAM_COMMANDS];
 }
@@ -42,28 +42,28 @@ static void catch_up(struct program_node *node)
         if (entry->kind == SIM_ENTRY_COMMAND && repeats->n_waiting > 0) {
             repeats->n_waiting--;
         }
-        if (place_of(repeats, hash)->hash == hash) {
-            *place_of(repeats, hash) = (struct program_command){0};
+        if (slot_of(repeats, hash)->hash == hash) {
+            *slot_of(repeats, hash) = (struct program_command){0};
         }
     }
 }
 
-/* Commands wait in its log, or before that, as in threads at a lock. */
+/* Commands wait in the leader's log, or before that in threads at a lock. */
 static bool has_backlog(const struct program_node *node)
 {
     return node->repeats.n_waiting >= LONG_BACKLOG ||
            node->log.n_entries >= node->log.applied + LONG_BACKLOG;
 }
 
-bool program__spares_repeat(struct program_node *node,
-                            const struct sim_input *input)
+bool program__skips_repeat(struct program_node *node,
+                           const struct sim_input *input)
 {
     if (input->kind != SIM_INPUT_PROPOSAL || node->role != SIM_LEADER) {
         return false;
     }
     catch_up(node);
     uint64_t hash = hash_of(input->proposal.data, input->proposal.size);
-    struct program_command *command = place_of(&node->repeats, hash);
+    struct program_command *command = slot_of(&node->repeats, hash);
     if (command->hash != hash || !has_backlog(node)) {
         return false;
     }
@@ -80,7 +80,7 @@ void program__note_command(struct program_node *node,
         return;
     }
     uint64_t hash = hash_of(input->proposal.data, input->proposal.size);
-    struct program_command *command = place_of(&node->repeats, hash);
+    struct program_command *command = slot_of(&node->repeats, hash);
     node->repeats.n_waiting++;
     if (command->hash != hash) {
         *command = (struct program_command){.hash = hash};

@@ -96,6 +96,20 @@ bool program__boolean(struct sim_json *json,
     return value != NULL && sim_json_true(value);
 }
 
+bool program__is_true(struct sim_json *json,
+                      const struct sim_json_value *object, const char *name)
+{
+    return program__member(json, object, name) != NULL &&
+           program__boolean(json, object, name);
+}
+
+const char *program__text(const struct sim_json *json, const char *name)
+{
+    const struct sim_json_value *value =
+        program__member(json, sim_json_top(json), name);
+    return value != NULL ? sim_json_string(value) : NULL;
+}
+
 static size_t find_word(const char *word, const char *const *words, size_t n)
 {
     size_t i = 0;
@@ -153,7 +167,7 @@ void program__refuse_unknown(struct sim_json *json,
 
 /* --- members -------------------------------------------------------------- */
 
-/* As bytes, one for each node, members are sums of these. */
+/* A configuration has one byte for each node, which is a sum of these. */
 enum { VOTER = 1, OLD_VOTER = 2, LEARNER = 4 };
 
 size_t program__write_members(const struct sim_configuration *members,
@@ -211,11 +225,11 @@ static void take_members(const struct program_answer *answer,
 
 /* --- entries -------------------------------------------------------------- */
 
-static int digit_of(char letter)
+static int digit_of(char c)
 {
-    return letter >= '0' && letter <= '9'   ? letter - '0'
-           : letter >= 'a' && letter <= 'f' ? letter - 'a' + 10
-                                            : -1;
+    return c >= '0' && c <= '9'   ? c - '0'
+           : c >= 'a' && c <= 'f' ? c - 'a' + 10
+                                  : -1;
 }
 
 static struct sim_entry command_of(const struct program_answer *answer,
@@ -344,7 +358,7 @@ void program__message(struct sim_json *json, const struct sim_json_value *value,
     }
 }
 
-static void close_json(struct sim_json *json)
+void program__close_json(struct sim_json *json)
 {
     struct sim_scenario_problems problems;
     sim_json_close(json, &problems);
@@ -367,7 +381,7 @@ void program__classify(const uint8_t *bytes, size_t size,
     if (sim_json_open_foreign(&json, (const char *)bytes, size)) {
         program__message(&json, sim_json_top(&json), message);
     }
-    close_json(&json);
+    program__close_json(&json);
 }
 
 static void describe_keys(struct sim_message message, size_t size, char *text)
@@ -416,13 +430,6 @@ static void describe_keys(struct sim_message message, size_t size, char *text)
     snprintf(text, SIM_DESCRIPTION_SIZE, "%zu bytes", size);
 }
 
-static const char *text_of(const struct sim_json *json, const char *name)
-{
-    const struct sim_json_value *value =
-        sim_json_member(json, sim_json_top(json), name);
-    return value != NULL ? sim_json_string(value) : NULL;
-}
-
 void program__describe(const uint8_t *bytes, size_t size, char *text)
 {
     struct sim_message message = {.kind = SIM_MESSAGE_OTHER};
@@ -432,8 +439,8 @@ void program__describe(const uint8_t *bytes, size_t size, char *text)
     char keys[SIM_DESCRIPTION_SIZE];
     if (sim_json_open_foreign(&json, (const char *)bytes, size)) {
         program__message(&json, sim_json_top(&json), &message);
-        label = text_of(&json, "label");
-        own = text_of(&json, "text");
+        label = program__text(&json, "label");
+        own = program__text(&json, "text");
     }
     describe_keys(message, size, keys);
     bool has_keys = own == NULL || message.kind != SIM_MESSAGE_OTHER;
@@ -443,5 +450,5 @@ void program__describe(const uint8_t *bytes, size_t size, char *text)
                  has_keys && own != NULL ? ", " : "", own != NULL ? own : "");
     sim_utf8_clean(text);
     terminal_make_plain(text, TERMINAL_ONE_LINE);
-    close_json(&json);
+    program__close_json(&json);
 }
