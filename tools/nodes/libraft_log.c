@@ -1,7 +1,5 @@
-/* The end of libraft's log: what is not applied yet. libraft gives the state
- * machine the payload of commands only, but the simulator is told of each
- * entry.
- */
+/* The end of libraft's log that is not applied yet. libraft gives the state
+ * machine only the payload of commands, but the simulator needs each entry. */
 #include <stdlib.h>
 #include <string.h>
 

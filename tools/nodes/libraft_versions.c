@@ -8,8 +8,9 @@
 
 #ifdef RAFT_VERSION_NUMBER /* 0.22 */
 
-/* Without a tracer it does not format what it would trace. A leader refuses
- * commands if a majority reports little room on disk: nothing here does. */
+/* Without a tracer, libraft does not format its traces. A leader refuses
+ * commands if a majority reports little room on disk, which no node here
+ * does. */
 void libraft_version_init(struct libraft *self)
 {
     self->raft.tracer = NULL;
@@ -47,8 +48,8 @@ void libraft_version_settle(struct libraft *self)
     }
 }
 
-/* A leader's snapshot waits while the server takes one itself, but is the end
- * of the log in memory already. */
+/* A leader's snapshot waits while the server takes one itself, but it is
+ * already the end of the log in memory. */
 uint64_t libraft_version_last(const struct libraft *self)
 {
     return self->raft.legacy.snapshot_pending != NULL
@@ -56,8 +57,8 @@ uint64_t libraft_version_last(const struct libraft *self)
                : raft_last_index((struct raft *)&self->raft);
 }
 
-/* An answer to the leader of an older term has no last_log_index, but what was
- * in memory before: a run has to repeat. */
+/* An answer to the leader of an older term has an uninitialized last_log_index,
+ * which would keep a run from repeating. */
 void libraft_version_send(const struct libraft *self,
                           struct raft_message *message)
 {
@@ -67,7 +68,7 @@ void libraft_version_send(const struct libraft *self,
     }
 }
 
-/* The first field of each kind of message. */
+/* The version is the first field of each kind of message. */
 void wire_put_version(const struct raft_message *message, struct bytes *bytes)
 {
     bytes_put_number(bytes, message->request_vote.version);

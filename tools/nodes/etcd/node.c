@@ -13,11 +13,11 @@
 
 /* --- the half in Go ------------------------------------------------------- */
 
-/* Beside this file. */
+/* This file is in the same folder as etcd.so. */
 #define LIBRARY "etcd.so.go"
 
 static struct {
-    pid_t process; /* that has loaded it */
+    pid_t process; /* the one that has loaded it */
     void (*create)(struct etcd_adapter *node,
                    const struct sim_node_options *options,
                    const struct sim_image *image);
@@ -31,7 +31,7 @@ static void fail(const char *path, const char *problem)
     abort();
 }
 
-/* To the linker, another file is another library. */
+/* Copies the file into memory, so that the linker loads the library anew. */
 static void copy(char *path, size_t size)
 {
     char bytes[65536];

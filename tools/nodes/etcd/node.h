@@ -23,7 +23,7 @@ struct etcd_adapter {
     struct sim_answers answers;
     struct sim_view view;
     struct sim_configuration members;
-    uint64_t number; /* of its other half */
+    uint64_t number; /* identifies it to the half in Go */
     /* What it has applied, for the snapshots that it sends. */
     const struct sim_state_machine_functions *functions;
     struct sim_state_machine *machine;
@@ -35,7 +35,7 @@ struct etcd_input {
     enum sim_input_kind kind;
     uint64_t now_us;
     uint64_t tag;
-    uint32_t peer;        /* who sent the message, or who shall lead */
+    uint32_t peer;        /* the sender, or the target of a transfer */
     const uint8_t *bytes; /* a message, a command or an image */
     size_t size;
     uint64_t write_id;
@@ -44,8 +44,7 @@ struct etcd_input {
     const struct sim_configuration *members;
 };
 
-/* --- for the half in Go: answers, without structs that point to its memory -
- */
+/* --- answers for the half in Go, without structs that point to its memory - */
 
 static inline void etcd_append(struct sim_answers *answers, uint64_t term,
                                enum sim_entry_kind kind, const uint8_t *data,
@@ -73,7 +72,7 @@ static inline void etcd_hard_state(struct sim_answers *answers, uint64_t term,
     answers->write.commit_index = commit_index;
 }
 
-/* `drop_before` 0: it takes the place of the log. */
+/* With `drop_before` 0, the snapshot replaces the whole log. */
 static inline void etcd_snapshot(struct sim_answers *answers, uint64_t term,
                                  uint64_t index, const uint8_t *meta,
                                  size_t meta_size, const uint8_t *image,
@@ -121,7 +120,7 @@ static inline void etcd_accept(struct sim_answers *answers, uint64_t tag,
     sim_answers_accept(answers, tag, position);
 }
 
-/* --- wire.c: of struct sim_node_type -------------------------------------- */
+/* --- wire.c: functions of struct sim_node_type ---------------------------- */
 
 size_t etcd_bootstrap(const struct sim_configuration *members, uint8_t *bytes);
 bool etcd_configuration(const uint8_t *payload, size_t size,

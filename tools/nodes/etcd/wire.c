@@ -1,4 +1,4 @@
-/* Bytes of etcd's library: protocol buffers, by the numbers of
+/* The encoding of etcd's library: protocol buffers, with the field numbers of
  * raft/raftpb/raft.proto. */
 #include <inttypes.h>
 #include <stdio.h>
@@ -32,7 +32,7 @@ static bool read_number(struct reader *reader, uint64_t *number)
     return false;
 }
 
-/* False at the end, and for what is no message of the library. */
+/* Returns false at the end, and for bytes that the library does not write. */
 static bool read_field(struct reader *reader, struct field *field)
 {
     uint64_t key;
@@ -98,8 +98,8 @@ static bool read_members(const uint8_t *bytes, size_t size,
     return reader.at == reader.end;
 }
 
-/* A change says only what changes. So who proposes it says in its context who
- * the members are then. */
+/* A change has only the difference, so its proposer puts the resulting members
+ * into its context. */
 bool etcd_configuration(const uint8_t *payload, size_t size,
                         struct sim_configuration *members)
 {
@@ -115,7 +115,7 @@ bool etcd_configuration(const uint8_t *payload, size_t size,
     return false;
 }
 
-/* Before them stands the place of the entry that made them members. */
+/* The position of their entry stands before the members. */
 bool etcd_snapshot_configuration(const uint8_t *meta, size_t size,
                                  struct sim_configuration *members)
 {
@@ -206,7 +206,7 @@ static struct message read_message(const uint8_t *bytes, size_t size)
     return message;
 }
 
-/* Its place, and how many bytes its image has. */
+/* Reads the snapshot's position, and the size of its image. */
 static void classify_snapshot(struct reader snapshot,
                               struct sim_message *message)
 {

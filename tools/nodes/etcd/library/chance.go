@@ -8,7 +8,7 @@ import (
 	_ "go.etcd.io/etcd/raft" // has globalRand
 )
 
-// lockedRand is the library's own type of this name, to which that points.
+// lockedRand mirrors the library's type of this name, to which globalRand points.
 type lockedRand struct {
 	mu   sync.Mutex
 	rand *rand.Rand
@@ -19,10 +19,6 @@ type lockedRand struct {
 //
 //go:linkname globalRand go.etcd.io/etcd/raft.globalRand
 var globalRand unsafe.Pointer
-
-func newChance(seed uint64) *rand.Rand {
-	return rand.New(rand.NewSource(int64(seed)))
-}
 
 func drawFrom(chance *rand.Rand) {
 	(*lockedRand)(globalRand).rand = chance

@@ -29,13 +29,19 @@ var (
 	number C.uint64_t
 )
 
-// crash ends the process as an assertion in C would: Go's own way, exit code 2,
-// looks like a wrong use of the command.
+// crash ends the process after a panic as an assertion in C would. Go's own exit code 2
+// would look like wrong usage of the command.
 func crash() {
 	if problem := recover(); problem != nil {
 		fmt.Fprintf(os.Stderr, "panic: %v\n\n%s\npanic: %v\n", problem,
 			debug.Stack(), problem)
 		C.abort()
+	}
+}
+
+func must(err error) {
+	if err != nil {
+		panic(err)
 	}
 }
 
@@ -61,7 +67,7 @@ func EtcdDestroy(out *C.struct_etcd_adapter) {
 
 func main() {}
 
-// quiet is the library's log: only what it gives up for is heard.
+// quiet is the library's logger. It drops everything but fatal errors.
 type quiet struct{}
 
 func (quiet) Debug(...interface{})            {}
@@ -80,5 +86,5 @@ func (quiet) Panicf(format string, v ...interface{}) { panic(fmt.Sprintf(format,
 
 func init() {
 	raft.SetLogger(quiet{})
-	debug.SetTraceback("crash") // what cannot be recovered from ends the same way
+	debug.SetTraceback("crash") // fatal errors of Go then abort too
 }

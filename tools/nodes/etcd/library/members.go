@@ -12,18 +12,14 @@ import (
 	"go.etcd.io/etcd/raft/tracker"
 )
 
-// membership is who the members are from an entry on.
+// membership is the configuration from an entry on.
 type membership struct {
 	place C.struct_sim_position
 	state raftpb.ConfState
 }
 
-func (n *node) current() raftpb.ConfState {
-	return n.storage.members
-}
-
 func (n *node) isVoter() bool {
-	state := n.current()
+	state := n.storage.members
 	return has(state.Voters, n.config.ID) || has(state.VotersOutgoing, n.config.ID)
 }
 
@@ -43,8 +39,8 @@ func (n *node) showMembers(state raftpb.ConfState) {
 	fill(&members.learners, state.LearnersNext)
 }
 
-// known are the members as the library has them: after a snapshot, they can
-// differ from its own.
+// known returns the members as the library has them. After a snapshot, they can differ from
+// the snapshot's.
 func (n *node) known() raftpb.ConfState {
 	config := n.raft.Status().Config
 	return raftpb.ConfState{
@@ -55,7 +51,7 @@ func (n *node) known() raftpb.ConfState {
 	}
 }
 
-// membersAt are those after the entry at an index.
+// membersAt returns the members after the entry at an index.
 func (n *node) membersAt(index uint64) *membership {
 	i := len(n.members) - 1
 	for i > 0 && uint64(n.members[i].place.index) > index {
@@ -68,30 +64,25 @@ func (n *node) membersAt(index uint64) *membership {
 func (n *node) changeMembers(entry *raftpb.Entry) {
 	if entry.Index > 1 {
 		n.setMembers(position(entry.Term, entry.Index), *n.raft.ApplyConfChange(changeOf(entry)))
-	} else if len(n.current().Voters) == 0 {
-		n.meetMembers(firstMembers(entry))
+	} else if len(n.storage.members.Voters) == 0 {
+		n.addFirstMembers(firstMembers(entry))
 	}
 }
 
 func changeOf(entry *raftpb.Entry) (change raftpb.ConfChangeV2) {
-	if err := change.Unmarshal(entry.Data); err != nil {
-		panic(err)
-	}
+	must(change.Unmarshal(entry.Data))
 	return change
 }
 
-// firstMembers are those of a new cluster. Its first entry changes nothing, and
+// firstMembers returns the members of a new cluster. Its first entry changes nothing, and
 // has them in its context.
 func firstMembers(entry *raftpb.Entry) (members raftpb.ConfState) {
-	if err := members.Unmarshal(changeOf(entry).Context); err != nil {
-		panic(err)
-	}
+	must(members.Unmarshal(changeOf(entry).Context))
 	return members
 }
 
-// meetMembers is for a server that came later: the library takes the members of
-// the beginning one by one.
-func (n *node) meetMembers(members raftpb.ConfState) {
+// addFirstMembers gives the first members, one by one, to a server that has joined later.
+func (n *node) addFirstMembers(members raftpb.ConfState) {
 	for _, id := range members.Voters {
 		n.raft.ApplyConfChange(raftpb.ConfChange{Type: raftpb.ConfChangeAddNode, NodeID: id})
 	}
@@ -103,14 +94,14 @@ func (n *node) meetMembers(members raftpb.ConfState) {
 
 // --- changes that are asked for ----------------------------------------------
 
-// change proposes a joint configuration, or the first of several changes: who
-// wants them all asks again.
+// change proposes a joint configuration, or the first of several changes. The requester has
+// to ask again for the others.
 func (n *node) change(input *C.struct_etcd_input) {
 	wanted := raftpb.ConfState{
 		Voters:   list(&input.members.voters),
 		Learners: list(&input.members.learners),
 	}
-	now := n.current()
+	now := n.storage.members
 	changes := n.difference(&now, &wanted)
 	transition := raftpb.ConfChangeTransitionAuto
 	if input.joint {
@@ -134,7 +125,7 @@ func (n *node) change(input *C.struct_etcd_input) {
 	}
 }
 
-// after tells who the members are after one change.
+// after returns the members after one change.
 func after(now *raftpb.ConfState, change raftpb.ConfChangeSingle) raftpb.ConfState {
 	next := raftpb.ConfState{
 		Voters:   without(now.Voters, change.NodeID),
@@ -151,25 +142,23 @@ func after(now *raftpb.ConfState, change raftpb.ConfChangeSingle) raftpb.ConfSta
 func (n *node) proposeChange(transition raftpb.ConfChangeTransition,
 	changes []raftpb.ConfChangeSingle, members raftpb.ConfState) bool {
 	context, err := members.Marshal()
-	if err != nil {
-		panic(err)
-	}
+	must(err)
 	dropped := n.pendingChange() > n.lastIndex()
 	err = n.raft.ProposeConfChange(raftpb.ConfChangeV2{
 		Transition: transition, Changes: changes, Context: context})
 	return err == nil && !dropped
 }
 
-// pendingChange is where the latest change is that the library knows of.
+// pendingChange returns the index of the latest change that the library knows of.
 // Applications see that only later.
 func (n *node) pendingChange() uint64 {
 	index := reflect.ValueOf(n.raft).Elem().FieldByName("raft").Elem().FieldByName("pendingConfIndex")
 	return index.Uint()
 }
 
-// isChanging tells whether the library would turn a change into an empty entry,
-// as there may be one that is not applied. It also does so after one that it
-// dropped, until there is an entry in its place: that has to come from here.
+// isChanging reports whether the library would turn a change into an empty entry, because
+// an earlier one is not applied. It also does so after a change that it dropped, until an
+// entry has that index; the adapter has to propose that entry.
 func (n *node) isChanging() bool {
 	pending := n.pendingChange()
 	return pending > n.raft.BasicStatus().Applied && pending <= n.lastIndex()
@@ -194,8 +183,7 @@ func (n *node) difference(now, wanted *raftpb.ConfState) (changes []raftpb.ConfC
 	return changes
 }
 
-// enterJoint tells the members of the joint configuration: who is to learn and
-// is still an old voter learns later.
+// enterJoint returns the joint configuration. An old voter becomes a learner only later.
 func enterJoint(now, wanted *raftpb.ConfState) raftpb.ConfState {
 	joint := raftpb.ConfState{Voters: wanted.Voters, VotersOutgoing: now.Voters}
 	for _, id := range wanted.Learners {
@@ -208,10 +196,10 @@ func enterJoint(now, wanted *raftpb.ConfState) raftpb.ConfState {
 	return joint
 }
 
-// leaveJoint is up to the application, if the change was made so. (With the
-// automatic way, the entry would not say who the members are.)
+// leaveJoint ends a joint configuration. If the library did that by itself, its entry would
+// not name the members.
 func (n *node) leaveJoint() {
-	now := n.current()
+	now := n.storage.members
 	if len(now.VotersOutgoing) == 0 || !n.leads() || n.isChanging() {
 		return
 	}
@@ -221,8 +209,8 @@ func (n *node) leaveJoint() {
 	})
 }
 
-// areReady tells whether all new voters are learners that have nine tenths of
-// the log, as etcd asks for.
+// areReady reports whether all new voters are learners that have nine tenths of the log, as
+// etcd requires.
 func (n *node) areReady(changes []raftpb.ConfChangeSingle) bool {
 	last := n.lastIndex()
 	ready := true

@@ -11,7 +11,7 @@ import (
 	"go.etcd.io/etcd/raft/raftpb"
 )
 
-// A time-out is so many ticks at least, as the library advises.
+// An election timeout has at least so many ticks, as the library advises.
 const electionTicks = 10
 
 type node struct {
@@ -25,16 +25,16 @@ type node struct {
 	tickUs, nextTickUs uint64
 	ticks              uint64
 	heard              uint64 // the tick when it last heard its leader
-	leavesAt           uint64 // the tick when it stops to lead as it was removed
+	leavesAt           uint64 // the tick when it steps down, after it was removed
 	nNodes             uint32
 
-	ready  *pending // under way, or nil
-	commit uint64   // that the disk has, or is given
+	ready  *pending // in progress, or nil
+	commit uint64   // the commit index that is written, or being written
 
-	// Members by the entries that made them so, from the latest snapshot on.
+	// The configuration of each change, from the latest snapshot on.
 	members []membership
 
-	snapshot *ownSnapshot // under way, or nil
+	snapshot *ownSnapshot // being written, or nil
 
 	catchUp         bool
 	maxReads        int
@@ -48,7 +48,7 @@ func newNode(out *C.struct_etcd_adapter, options *C.struct_sim_node_options,
 	n := &node{
 		out:             out,
 		answers:         &out.answers,
-		chance:          newChance(uint64(options.random_seed)),
+		chance:          rand.New(rand.NewSource(int64(options.random_seed))),
 		nNodes:          uint32(options.n_nodes),
 		catchUp:         bool(options.catch_up),
 		maxReads:        int(options.max_pending_reads),
@@ -58,7 +58,7 @@ func newNode(out *C.struct_etcd_adapter, options *C.struct_sim_node_options,
 	electionUs := uint64(options.election_timeout_min_us)
 	heartbeatUs := uint64(options.heartbeat_interval_us)
 	n.tickUs = max(1, min(heartbeatUs, electionUs/electionTicks))
-	n.nextTickUs = uint64(options.random_seed) % n.tickUs // not with the others
+	n.nextTickUs = uint64(options.random_seed) % n.tickUs // so that nodes do not tick together
 	heartbeat := int(heartbeatUs / n.tickUs)
 	election := int(electionUs / n.tickUs)
 	if election <= heartbeat {
@@ -75,10 +75,10 @@ func newNode(out *C.struct_etcd_adapter, options *C.struct_sim_node_options,
 		CheckQuorum:               bool(options.check_quorum),
 		PreVote:                   bool(options.pre_vote),
 		Logger:                    quiet{},
-		DisableProposalForwarding: true, // who is asked says where its entry is
+		DisableProposalForwarding: true, // a node has to know the index of what it accepts
 	}
 	if options.max_entries_per_message == 1 {
-		n.config.MaxSizePerMsg = 0 // the only number that it can be told
+		n.config.MaxSizePerMsg = 0 // it has no other limit on the number of entries
 	}
 	if options.lease_reads {
 		n.config.ReadOnlyOption = raft.ReadOnlyLeaseBased
@@ -93,7 +93,7 @@ func (n *node) load(image *C.struct_sim_image) {
 	snapshot := &image.snapshot
 	start := uint64(snapshot.position.index)
 	n.commit = start
-	if start > 0 { // MemoryStorage refuses one of nothing
+	if start > 0 { // MemoryStorage refuses an empty one
 		n.keepSnapshot(loadSnapshot(snapshot))
 	}
 	if !n.answers.log_is_void && image.n_entries > 0 {
@@ -101,7 +101,7 @@ func (n *node) load(image *C.struct_sim_image) {
 		n.storage.Append(entries)
 		if start == 0 {
 			n.setMembers(position(1, 1), firstMembers(&entries[0]))
-			n.commit = 1 // as all begin with it
+			n.commit = 1 // all servers begin with this entry
 		}
 	}
 	last, _ := n.storage.LastIndex()
@@ -136,11 +136,10 @@ func entriesOf(image *C.struct_sim_image) []raftpb.Entry {
 	return entries
 }
 
-// start goes on with what is known to be committed: the members are those of
-// that.
+// start begins with the commit index that is known, because that decides the members.
 func (n *node) start(commit uint64) {
 	last, _ := n.storage.LastIndex()
-	n.commit = max(n.commit, min(last, commit)) // what is lost is not committed
+	n.commit = max(n.commit, min(last, commit)) // the end of the log may be lost
 	state, _, _ := n.storage.InitialState()
 	state.Commit = n.commit
 	n.storage.SetHardState(state)
@@ -149,16 +148,15 @@ func (n *node) start(commit uint64) {
 	n.restore()
 }
 
-// boot begins anew with what is durable. The state machine stays: it is told
-// nothing twice.
+// boot restarts the library from the durable state. The state machine stays, and gets no
+// entry twice.
 func (n *node) boot() {
 	var err error
 	drawFrom(n.chance)
 	n.config.Storage = n.storage
 	n.config.Applied = uint64(n.out.view.last_applied)
-	if n.raft, err = raft.NewRawNode(&n.config); err != nil {
-		panic(err)
-	}
+	n.raft, err = raft.NewRawNode(&n.config)
+	must(err)
 	n.ready = nil
 	n.out.view.role, n.out.view.leader = C.SIM_FOLLOWER, C.SIM_NONE
 	n.loseReads(n.raft.BasicStatus())
@@ -178,10 +176,8 @@ func (n *node) step(input *C.struct_etcd_input) {
 		}
 	case C.SIM_INPUT_MESSAGE:
 		var message raftpb.Message
-		if err := message.Unmarshal(bytesOf(input)); err != nil {
-			panic(err)
-		}
-		n.raft.Step(message) // an error: from nobody it knows, and ignored
+		must(message.Unmarshal(bytesOf(input)))
+		n.raft.Step(message) // an error means an unknown sender, which is ignored
 		if message.From == n.raft.BasicStatus().Lead {
 			n.heard = n.ticks
 		}
@@ -204,7 +200,7 @@ func (n *node) step(input *C.struct_etcd_input) {
 	}
 }
 
-// leadsOthers is true of a leader that was removed.
+// leadsOthers reports whether this is a leader that was removed.
 func (n *node) leadsOthers() bool {
 	return !n.isVoter() && n.raft.BasicStatus().RaftState == raft.StateLeader
 }
@@ -224,7 +220,7 @@ func (n *node) tick() {
 	n.giveUpSnapshots()
 }
 
-// bytesOf copies: the library keeps what it is given.
+// bytesOf returns a copy, because the library keeps what it is given.
 func bytesOf(input *C.struct_etcd_input) []byte {
 	return C.GoBytes(unsafe.Pointer(input.bytes), C.int(input.size))
 }

@@ -31,9 +31,8 @@ type pending struct {
 	alone bool   // it leads by its own vote alone, which is written only now
 }
 
-// settle does what the library asks for, one Ready after the other, until one of
-// them waits for the disk. The library goes on meanwhile: it takes messages and
-// commands, as it does behind its own Node.
+// settle handles one Ready after the other, until one of them waits for the disk. The
+// library goes on taking messages and commands meanwhile, as it does behind its own Node.
 func (n *node) settle() {
 	n.leaveJoint()
 	for n.ready == nil && n.raft.HasReady() {
@@ -46,7 +45,7 @@ func (n *node) settle() {
 	}
 }
 
-// take hands over what is to be written first, and the messages that leave then.
+// take issues the Ready's write, and the messages that leave after it.
 func (n *node) take() {
 	ready := n.ready
 	n.show()
@@ -87,17 +86,16 @@ func (n *node) write() {
 	}
 }
 
-// writeHardState keeps the commit index too: members are those of what is
-// committed.
+// writeHardState also writes the commit index, because that decides the members.
 func (n *node) writeHardState(commit uint64) {
 	n.commit = max(n.commit, commit)
 	state := &n.ready.state
 	C.etcd_hard_state(n.answers, C.uint64_t(state.Term), C.uint32_t(state.Vote), C.uint32_t(n.commit))
 }
 
-// changesMembers is true if it has a change of members that is committed already.
-// A server that acknowledges the entries after it has to know that even after a
-// crash, or it would campaign among members of long ago.
+// changesMembers reports whether the Ready has a change that is committed already. A server
+// that acknowledges later entries has to know that even after a crash, or it would campaign
+// in an outdated configuration.
 func (p *pending) changesMembers() bool {
 	for i := range p.Entries {
 		if p.Entries[i].Type != raftpb.EntryNormal && p.Entries[i].Index <= p.state.Commit {
@@ -118,9 +116,7 @@ func (n *node) send(message *raftpb.Message) {
 		message.Snapshot = n.currentSnapshot()
 	}
 	bytes, err := message.Marshal()
-	if err != nil {
-		panic(err)
-	}
+	must(err)
 	if message.Type == raftpb.MsgSnap {
 		n.snapshotsSentAt[message.To] = n.ticks
 	}
@@ -147,8 +143,7 @@ func (n *node) written(id uint64) {
 	n.finish()
 }
 
-// finish applies what is committed, now that all is durable that the library
-// asked for, and tells it so.
+// finish applies what is committed, once the Ready is durable, and advances the library.
 func (n *node) finish() {
 	ready := n.ready
 	if n.waitsForCommit() {
@@ -172,9 +167,8 @@ func (n *node) finish() {
 	}
 }
 
-// waitsForCommit is about members that are to change: the commit index that says
-// so is kept before. Where the library allows that it is written later, nobody
-// waits for it.
+// waitsForCommit writes the commit index before a change of members is applied. It reports
+// whether the Ready has to wait for that write, as the library's MustSync says.
 func (n *node) waitsForCommit() bool {
 	entries := n.ready.CommittedEntries
 	for i := len(entries) - 1; i >= 0 && entries[i].Index > n.commit; i-- {
@@ -200,8 +194,8 @@ func (n *node) apply(entry *raftpb.Entry) {
 
 // --- what is shown -----------------------------------------------------------
 
-// show tells the state that a Ready comes with: what the library has gone
-// through since then, nobody outside can know before the next.
+// show shows the state that a Ready comes with. An application cannot know of later changes
+// before the next Ready.
 func (n *node) show() {
 	view, ready := &n.out.view, n.ready
 	status := n.raft.BasicStatus()
@@ -224,8 +218,8 @@ func (n *node) show() {
 	}
 }
 
-// showDurable tells what an application learns when a Ready is durable. (The
-// library counts a leader's own entries, and its own vote, before.)
+// showDurable shows what an application learns when a Ready is durable. The library counts
+// a leader's own entries, and its own vote, before that.
 func (n *node) showDurable() {
 	view := &n.out.view
 	view.commit_index = C.uint64_t(max(uint64(view.commit_index), n.ready.state.Commit))
@@ -255,7 +249,7 @@ func kindOf(entry *raftpb.Entry) uint32 {
 	return C.SIM_ENTRY_COMMAND
 }
 
-// cBytes are valid for the call that they are an argument of.
+// cBytes returns a pointer and a size that are valid for one call of C.
 func cBytes(bytes []byte) (*C.uint8_t, C.size_t) {
 	if len(bytes) == 0 {
 		return nil, 0

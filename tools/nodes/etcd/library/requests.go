@@ -10,7 +10,7 @@ import (
 	"go.etcd.io/etcd/raft/tracker"
 )
 
-// leads tells whether the application knows that it leads, and still does.
+// leads reports whether the node leads, and has shown that.
 func (n *node) leads() bool {
 	return n.out.view.role == C.SIM_LEADER && n.raft.BasicStatus().RaftState == raft.StateLeader
 }
@@ -28,8 +28,8 @@ func (n *node) accept(input *C.struct_etcd_input) {
 	C.etcd_accept(n.answers, input.tag, C.uint64_t(n.raft.BasicStatus().Term), C.uint64_t(n.lastIndex()))
 }
 
-// reject names the leader, but not for ever: a learner that was removed does not
-// notice that it hears nobody.
+// reject names the leader only if it was heard lately, because a learner that was removed
+// never times out.
 func (n *node) reject(input *C.struct_etcd_input, reason uint32) {
 	leader := n.raft.BasicStatus().Lead
 	if leader == n.config.ID || n.ticks-n.heard > 2*uint64(n.config.ElectionTick) {
@@ -48,8 +48,7 @@ func (n *node) propose(input *C.struct_etcd_input) {
 	}
 }
 
-// transfer hands the leadership over: to the voter with the longest log, if
-// nobody is named.
+// transfer transfers the leadership, by default to the voter with the longest log.
 func (n *node) transfer(input *C.struct_etcd_input) {
 	to, match := uint64(input.peer), uint64(0)
 	n.raft.WithProgress(func(id uint64, kind raft.ProgressType, progress tracker.Progress) {
@@ -79,8 +78,7 @@ type read struct {
 	tick    uint64
 }
 
-// read asks the leader, whoever it is, for an index. The answer comes with a
-// Ready, or never.
+// read asks the leader for a read index. The answer comes with a Ready, or never.
 func (n *node) read(input *C.struct_etcd_input) {
 	status := n.raft.BasicStatus()
 	if status.Lead == raft.None || len(n.reads) >= n.maxReads && !n.leads() {
@@ -118,10 +116,9 @@ func (n *node) endReads(ends func(each *read) bool) {
 	n.reads = left
 }
 
-// loseReads rejects the reads that another leader was asked for.
-func (n *node) loseReads(now raft.BasicStatus) {
+func (n *node) rejectReads(isLost func(each *read) bool) {
 	n.endReads(func(each *read) bool {
-		lost := each.asked.Term != now.Term || each.asked.Lead != now.Lead
+		lost := isLost(each)
 		if lost {
 			C.sim_answers_reject(n.answers, each.tag, C.SIM_READ_LOST, C.SIM_NONE)
 		}
@@ -129,14 +126,12 @@ func (n *node) loseReads(now raft.BasicStatus) {
 	})
 }
 
-// giveUpReads rejects those that nobody has answered: the library does not ask
-// again.
+// loseReads rejects the reads that were sent to another leader.
+func (n *node) loseReads(now raft.BasicStatus) {
+	n.rejectReads(func(each *read) bool { return each.asked.Term != now.Term || each.asked.Lead != now.Lead })
+}
+
+// giveUpReads rejects the reads that have timed out, because the library does not retry.
 func (n *node) giveUpReads() {
-	n.endReads(func(each *read) bool {
-		lost := n.ticks-each.tick >= uint64(n.config.ElectionTick)
-		if lost {
-			C.sim_answers_reject(n.answers, each.tag, C.SIM_READ_LOST, C.SIM_NONE)
-		}
-		return lost
-	})
+	n.rejectReads(func(each *read) bool { return n.ticks-each.tick >= uint64(n.config.ElectionTick) })
 }

@@ -11,14 +11,13 @@ import (
 	"go.etcd.io/etcd/raft/raftpb"
 )
 
-// A snapshot that nobody has answered for so many election time-outs is lost.
-// etcd's own transport gives up after five seconds, with time-outs of one.
+// A snapshot without an answer for so many election timeouts counts as lost. etcd's own
+// transport gives up after five seconds, with timeouts of one.
 const snapshotTimeouts = 5
 
-// The library keeps the members with a snapshot, and its data is up to the
-// application: here the place of the entry that made the members what they are,
-// and the state machine's image. On the disk, the place stands before the
-// members instead.
+// The library keeps the members with a snapshot, and its data is up to the application.
+// Here it is the position of the members' entry, and the state machine's image. On the
+// disk, that position stands before the members instead.
 const placeSize = 16
 
 func placeOf(data []byte) C.struct_sim_position {
@@ -35,18 +34,14 @@ func loadSnapshot(from *C.struct_sim_snapshot) raftpb.Snapshot {
 			Term:  uint64(from.position.term),
 		},
 	}
-	if err := snapshot.Metadata.ConfState.Unmarshal(meta[placeSize:]); err != nil {
-		panic(err)
-	}
+	must(snapshot.Metadata.ConfState.Unmarshal(meta[placeSize:]))
 	return snapshot
 }
 
-// writeSnapshot has the log go before an index; 0: all of it.
+// writeSnapshot also drops the log before an index, or all of it for 0.
 func (n *node) writeSnapshot(snapshot *raftpb.Snapshot, dropBefore uint64) {
 	members, err := snapshot.Metadata.ConfState.Marshal()
-	if err != nil {
-		panic(err)
-	}
+	must(err)
 	place := snapshot.Data[:placeSize:placeSize]
 	meta, metaSize := cBytes(append(place, members...))
 	image, imageSize := cBytes(snapshot.Data[placeSize:])
@@ -56,14 +51,14 @@ func (n *node) writeSnapshot(snapshot *raftpb.Snapshot, dropBefore uint64) {
 	n.out.view.snapshot = position(snapshot.Metadata.Term, snapshot.Metadata.Index)
 }
 
-// keepSnapshot takes one that is durable and covers more than is applied.
+// keepSnapshot takes a durable snapshot that covers more than is applied.
 func (n *node) keepSnapshot(snapshot raftpb.Snapshot) {
 	n.storage.ApplySnapshot(snapshot)
 	n.members = nil
 	n.setMembers(placeOf(snapshot.Data), snapshot.Metadata.ConfState)
 }
 
-// restore gives the latest to the state machine.
+// restore gives the latest snapshot to the state machine.
 func (n *node) restore() {
 	snapshot, _ := n.storage.Snapshot()
 	metadata := &snapshot.Metadata
@@ -85,14 +80,12 @@ func snapshotOf(term, index uint64, members *membership, image []byte) raftpb.Sn
 	}
 }
 
-// currentSnapshot is the one to send, as etcd does: the latest on the disk may be
-// of a time when its receiver was no member, and the library ignores it then.
+// currentSnapshot returns a new snapshot to send, as etcd does. The one on the disk may be
+// from before its receiver was a member, and the library would then ignore it.
 func (n *node) currentSnapshot() raftpb.Snapshot {
 	index := uint64(n.out.view.last_applied)
 	term, err := n.storage.Term(index)
-	if err != nil {
-		panic(err)
-	}
+	must(err)
 	image := make([]byte, C.etcd_image_size(n.out))
 	if len(image) > 0 {
 		data, _ := cBytes(image)
@@ -101,7 +94,7 @@ func (n *node) currentSnapshot() raftpb.Snapshot {
 	return snapshotOf(term, index, n.membersAt(index), image)
 }
 
-// --- its own -----------------------------------------------------------------
+// --- the node's own snapshots ---------------------------------------------
 
 // ownSnapshot is on its way to the disk.
 type ownSnapshot struct {
@@ -114,7 +107,7 @@ func (n *node) takeSnapshot(input *C.struct_etcd_input) {
 	index := uint64(input.index)
 	term, err := n.storage.Term(index)
 	if err != nil || index <= uint64(n.out.view.snapshot.index) {
-		return // a leader's covers more
+		return // a leader's snapshot covers more
 	}
 	own := ownSnapshot{keepFrom: max(1, uint64(input.keep_from))}
 	own.Snapshot = snapshotOf(term, index, n.membersAt(index), bytesOf(input))
@@ -123,7 +116,7 @@ func (n *node) takeSnapshot(input *C.struct_etcd_input) {
 	n.snapshot = &own
 }
 
-// compact comes when it is durable. An error: a leader's has replaced it.
+// compact drops the log once the snapshot is durable, unless a leader's has replaced it.
 func (n *node) compact() {
 	metadata := &n.snapshot.Metadata
 	if _, err := n.storage.CreateSnapshot(metadata.Index, &metadata.ConfState, n.snapshot.Data); err == nil {
@@ -132,8 +125,8 @@ func (n *node) compact() {
 	n.snapshot = nil
 }
 
-// giveUpSnapshots tells the library of those that were lost: it sends nothing
-// else until then.
+// giveUpSnapshots reports lost snapshots to the library, which sends their receivers
+// nothing else until then.
 func (n *node) giveUpSnapshots() {
 	for id := uint64(1); len(n.snapshotsSentAt) > 0 && id <= uint64(n.nNodes); id++ {
 		at, sent := n.snapshotsSentAt[id]

@@ -15,11 +15,11 @@ import (
 // The probe's life has so many steps, in which it collects garbage about 60 times.
 const probeSteps = 4000
 
-// It takes half a second on an idle machine.
+// The probe takes half a second on an idle machine.
 const probePatience = 2 * time.Minute
 
-// probe returns the answers of the program to a life. With `disturbed`, all is
-// different that must not matter.
+// probe returns the answers of the program to a life. With `disturbed`, it changes
+// everything that must not matter.
 func probe(program string, seed, steps int, disturbed bool) ([]byte, error) {
 	command := exec.Command(program)
 	command.Dir, command.Env = filepath.Dir(program), []string{}

@@ -18,7 +18,7 @@ const debianLibraries = "/usr/share/gocode"
 // A job builds one folder. It writes nothing there.
 type job struct {
 	tool   *toolchain
-	given  string // the folder, as dir is at first
+	given  string // the folder that the user gave; dir may become another
 	dir    string
 	fields []string
 
@@ -31,10 +31,10 @@ type job struct {
 
 	// In a GOPATH: see modules.go.
 	wanted      map[string]wanted
-	roots       []string // with the links to those that are there
+	roots       []string // the roots with links to the modules that are on this machine
 	substituted []string
 
-	home   string // in the cache
+	home   string // its folder in the cache
 	output string
 	isNew  bool // this process has built it
 }
@@ -127,15 +127,18 @@ func moduleName(text []byte) string {
 	return ""
 }
 
+// symlink makes a link, and the folders above it.
+func symlink(target, link string) error {
+	os.MkdirAll(filepath.Dir(link), 0o777) // if this fails, so does the link
+	return os.Symlink(target, link)
+}
+
 // moveToGopath begins the job anew, in a link that has its module's name.
 func (j *job) moveToGopath() error {
 	link := filepath.Join(j.home, "src", filepath.Clean("/"+j.module))
 	below, _ := filepath.Rel(j.root, j.dir)
 	os.RemoveAll(filepath.Join(j.home, "src"))
-	if err := os.MkdirAll(filepath.Dir(link), 0o777); err != nil {
-		return err
-	}
-	if err := os.Symlink(j.root, link); err != nil {
+	if err := symlink(j.root, link); err != nil {
 		return err
 	}
 	j.dir, j.inGopath = filepath.Join(link, below), true
@@ -238,8 +241,9 @@ func (j *job) compile() error {
 	return err
 }
 
-// describe tells the state of all files directly in some folders, and of more files.
-// One that has changed after `until` is left out, so that it counts as changed later.
+// describe returns a digest of the state of all files directly in some folders, and of more
+// files. A file that has changed after `until` is left out, so that it counts as changed
+// later.
 func describe(folders, files []string, until time.Time) string {
 	var text strings.Builder
 	add := func(name, path string) {
@@ -299,7 +303,7 @@ func (j *job) stamp(began time.Time) error {
 	return replace(filepath.Join(j.home, "stamp.json"), text, 0o666)
 }
 
-// isFresh takes over what the stamp says of the program, if that is up to date.
+// isFresh reports whether the program is up to date, and then takes over its stamp.
 func (j *job) isFresh() bool {
 	var s stamp
 	text, _ := os.ReadFile(filepath.Join(j.home, "stamp.json"))

@@ -16,17 +16,17 @@ import (
 	"time"
 )
 
-// A lab is a solution of the Raft lab of MIT 6.5840 (6.824), of any year. The
-// overlay makes one module of each of their layouts, and takes the tester out.
+// A lab is a solution of the Raft lab of MIT 6.5840 (6.824), of any year. The overlay turns
+// each of their layouts into one module, and takes the tester out.
 type lab struct {
 	*job
 	raft      []*source // the solution's package
-	folder    string    // of that
-	top, name string    // of the module
-	labrpc    string    // its folder
+	folder    string    // that package's folder
+	top, name string    // the module's folder and name
+	labrpc    string    // the folder of labrpc
 	external  bool      // a package of another module is imported
 	visited   map[string]bool
-	minor     int // of the Go that its go.mod asks for
+	minor     int // the minor version of Go that its go.mod asks for
 }
 
 // labDepth is how far below the given folder a solution is looked for.
@@ -187,7 +187,7 @@ func (l *lab) add(sources []*source) error {
 
 const labrpcText = "package labrpc\n\nimport \"raftsim/lab\"\n\ntype ClientEnd = lab.ClientEnd\n"
 
-// replaceLabrpc keeps of the real one only constants that the solution uses.
+// replaceLabrpc keeps only those constants of the real labrpc that the solution uses.
 func (l *lab) replaceLabrpc(sources []*source) []*source {
 	var wanted []string
 	for _, s := range l.raft {

@@ -58,7 +58,7 @@ func (s *source) replace(n ast.Node, text string) {
 	s.edits[n] = text + strings.Repeat("\n", bytes.Count(s.textOf(n), []byte("\n")))
 }
 
-// edited makes the compiler name the user's file in its errors.
+// edited returns the new text, for which the compiler names the user's file in its errors.
 func (s *source) edited() []byte {
 	text := []byte("//line " + s.path + ":1:1\n")
 	var nodes []ast.Node
@@ -124,7 +124,7 @@ func (s *source) takes(spec *ast.ImportSpec) (names []string) {
 	return names
 }
 
-// takesOf is takes for the package in a folder of this name.
+// takesOf returns what takes does, for the package in a folder of this name.
 func (s *source) takesOf(base string) (names []string) {
 	for _, spec := range s.Imports {
 		if path.Base(importPath(spec)) == base {
@@ -134,7 +134,7 @@ func (s *source) takesOf(base string) (names []string) {
 	return names
 }
 
-// usedImports removes the others.
+// usedImports returns the imports that are still used, and removes the others.
 func (s *source) usedImports() (used []*ast.ImportSpec) {
 	for _, spec := range s.Imports {
 		if s.cut && s.takes(spec) == nil {
@@ -238,7 +238,7 @@ func (s *source) isTester(testers []*source) bool {
 	return false
 }
 
-// dropTester keeps of the tester's files only what the solution borrows.
+// dropTester removes all of the tester's files but what the solution uses.
 func dropTester(sources []*source) {
 	var testers []*source
 	var wanted []string

@@ -20,11 +20,6 @@ import (
 // The first build with a Go takes some minutes on a loaded machine.
 const lockPatience = 15 * time.Minute
 
-type words []string
-
-func (w *words) String() string        { return strings.Join(*w, " ") }
-func (w *words) Set(word string) error { *w = append(*w, word); return nil }
-
 // build falls back on the libraries that are installed as source, if those that a
 // module needs are not downloaded: see modules.go.
 func (j *job) build() error {
@@ -57,7 +52,7 @@ func (j *job) attempt() error {
 	return j.compile()
 }
 
-// lock makes other builds wait that use the same folder, until this process ends.
+// lock makes other builds that use the same folder wait until this process ends.
 func lock(folder string) error {
 	if err := os.MkdirAll(folder, 0o777); err != nil {
 		return err
@@ -148,10 +143,11 @@ func run(sources, cache, folder, output string, fields []string) error {
 }
 
 func main() {
-	var fields words
+	var fields []string
 	flags := flag.NewFlagSet("go.kit", flag.ExitOnError)
 	output := flags.String("output", "", "write the program to this `file`")
-	flags.Var(&fields, "field", "`MEANING=NAME` of a field of a lab's Raft")
+	addField := func(field string) error { fields = append(fields, field); return nil }
+	flags.Func("field", "`MEANING=NAME` of a field of a lab's Raft", addField)
 	if flags.Parse(os.Args[3:]); flags.NArg() != 1 {
 		flags.Usage()
 		os.Exit(2)

@@ -129,7 +129,7 @@ func (t *toolchain) readWanted(goMod string) (map[string]wanted, error) {
 		require(file)
 		own = append(own, file)
 	}
-	for _, file := range append(own, work) { // the workspace has the last word
+	for _, file := range append(own, work) { // the workspace takes precedence
 		for _, folder := range t.applyReplacements(file, all) {
 			if replacement, err := readModuleFile("mod", filepath.Join(folder, "go.mod")); err == nil {
 				require(replacement)
@@ -175,8 +175,8 @@ func (j *job) wantedPaths() (paths []string) {
 	return paths
 }
 
-// linkWanted gives each module that is there a root of GOPATH of its own, because
-// the link to one module cannot hold that to another.
+// linkWanted gives each module that is on this machine its own root of GOPATH, because the
+// link to one module cannot contain the link to another.
 func (j *job) linkWanted() error {
 	os.RemoveAll(filepath.Join(j.home, "modules"))
 	for i, path := range j.wantedPaths() {
@@ -184,11 +184,7 @@ func (j *job) linkWanted() error {
 			continue
 		}
 		root := filepath.Join(j.home, "modules", fmt.Sprint(i))
-		link := filepath.Join(root, "src", filepath.Clean("/"+path))
-		if err := os.MkdirAll(filepath.Dir(link), 0o777); err != nil {
-			return err
-		}
-		if err := os.Symlink(j.wanted[path].folder, link); err != nil {
+		if err := symlink(j.wanted[path].folder, filepath.Join(root, "src", filepath.Clean("/"+path))); err != nil {
 			return err
 		}
 		j.roots = append(j.roots, root)

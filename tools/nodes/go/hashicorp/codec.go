@@ -5,8 +5,8 @@ import (
 	"reflect"
 )
 
-// raftsim reads each byte of a message several times. With the names and types that
-// JSON and gob repeat, a run would take a quarter longer. So these are only values.
+// raftsim reads each byte of a message several times. With the names and types that JSON
+// and gob repeat, a run would take a quarter longer. So this encodes only the values.
 
 func encode(value interface{}) []byte { return put(nil, reflect.ValueOf(value)) }
 

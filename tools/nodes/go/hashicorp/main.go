@@ -19,7 +19,7 @@ var (
 	fastPath = flag.Bool("fast-heartbeats", true, "handle heartbeats beside the main loop, as NetworkTransport does")
 )
 
-// A change of members that the main loop does not take so soon is asked for again.
+// A change of members that the main loop does not take within this time is rejected.
 const changePatience = time.Millisecond
 
 type server struct {
@@ -174,7 +174,7 @@ func start(n *raftsim.Node) raftsim.Raft {
 
 func main() {
 	flag.Parse()
-	// Its default timeout, to which its constant times for retries belong.
+	// The library's constant times for retries suit its default timeout.
 	timeout := raft.DefaultConfig().ElectionTimeout
 	raftsim.Run(raftsim.Options{
 		Name:            "hashicorp",

@@ -38,7 +38,7 @@ type store struct {
 	logs        map[uint64]*entry
 	first, last uint64
 
-	snapshots map[string]*snapshot // of this life, by ID
+	snapshots map[string]*snapshot // those of this life, by ID
 	latest    *snapshot
 }
 
@@ -232,7 +232,7 @@ func (p *snapshot) Write(b []byte) (int, error) {
 	return len(b), nil
 }
 
-// Close keeps the newer of two snapshots first, as FileSnapshotStore does.
+// Close keeps the newer of two snapshots, as FileSnapshotStore does.
 func (p *snapshot) Close() error {
 	s := p.store
 	s.snapshots[p.ID()] = p

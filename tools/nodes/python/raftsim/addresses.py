@@ -57,8 +57,8 @@ class Addresses:
         return self.ip(self.host_of(node))
 
     def node_at(self, address: Address) -> int:
-        """0 if there is none. A host that only one node has leads there with any port,
-        and the loopback address leads back with a port that no other node has."""
+        """Returns the node, or 0. A host that only one node has leads there with any
+        port, and the loopback address leads back with a port that no other node has."""
         if address in self.routes:
             return self.routes[address]
         at_host = [node for node in self.given if self.ip_of(node) == address[0]]

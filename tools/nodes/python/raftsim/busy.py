@@ -19,7 +19,7 @@ from typing import Any
 from .patching import is_library
 from .scheduler import scheduler
 
-# More than a loop over a log takes. Once a loop is known to be busy, fewer will do.
+# A loop over a log takes fewer turns. A loop that is known to be busy gets fewer still.
 BUSY_TURNS = 30_000
 TURNS_PER_TICK = 20
 
@@ -30,7 +30,7 @@ _busy_loops: set[str] = set()
 
 
 def enter(loop: str) -> Callable[[], None]:
-    """The counter for one execution of a loop."""
+    """Returns the counter for one execution of a loop."""
     turns, wakes = 0, -1
     limit = TURNS_PER_TICK if loop in _busy_loops else BUSY_TURNS
 

@@ -65,7 +65,7 @@ _next_serial = itertools.count(1)
 
 
 def serial_hash(thing: object) -> int:
-    """A hash that, unlike an address, is the same in each run."""
+    """Returns a hash that, unlike an address, is the same in each run."""
     key = id(thing)
     if key not in _serials:
         try:
@@ -80,7 +80,7 @@ _kept: dict[int, tuple[int, object]] = {}
 
 
 def serial_id(thing: object) -> int:
-    """The same for id(). What has no weak references lives on, to keep its number."""
+    """Replaces id(). An object without weak references is kept alive for its number."""
     return serial_hash(thing) or _kept.setdefault(id(thing),
                                                   (next(_next_serial), thing))[0]
 

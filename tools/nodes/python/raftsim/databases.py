@@ -167,7 +167,7 @@ def connect(database: Any, timeout: float = 5.0, detect_types: int = 0,
             isolation_level: Any = "", check_same_thread: bool = True,
             factory: Any = sqlite3.Connection, cached_statements: int = 128,
             uri: bool = False, **options: Any) -> Any:
-    """Threads are not told apart, because tasks share the real ones."""
+    """Returns a connection that any thread may use, because tasks share real threads."""
     name = os.fsdecode(database)
     has_file = name != "" and ":memory:" not in name and "mode=memory" not in name
     if has_file:

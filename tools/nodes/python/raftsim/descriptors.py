@@ -26,7 +26,7 @@ class Descriptor:
     timeout: float | None = None
 
     def events(self) -> int:
-        """Those of poll()."""
+        """Returns the events of poll()."""
         return POLLIN | POLLOUT
 
     def signal(self) -> Signal:

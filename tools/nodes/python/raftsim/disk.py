@@ -26,7 +26,7 @@ class File:
     def __init__(self, key: str | None) -> None:
         self.key = key  # None if it has no name
         self.data = bytearray()
-        self.stored_size = 0  # of its list of changes
+        self.stored_size = 0  # the size of its list of changes
         self.modified_us = wall.read_us()
         disk.n_files += 1
         self.number = disk.n_files
@@ -72,7 +72,7 @@ class Disk:
         self.n_files = 0
         self.changes: list[Any] = []  # for the next answer
         self.read_outside: set[str] = set()
-        self.read_early: set[str] = set()  # by an import, before the life
+        self.read_early: set[str] = set()  # paths that imports read before the life
         self.starting = True  # changes are durable at once
         self.unsynced = False
         self.syncs = self.synced = 0
@@ -113,11 +113,11 @@ class Disk:
         return os.path.normpath(os.path.join(self.folder, name))
 
     def key(self, path: str) -> str:
-        """Relative where possible, so that a run is the same in any folder."""
+        """Returns a relative path if possible, so that runs are alike in any folder."""
         return path.removeprefix(self.home + os.sep)
 
     def find(self, path: str) -> File | str | os.stat_result:
-        """A file, FOLDER, GONE, or the status of a real file."""
+        """Returns a file, FOLDER, GONE, or the status of a real file."""
         if path in self.entries:
             return self.entries[path]
         if scheduler.idle is None:

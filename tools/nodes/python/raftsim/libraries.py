@@ -83,7 +83,7 @@ def adjust_sqlite(sqlite3: Any) -> None:
 
 
 def adjust_resolver(resolver: Any) -> None:
-    """That of aiodns would ask a real name server."""
+    """Replaces the resolver of aiodns, which would ask a real name server."""
     resolver.AsyncResolver = lambda loop=None, *_, **__: resolver.ThreadedResolver(loop)
 
 
@@ -145,7 +145,7 @@ def install() -> None:
     # No key is ever pressed, and no signal comes.
     builtins.input = signal.pause = wait_for_ever
     sys.stdin = open(os.pipe()[0])
-    # What differs between machines.
+    # These differ between machines.
     for name in [name for name in os.environ if name.lower().endswith("_proxy")]:
         del os.environ[name]
     os.environ["TZ"] = "UTC"

@@ -93,7 +93,7 @@ class Life:
             node.me == 1 or node.me == node.nodes[-1] and isinstance(error, LookupError))
 
     def idle(self) -> None:
-        """No thread can run. Does one thing that may let some."""
+        """Does one thing that may wake a thread, when none can run."""
         try:
             if self.event is not None:
                 if not scheduler.advance(self.event["now_us"] + scheduler.ahead_us):
@@ -190,8 +190,8 @@ class Life:
         return state
 
     def state_at_start(self) -> Any:
-        """The first answer shows what the Raft has recovered. Until it can be read, and
-        the Raft has begun to use the network, sleeps take none of raftsim's time."""
+        """Returns what the Raft has recovered, or None to go on. Until that can be read,
+        and the Raft uses the network, sleeps take none of raftsim's time."""
         state, error = None, None
         try:
             state = self.node.state()

@@ -12,7 +12,7 @@ from .pipe import Json
 from .scheduler import Signal, scheduler
 from .streams import ASKS, Frame, Stream, encode
 
-# Of a message in the trace.
+# The longest text of a message in the trace.
 TEXT_SIZE = 110
 UNPRINTABLE = re.compile(rb"[^ -~]+")
 
@@ -34,7 +34,7 @@ class Port:
 
 
 def preview(data: bytes | bytearray) -> str:
-    """For the trace. Of HTTP: the first line, and the body."""
+    """Returns a text for the trace: for HTTP, the first line and the body."""
     head = data[:1000]
     if b"HTTP/1." in head[:200] and b"\r\n\r\n" in head:
         head = head[:head.find(b"\r\n")] + b" " + head.partition(b"\r\n\r\n")[2]
@@ -187,7 +187,7 @@ class Network:
         return min([self.probe_us, *self.due_us.values()])
 
     def collect(self) -> list[Json]:
-        """The messages that leave now. Those for this node are delivered."""
+        """Returns the messages that leave now, and delivers those for this node."""
         touched, self.touched = self.touched, {}
         for number, stream in touched.items():
             frame, data = stream.next_frame()

@@ -55,12 +55,12 @@ class Node:
         raise NotImplementedError
 
     def state(self) -> tuple[Any, int, Any, Iterable[Any], int] | None:
-        """The role, the term, the vote, the log and the number of committed entries.
-        None while the Raft has yet to load them."""
+        """Returns the role, the term, the vote, the log and the number of committed
+        entries, or None while the Raft has yet to load them."""
         raise NotImplementedError
 
     def entry(self, entry: Any) -> tuple[int, Any]:
-        """The term of an element of the log, and anything that contains its command."""
+        """Returns the term of a log element, and anything that contains its command."""
         raise NotImplementedError
 
     def propose(self, command: str) -> Any:
@@ -69,13 +69,13 @@ class Node:
         raise NotImplementedError
 
     def address(self, node: int) -> Address | list[Address]:
-        """The host and port on which a node listens, or a list of several. Any host
-        name works."""
+        """Returns the host and port on which a node listens, or a list of several. Any
+        host name works."""
         return "127.0.0.1", 9000 + node
 
     def node_id(self, node: int) -> Any:
-        """What the Raft calls a node in its vote, such as node - 1. Addresses like
-        "host:port", (host, port) and "http://host:port" are recognized without it."""
+        """Returns the Raft's name for a node in its vote, such as node - 1. Addresses
+        like "host:port", (host, port) and "http://host:port" work without it."""
         return node
 
     def run_script(self, path: str, *arguments: object) -> None:
@@ -89,8 +89,8 @@ class Node:
         exec(compile_file(path), vars(self.script))
 
     def find(self, class_name: str) -> Any:
-        """The object of the class with that name, for state() and propose(): one that
-        a constructor never returns, or that is a local variable of main()."""
+        """Returns the object of the class with that name, for state() and propose(): one
+        that a constructor never returns, or that is a local variable of main()."""
         found = vars(self).setdefault("_found", {})
         if class_name not in found:
             for thing in gc.get_objects():

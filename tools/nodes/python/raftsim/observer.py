@@ -35,7 +35,7 @@ class Observer:
         self.node = node
         self.roles: dict[Any, str] = {}
         self.votes = self.names_of_nodes()
-        # As raftsim was told last.
+        # These are what raftsim was told last.
         self.role, self.term, self.vote, self.commit = "follower", 0, 0, 0
         self.log: list[Json] = []
         self.applied = 0
@@ -113,7 +113,7 @@ class Observer:
                     "Return a list of its entries, in order.")
 
     def role_of(self, value: Any) -> str:
-        """From a text, a member of an Enum, a class, or an object of one."""
+        """Returns the role for a text, a member of an Enum, a class, or an object."""
         if isinstance(value, enum.Enum):
             name = value._name_
         elif isinstance(value, str):

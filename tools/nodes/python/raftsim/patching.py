@@ -8,7 +8,7 @@ from typing import Any
 LIBRARY_FOLDERS = (os.path.dirname(os.__file__) + os.sep,
                    os.path.dirname(__file__) + os.sep)
 
-# By the id of the original: it, and its replacement.
+# The original and its replacement, by the id of the original.
 _replaced: dict[int, tuple[object, object]] = {}
 
 
@@ -35,5 +35,5 @@ def rebind() -> None:
 
 @functools.cache
 def is_library(path: str) -> bool:
-    """Whether a source file belongs to Python, this kit or an installed package."""
+    """Returns whether a source file belongs to Python, this kit or a package."""
     return path.startswith(("<", *LIBRARY_FOLDERS)) or "-packages" + os.sep in path

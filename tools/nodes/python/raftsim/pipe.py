@@ -28,7 +28,7 @@ class Pipe:
         os.dup2(nothing, 1)
 
     def receive(self) -> Json:
-        """The next input. Ends the process if there is none, or the life is over."""
+        """Returns the next input. Ends the process if there is none, or at "stop"."""
         parts = [read(self.input, 65536)]
         while not parts[-1].endswith(b"\n"):
             if not parts[-1]:
@@ -51,7 +51,7 @@ class Pipe:
             _exit(0)
 
     def give_up(self, answer: Json) -> NoReturn:
-        """Answers so from now on. No 'except' of the Raft can prevent that."""
+        """Gives this answer from now on. No 'except' of the Raft can prevent that."""
         if self.owes_answer:
             self.answer(answer)
         while True:

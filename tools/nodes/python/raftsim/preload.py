@@ -28,7 +28,7 @@ SCRIPT = re.compile(r"""run_script\(\s*["']([^"']+)""")
 
 
 def sources_at(stem: str) -> list[str]:
-    """The files of a module or a package."""
+    """Returns the files of a module or a package."""
     if access(stem + ".py", os.R_OK):
         return [stem + ".py"]
     try:
@@ -40,7 +40,7 @@ def sources_at(stem: str) -> list[str]:
 
 
 def imports_in(source: str) -> list[tuple[str, list[str]]]:
-    """Each module, and the names that are taken from it."""
+    """Returns each imported module, with the names that are taken from it."""
     found: list[tuple[str, list[str]]] = []
     for module, listed in IMPORT.findall(source):
         names = [part.split()[0] for part in listed.split(",") if part.strip()]

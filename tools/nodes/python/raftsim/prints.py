@@ -22,7 +22,7 @@ class Prints(io.RawIOBase):
         return 2
 
     def close(self) -> None:
-        """All files of logs are this one."""
+        """Does nothing, because all log files share this stream."""
 
     def write(self, data: Any) -> int:
         seconds = (scheduler.now_us - scheduler.ahead_us) / 1e6

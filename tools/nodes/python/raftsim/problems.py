@@ -15,7 +15,7 @@ GLUE = getattr(sys.modules["__main__"], "__file__", "")
 
 
 def mistake(text: str) -> NoReturn:
-    """Something that is not the Raft's fault, and so is never a finding."""
+    """Reports an error that is not the Raft's fault, and so is never a finding."""
     pipe.give_up({"error": text})
 
 
@@ -25,7 +25,7 @@ def invalid(text: str) -> NoReturn:
 
 
 def culprit(frames: traceback.StackSummary) -> traceback.FrameSummary | None:
-    """The innermost frame of the user's, or else of an installed package."""
+    """Returns the user's innermost frame, or else that of an installed package."""
     own = [f for f in frames if not is_library(f.filename)]
     installed = [f for f in frames if "-packages" + os.sep in f.filename]
     only_glue = all(f.filename == GLUE for f in own)
@@ -41,7 +41,7 @@ def place(frames: traceback.StackSummary) -> str:
 
 
 def here() -> str:
-    """The place in the user's code that has led to this call."""
+    """Returns the place in the user's code that has led to this call."""
     return place(traceback.extract_stack())
 
 
@@ -70,13 +70,13 @@ def show(error: BaseException) -> None:
 
 
 def raised(method: str, error: BaseException, advice: str = "") -> NoReturn:
-    """An exception in the user's file."""
+    """Reports an exception in the user's file as a mistake."""
     show(error)
     mistake(f"{method} raised {describe(error)}{advice and '. '}{advice}")
 
 
 def crashed(error: BaseException) -> NoReturn:
-    """The text has no values of the run in it, because it identifies the failure."""
+    """Reports a crash without values of the run, because its text identifies it."""
     if is_in_glue(error):
         raised(os.path.basename(GLUE), error)
     show(error)

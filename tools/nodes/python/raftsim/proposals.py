@@ -11,7 +11,7 @@ from .observer import Observer, word_of
 from .scheduler import scheduler
 from .threads import threads
 
-# After so many calls in vain, over so many election timeouts, the glue is wrong.
+# After so many calls in vain, over so many election timeouts, the user's file is wrong.
 PATIENCE_CALLS = 5
 PATIENCE_TIMEOUTS = 3
 

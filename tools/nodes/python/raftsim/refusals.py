@@ -23,7 +23,7 @@ PROCESSES = ("Start one node in start(), and not a launcher. If the node itself 
 STORAGE = "In start(), give your Raft a storage class that uses open() or sqlite3."
 LOOP = "Use the event loop of asyncio, or threads."
 
-# By the module that does the I/O, or the waiting, in C.
+# The name and the advice for each module that does its I/O, or its waiting, in C.
 MODULES = {
     "grpc": ("gRPC", TRANSPORT), "zmq": ("ZeroMQ", TRANSPORT),
     "pynng": ("nng", TRANSPORT), "pycurl": ("pycurl", TRANSPORT),
@@ -89,7 +89,7 @@ def alarm(*arguments: Any) -> NoReturn:
 
 
 def end_process(*arguments: Any) -> NoReturn:
-    """An exception that is being handled is the reason, and says more."""
+    """Reports a crash, with the exception that is being handled if there is one."""
     if (error := sys.exc_info()[1]) is not None:
         problems.crashed(error)
     pipe.give_up({"crashed": "it ended or signalled a process" + problems.here()})

@@ -58,11 +58,11 @@ class Signal(dict[Task, int]):
 class Scheduler:
     def __init__(self) -> None:
         self.now_us = 0
-        self.ahead_us = 0  # of raftsim's clock, by the sleeps that start-up skipped
+        self.ahead_us = 0  # ahead of raftsim's clock, by the sleeps that start-up skipped
         self.timeout_us = 0  # the Raft's shortest election timeout
         self.tick_us = 0  # shorter sleeps share a step of the simulator
         self.slack_us = 0  # raftsim may call so late without making a timer late
-        self.has_run = True  # some task has, since the last answer
+        self.has_run = True  # a task has run since the last answer
         self.main = self.current = Task(1, None)
         self.observer = Task(0, None)  # is current while no task runs
         self.n_tasks = 1

@@ -38,7 +38,7 @@ def unit_us() -> int:
 
 
 def on_grid(time_us: int, units: int) -> int:
-    """Up to so many units later. The timers of many streams then share a step."""
+    """Returns a time up to so many units later, so that many timers share a step."""
     unit = unit_us()
     return (time_us // unit + units) * unit
 
@@ -118,7 +118,7 @@ class Stream:
             self.incoming += new
 
     def expire(self) -> None:
-        """No acknowledgement has come in time."""
+        """Acts when no acknowledgement has come in time."""
         patience_us = SILENCE_US if self.peer_number else CONNECT_US
         self.repeat_us, self.repeats = 0, self.repeats + 1
         if scheduler.now_us - self.heard_us > patience_us:
@@ -129,7 +129,7 @@ class Stream:
             self.owes, self.asked = ASKS, True
 
     def next_frame(self) -> tuple[Frame | None, bytearray]:
-        """What is to be sent now, and the data in it."""
+        """Returns the frame that is to be sent now, and the data in it."""
         frame, data = None, bytearray()
         if not self.peer_number:
             if not self.repeat_us and not self.is_over():
@@ -150,7 +150,7 @@ class Stream:
         return frame, data
 
     def due_us(self) -> int:
-        """When it has something to send, at the latest; 0: never."""
+        """Returns the latest time at which it has something to send, or 0."""
         if not self.acknowledge_us:
             return self.repeat_us
         latest_us = on_grid(self.acknowledge_us, 1)

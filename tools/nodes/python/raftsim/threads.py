@@ -17,7 +17,7 @@ from .scheduler import Signal, Task, scheduler
 # A pause inside a Queue or an Event finds less than one at a lock of the Raft.
 INNER_LOCK_WEIGHT = 0.02
 
-# One between two critical sections of one lock finds most: "check, then act".
+# A pause between two critical sections of one lock finds most: "check, then act".
 AGAIN_WEIGHT = 8
 
 
@@ -25,7 +25,7 @@ class QuietLock:
     """A lock at which no switch is offered: taking it does not change the run."""
 
     owner: Task | None = None
-    borrowed = 0  # by state(), which cannot wait for the owner
+    borrowed = 0  # the times that state() holds it, which cannot wait for the owner
     released: Signal | None = None
 
     def acquire(self, blocking: bool = True, timeout: float = -1) -> bool:
@@ -110,7 +110,7 @@ class Lock(QuietLock):
 
 
 class RLock(Lock):
-    depth = 0  # beyond the first
+    depth = 0  # acquisitions beyond the first
 
     def __init__(self, weight: float = 1.0) -> None:
         self.weight = weight

@@ -7,8 +7,8 @@ import (
 	"time"
 )
 
-// A round trip counts as at most so many election timeouts. One that a pause has
-// made longer would keep a lost call waiting long after all is well again.
+// A round trip counts as at most so many election timeouts. A trip that a pause has made
+// longer would keep a lost call waiting long after the pause.
 const longestTrip = 4
 
 // calls are requests that wait for a reply.
@@ -16,7 +16,7 @@ type calls struct {
 	count    uint64
 	waiting  map[uint64]*call
 	served   map[[2]uint64]bool // by caller and number
-	slowest  time.Duration      // of the recent round trips, also of late replies
+	slowest  time.Duration      // the longest recent round trip, including late replies
 	exported reflect.Value
 }
 
@@ -66,7 +66,7 @@ func (n *Node) send(p *packet) {
 	if p.To == n.ID {
 		n.receive(n.ID, p)
 	} else if p.To < 1 || p.To > n.Nodes {
-		// An adapter that counts from 0 names node 0, but maybe not as the first.
+		// An adapter that counts from 0 sends to node 0, but maybe not in its first message.
 		blame(n.step.hasSent && (p.To != 0 || n.step.hasShownEntry),
 			"a message is sent to node %d, but the nodes are 1 to %d", p.To, n.Nodes)
 	} else {

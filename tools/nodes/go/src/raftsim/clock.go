@@ -16,10 +16,10 @@ const (
 // clock is the process's time, in nanoseconds. It stands still within a step.
 type clock struct {
 	now, wall int64
-	timer     int64 // the runtime's next one, when it last settled
+	timer     int64 // the runtime's next timer, when it last settled
 	alarms    []*alarm
 
-	idle   int   // steps in a row in which only timers ran, and nothing came of them
+	idle   int   // steps in a row in which only timers ran, without any effect
 	putOff int64 // the runtime's timers wait until then
 }
 
@@ -60,7 +60,7 @@ func (c *clock) set(now int64) {
 
 func (c *clock) settle() { c.timer = awaitIdle() }
 
-// next is when a goroutine wakes by itself, or never.
+// next returns when a goroutine wakes by itself, or never.
 func (c *clock) next() int64 {
 	next := never
 	if c.timer < next {
@@ -74,11 +74,11 @@ func (c *clock) next() int64 {
 	return next
 }
 
-// deadline is when the next step is wanted, or never.
+// deadline returns when the next step is wanted, or never.
 //
-// Many Rafts poll with sleeps of a millisecond, and nearly all steps would be theirs.
-// So the timers of an idle node are put off, by up to a sixteenth of the election
-// timeout, and then run in one step. To other nodes, that is a late message.
+// Many Rafts poll with sleeps of a millisecond, and nearly all steps would be theirs. So
+// the timers of an idle node are put off, by up to a sixteenth of the election timeout, and
+// then run in one step. To other nodes, that is a late message.
 func (c *clock) deadline(isIdle bool) int64 {
 	wait := grain()
 	if !isIdle {
@@ -86,7 +86,7 @@ func (c *clock) deadline(isIdle bool) int64 {
 	} else if c.idle < 2 {
 		c.idle++
 	}
-	if c.idle > 0 { // by chance, or timeouts that differ would end together
+	if c.idle > 0 { // a random time, or different timeouts would end together
 		wait <<= 2*c.idle - 1
 		wait += the.turns.chance.Int63n(wait + 1)
 	}
@@ -98,7 +98,7 @@ func (c *clock) deadline(isIdle bool) int64 {
 	return late.next()
 }
 
-// grain is the shortest sleep: a real one takes about a millisecond, too.
+// grain returns the shortest sleep. A real one takes about a millisecond, too.
 func grain() int64 { return int64(the.ElectionMin/256) + 1 }
 
 // advance moves the clock, and runs the timers that were put off at their times,

@@ -61,8 +61,8 @@ func (k *kernel) descriptor(fd uintptr) descriptor {
 	return nil
 }
 
-// pointer turns an argument of a call back into what it was. The overlay keeps
-// that alive and in its place.
+// pointer converts an argument of a system call back to a pointer. The overlay keeps its
+// target alive and unmoved.
 func pointer(address uintptr) unsafe.Pointer { return *(*unsafe.Pointer)(unsafe.Pointer(&address)) }
 
 func memory(address, size uintptr) []byte { return unsafe.Slice((*byte)(pointer(address)), size) }

@@ -32,7 +32,7 @@ type input struct {
 	Index    uint64
 	KeepFrom uint64 `json:"keep_from"`
 
-	// Of "start".
+	// The keys of "start".
 	Node, Nodes, Life, Vote int
 	Seed, Term              uint64
 	Log                     []Entry

@@ -2,9 +2,9 @@ package raftsim
 
 import "reflect"
 
-// A step must not cost as much as the log is long. So it compares so many entries
-// at the end, and goes back as far as they differ. Only a wrong Raft changes an
-// entry and keeps the later ones; for that, each step compares so many others.
+// A step's cost must not grow with the log. So it compares so many entries at the end, and
+// goes back as far as they differ. Only a wrong Raft changes an entry and keeps the later
+// ones; for that, each step compares so many others.
 const comparedEntries = 12
 
 // shown is what raftsim knows of the Raft.

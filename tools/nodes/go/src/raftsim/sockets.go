@@ -61,7 +61,7 @@ func (nw *network) socket(family, kind, protocol uintptr) (uintptr, errno) {
 	return uintptr(s.fd), 0
 }
 
-// ipOf has the node in it if hosts tell nodes apart.
+// ipOf returns an address that contains the node's number, if hosts tell nodes apart.
 func (nw *network) ipOf(node int) [4]byte {
 	if nw.node.options.NodeOfHost == nil || node < 1 || node > nw.node.Nodes {
 		return [4]byte{127, 0, 0, 1}

@@ -15,7 +15,7 @@ import (
 )
 
 const (
-	startLimit = time.Minute // that start may sleep
+	startLimit = time.Minute // how long start may sleep
 
 	// Goroutines that never block are noticed after one to two such periods of
 	// processor time.
@@ -307,7 +307,7 @@ func panicked(value interface{}) {
 
 // exited is called by os.Exit, and so by log.Fatal.
 func exited(code int) {
-	if the.turns.open = false; !the.step.starting || the.Life > 1 || isAlone() && code != 0 { // or raftsim quotes its last words
+	if the.turns.open = false; !the.step.starting || the.Life > 1 || isAlone() && code != 0 { // otherwise raftsim quotes its last line
 		crash(fmt.Sprint("exit: code ", code))
 	}
 }

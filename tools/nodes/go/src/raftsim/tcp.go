@@ -14,7 +14,7 @@ const closedRepeats = 3
 // together, and acknowledgements wait for data unless something was repeated.
 type tcp struct {
 	count       uint64
-	connections []*connection // in the order of their birth
+	connections []*connection // oldest first
 	byName      map[name]*connection
 	ended       map[name]bool
 	resets      map[int][]segment
@@ -45,7 +45,7 @@ type segment struct {
 type connection struct {
 	name
 	port     int // that was dialed
-	fd       int // 0: none yet, or none any more
+	fd       int // 0 before it is accepted, and after it is closed
 	peerLife int
 
 	out         []byte // from acked on
@@ -68,7 +68,7 @@ type repeat struct {
 	wait  time.Duration
 }
 
-// ownPort is the port of the end that dialed.
+// ownPort returns the port of the end that dialed.
 func (c *connection) ownPort() int { return 32768 + int(c.number%28000) }
 
 func (t *tcp) add(c *connection) *connection {
@@ -141,7 +141,7 @@ func (c *connection) take(s *segment) bool {
 	return true
 }
 
-// connection finds the one of a segment, or opens it. nil: the segment is dropped.
+// connection returns the one of a segment, which it may open, or nil to drop the segment.
 func (nw *network) connection(from int, s *segment) *connection {
 	key := name{from, s.Number, s.Port == 0}
 	c := nw.byName[key]

@@ -7,9 +7,9 @@ import (
 )
 
 const (
-	busyTurns  = 100000  // in one step: some goroutine polls without blocking
-	spinTurns  = 1000000 // of a loop in one step: it polls, although it takes no lock
-	pollTurns  = 20      // that a place which polls gets in a step
+	busyTurns  = 100000  // so many in one step mean that a goroutine polls
+	spinTurns  = 1000000 // the same for the turns of a loop that takes no lock
+	pollTurns  = 20      // the turns that a place which polls gets in a step
 	delayShare = 16      // delays take at most one part in so many of a life
 	hotVisits  = 64      // a place does not become less likely after so many
 )
@@ -23,18 +23,18 @@ const (
 type turns struct {
 	chance         *rand.Rand
 	yields, delays bool // in this life
-	open           bool // neither happens in start, or in Try
+	open           bool // false in start and in Try, which neither yield nor are delayed
 
 	// The first lock after an input is not delayed: the network does that.
 	first bool
 
-	delayed *alarm // at most one goroutine is
+	delayed *alarm // wakes the one goroutine that is delayed
 	since   int64
 	rested  int64 // no delay begins before this
 
 	count   int // in this step
 	step    int
-	polls   bool // some place does
+	polls   bool // some place polls
 	polling []*alarm
 	places  map[[3]uintptr]*place
 }
@@ -53,7 +53,7 @@ func (t *turns) seed(seed uint64) {
 	t.places = map[[3]uintptr]*place{}
 }
 
-// here is the place from which turn was called.
+// here returns the place from which turn was called.
 func (t *turns) here() *place {
 	var calls [3]uintptr
 	runtime.Callers(6, calls[:]) // up to simLock, or to the caller of select
@@ -94,11 +94,11 @@ func turn(atLock bool, held int) {
 	}
 }
 
-// Loop is for the build command, which makes one whenever the program enters a loop
-// that does not count.
+// Loop counts the turns of a loop. The build command adds one to each loop of the program
+// that has no post statement.
 type Loop struct{ place }
 
-// Turn begins the loop's body. One that polls still gets many turns in a step,
+// Turn begins the loop's body. A loop that seems to poll still gets many turns in a step,
 // because it may only be long.
 func (l *Loop) Turn() { the.turns.visitBusy(&l.place, spinTurns, spinTurns/100) }
 
@@ -118,7 +118,7 @@ func (t *turns) visitBusy(p *place, often, allowed int) {
 	}
 }
 
-// visit prefers places that are seldom reached, such as those of elections.
+// visit may delay the goroutine. It prefers rare places, such as those of elections.
 func (t *turns) visit(p *place) {
 	if !p.own {
 		return
@@ -164,8 +164,8 @@ func (t *turns) resume(c *clock) {
 	}
 }
 
-// isHalfChanged tells whether a change that takes several critical sections may
-// be under way. No other goroutine has acted on that yet, so it is no defect.
+// isHalfChanged tells whether a change that takes several critical sections may be in
+// progress. No other goroutine has acted on that yet, so it is not a defect.
 func isHalfChanged(before, now *State) bool {
 	if now.Last < before.Last {
 		return true

@@ -21,7 +21,7 @@ type packet struct {
 	Call     uint64 // its number, also in the reply
 	CalledAt int    // in microseconds of the caller's clock
 	IsReply  bool
-	Invokes  bool // the method in Label
+	Invokes  bool // it calls the method in Label
 	Segments []segment
 	Datagram *datagram
 }

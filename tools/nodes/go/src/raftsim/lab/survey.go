@@ -4,6 +4,7 @@ import (
 	"encoding/base64"
 	"encoding/json"
 	"fmt"
+	"sort"
 	"strings"
 	"time"
 
@@ -459,14 +460,9 @@ func (s *survey) withoutLog() error {
 // report prints what is known for the build command, which takes the last report.
 // The loss is what follows if the Raft crashes before the next one.
 func (s *survey) report(loss string) {
-	for i, each := range s.timeout {
-		if each = each.Round(time.Millisecond); i == 0 {
-			s.Timeout = [2]time.Duration{each, each}
-		} else if each < s.Timeout[0] {
-			s.Timeout[0] = each
-		} else if each > s.Timeout[1] {
-			s.Timeout[1] = each
-		}
+	if all := s.timeout; all != nil {
+		sort.Slice(all, func(a, b int) bool { return all[a] < all[b] })
+		s.Timeout = [2]time.Duration{all[0].Round(time.Millisecond), all[len(all)-1].Round(time.Millisecond)}
 	}
 	// The timeouts scale the clock. Round numbers let a failure replay after a change of the
 	// code.
