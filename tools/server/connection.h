@@ -16,7 +16,7 @@ struct connection {
     uint64_t n_taken; /* bytes, since the connection began */
     struct buffer out;
     size_t out_at;    /* what is before it was sent */
-    uint64_t sent_ms; /* by the loop's clock: when the system last took bytes */
+    uint64_t sent_ms; /* the loop's time when the system last took bytes */
     bool is_at_end;   /* the other side sends nothing more */
     bool is_shut;     /* this side sends nothing more */
     bool is_broken;

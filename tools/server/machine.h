@@ -30,7 +30,7 @@ struct machine {
     struct machine_server *servers; /* the one with id 1 first */
     size_t n_servers;
     uint64_t n_changes;               /* changes of `servers` since the start */
-    struct machine_session *sessions; /* by rising name */
+    struct machine_session *sessions; /* sorted by name */
     size_t n_sessions;
     struct buffer answers;
 };

@@ -17,7 +17,7 @@ struct map {
     struct map_item **slots;
     size_t n_slots; /* 0, or a power of 2 */
     size_t n_items;
-    size_t n_bytes; /* of all keys and values */
+    size_t n_bytes; /* the size of all keys and values */
 };
 
 /* Returns false for an unknown key. `value` is valid until the key changes. */

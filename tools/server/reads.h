@@ -16,7 +16,7 @@
 struct server;
 
 struct reads {
-    struct queue waiting; /* by rising query */
+    struct queue waiting; /* sorted by query */
     uint64_t asked;       /* the latest query */
     bool was_rejected;    /* that query has failed */
     uint64_t again_us;    /* then the next is made at this time */

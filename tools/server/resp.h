@@ -15,7 +15,7 @@
 /* What is still to come of a request that is too large, and is dropped as it
  * comes. All zero: nothing. */
 struct resp_rest {
-    size_t n_bytes;   /* of the present string, with its line end */
+    size_t n_bytes;   /* the rest of this string, with its line end */
     size_t n_strings; /* after that one */
 };
 

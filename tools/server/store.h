@@ -28,7 +28,7 @@ struct store_status {
     uint64_t durable; /* the latest durable write; 0: none */
     bool has_failed;  /* later writes may not be durable */
     char problem[PROBLEM_SIZE];
-    uint64_t busy_since_us; /* by uv_hrtime(); 0: it is idle */
+    uint64_t busy_since_us; /* a time of uv_hrtime(); 0: it is idle */
 };
 
 void store_look(struct store *store, struct store_status *news);

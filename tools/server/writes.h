@@ -31,7 +31,7 @@ struct writes_lane {
     struct queue sent;    /* those that still wait for `batch`, in its order */
     struct buffer batch;  /* empty if none is in flight */
     uint64_t session;     /* 0: none yet */
-    uint64_t sequence;    /* of `batch` */
+    uint64_t sequence;    /* the number of `batch` in that session */
     raft_id
         leader;    /* where the batch, or the request for a session, was sent */
     uint64_t term; /* the term in which it was sent last */

@@ -1,8 +1,7 @@
 /* etcd's Raft library as a node. The adapter has two halves:
  *
  *   node.c      the node's table, which raftsim loads
- *   wire.c      messages and members, as the library encodes them, for those
- *               who look on
+ *   wire.c      decodes messages and members for the checks and the trace
  *   library/    the library and what an application does around it, in Go: a
  *               shared object of its own
  *

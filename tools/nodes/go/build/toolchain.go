@@ -25,7 +25,7 @@ type toolchain struct {
 	downloads string            // GOMODCACHE
 	sources   string            // tools/nodes/go
 	cache     string            // for this Go and this overlay
-	overlay   map[string][]byte // by the path below GOROOT/src
+	overlay   map[string][]byte // the key is the path below GOROOT/src
 }
 
 func digest(parts ...interface{}) string {

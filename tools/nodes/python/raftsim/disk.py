@@ -68,7 +68,7 @@ def status(mode: int, number: int, size: int, time_us: int) -> os.stat_result:
 class Disk:
     def __init__(self) -> None:
         self.home = self.folder = getcwd()
-        self.entries: dict[str, File | str] = {}  # by absolute path
+        self.entries: dict[str, File | str] = {}  # the key is an absolute path
         self.n_files = 0
         self.changes: list[Any] = []  # for the next answer
         self.read_outside: set[str] = set()

@@ -43,11 +43,11 @@ def preview(data: bytes | bytearray) -> str:
 
 class Network:
     def __init__(self) -> None:
-        self.ports: dict[tuple[str, int], Port] = {}  # by "tcp" or "udp", and number
+        self.ports: dict[tuple[str, int], Port] = {}  # the key is as in ("tcp", 80)
         self.streams: dict[int, Stream] = {}
         self.touched: dict[int, Stream] = {}  # may have something to send
-        self.due_us: dict[int, int] = {}  # of the streams that have a timer
-        self.frames: dict[int, list[Frame]] = {}  # of TCP, by node: one message each
+        self.due_us: dict[int, int] = {}  # for each stream that has a timer
+        self.frames: dict[int, list[Frame]] = {}  # TCP: one message for each node
         self.texts: dict[int, str] = {}
         self.datagrams: list[Json] = []
         self.next_number = 1

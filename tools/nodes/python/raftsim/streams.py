@@ -54,7 +54,7 @@ class Stream:
         # Receiving.
         self.incoming = bytearray()
         self.received = 0
-        self.early: dict[int, tuple[bytes, int]] = {}  # by number: data and flags
+        self.early: dict[int, tuple[bytes, int]] = {}  # data and flags for each number
         self.at_end = self.peer_closed = False
         self.owes: int | None = None  # the flags of a frame that has to be sent
         self.acknowledge_us = 0  # from when it waits for data no longer; 0: none waits

@@ -15,7 +15,7 @@ const longestTrip = 4
 type calls struct {
 	count    uint64
 	waiting  map[uint64]*call
-	served   map[[2]uint64]bool // by caller and number
+	served   map[[2]uint64]bool // the key is the caller and the call's number
 	slowest  time.Duration      // the longest recent round trip, including late replies
 	exported reflect.Value
 }

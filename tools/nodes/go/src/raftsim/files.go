@@ -34,7 +34,7 @@ type openFile struct {
 	fs     *files
 	flags  uintptr
 	offset int
-	listed string // of a folder: the last name that was read
+	listed string // the last name that was read from a folder
 }
 
 func (fs *files) mount(n *Node) {

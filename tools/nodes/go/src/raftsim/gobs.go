@@ -12,7 +12,7 @@ import (
 // puts further definitions into its middle, which a stream has only once.
 var (
 	encoders = map[reflect.Type]*encoder{}
-	decoders = map[string]*decoder{} // by the definitions that they have read
+	decoders = map[string]*decoder{} // the key is the definitions that it has read
 )
 
 type encoder struct {

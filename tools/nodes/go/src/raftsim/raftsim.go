@@ -70,7 +70,7 @@ type Raft struct {
 	Snapshot func(index, keepFrom uint64) // asks for one of what is applied
 	Read     func(lease bool) bool        // returns when the state machine may be read
 	Change   func(wanted Members) bool    // makes one step towards these members
-	Transfer func(to int) bool            // of leadership; 0: to any node
+	Transfer func(to int) bool            // transfers the leadership; 0: to any node
 }
 
 // State is what a Raft has in memory. Nodes and entries count from 1.
@@ -135,7 +135,7 @@ type Node struct {
 	ID    int    // 1 to Nodes
 	Nodes int    // how many exist
 	Life  int    // 1 at its first start
-	Seed  uint64 // of this life; math/rand and crypto/rand follow it already
+	Seed  uint64 // new in each life; math/rand and crypto/rand follow it already
 
 	Members Members // the first ones of the cluster, in every life
 

@@ -25,7 +25,7 @@ type tcp struct {
 type name struct {
 	peer   int
 	number uint64 // given by the node that dialed
-	dialed bool   // by this end
+	dialed bool   // this end has dialed
 }
 
 // A segment carries the bytes of one direction from Offset on. The opening and
@@ -33,7 +33,7 @@ type name struct {
 type segment struct {
 	Number uint64
 	Port   int // from the end that dialed
-	Life   int // of the sender
+	Life   int // the sender's
 	Offset int
 	Data   []byte
 	Ends   bool

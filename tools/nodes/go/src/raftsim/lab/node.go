@@ -82,7 +82,7 @@ type node struct {
 	unlocked    chan bool // closed a step after a candidate has released its lock; nil if it does not hold it
 	votes       bool      // it has voted in this step
 	commit      uint64
-	terms       map[uint64]uint64 // by index: the terms of the last entries of snapshots that it was given
+	terms       map[uint64]uint64 // the term at the last index of each snapshot that it was given
 
 	notes, storedNotes notes
 	stored             [][]byte // what the disk has of the persister
