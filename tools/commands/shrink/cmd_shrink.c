@@ -45,8 +45,8 @@ static const struct option_row options[] = {
      .offset = offsetof(struct shrinking, control),
      .hint = HINT_NODE,
      .help = "A correct implementation, which has to pass the result: a node, "
-             "as for --node, or another raftsim command (default: 'builtin' if "
-             "the failure is that of an adapter, else none)."},
+             "as for --node, or another raftsim command (default: 'builtin', "
+             "unless that is what failed)."},
     {.name = "output",
      .letter = 'o',
      .value = "FILE",
