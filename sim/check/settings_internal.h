@@ -11,7 +11,7 @@ struct settings_peer {
     uint64_t heard_us; /* its last answer of any kind; 0: none */
     uint64_t asked_us; /* the latest request that it may have answered */
     bool is_opaque;    /* it has sent a message that cannot be read */
-    bool has_answered; /* by acknowledging entries, since it joined */
+    bool has_answered; /* it has acknowledged entries since it joined */
     uint64_t answered_us, match_index;
     uint64_t joined_index; /* the end of the leader's log when it joined */
     /* Requests with entries that follow on each other, since its last answer:
@@ -33,7 +33,7 @@ struct settings_node {
     uint32_t leader;          /* that it knows, */
     uint64_t heard_leader_us; /* and when it last heard from one */
     struct sim_set pre_votes; /* since it last campaigned */
-    bool may_campaign;        /* by those, or because a leader told it to */
+    bool may_campaign;        /* those suffice, or a leader told it to */
     uint64_t campaign_term;
 
     /* As a leader: */
@@ -41,9 +41,9 @@ struct settings_node {
     uint64_t beat_us;     /* and the last at which it sent something */
     struct sim_set heard; /* since it last heard from a majority, */
     uint64_t unheard_us;  /* and for how long its timers have run since */
-    uint32_t transfer_to; /* of the transfer that it accepted in this step;
-                             SIM_NONE */
-    struct settings_peer *peers; /* by node */
+    uint32_t transfer_to; /* the target of the transfer that it accepted in this
+                             step; SIM_NONE */
+    struct settings_peer *peers; /* indexed by node */
 };
 
 struct sim_settings {
@@ -52,7 +52,7 @@ struct sim_settings {
     uint32_t largest_command;    /* in bytes, so far */
     uint64_t open_sessions;      /* once this entry, */
     uint64_t last_session;       /* which opens one, is applied */
-    struct settings_node *nodes; /* by node */
+    struct settings_node *nodes; /* indexed by node */
 };
 
 static inline bool promises(const struct sim_settings *settings, uint32_t what)

@@ -10,7 +10,7 @@
 
 /* A zeroed struct is an empty histogram. */
 struct sim_histogram {
-    uint64_t *counts; /* by bucket */
+    uint64_t *counts; /* indexed by bucket */
     size_t capacity, n;
     uint64_t total;
     uint64_t longest_us; /* exact */

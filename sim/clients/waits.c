@@ -36,7 +36,7 @@ struct client_waits {
     struct span *spans; /* the first one is the whole run */
     size_t capacity;
     uint32_t n_spans;
-    struct sim_timetable by_start;      /* of the spans */
+    struct sim_timetable by_start;      /* the spans, sorted by start */
     struct sim_timetable_cursor cursor; /* those that a wait can still lie in */
     bool are_ignored;
 };

@@ -69,7 +69,7 @@ const char *sim_wait_reason_name(enum sim_wait_reason reason);
 
 /* One client's wait. */
 struct sim_wait {
-    uint64_t waited_us; /* of the time that was looked at; 0: there is none */
+    uint64_t waited_us; /* within the time that was looked at; 0: no wait */
     uint64_t from_us, until_us;
     uint32_t client;
     enum sim_wait_end end;
@@ -165,8 +165,8 @@ uint32_t sim_clients_watch(struct sim_clients *clients, uint64_t from_us,
 struct sim_wait_counts {
     uint64_t all;
     uint64_t late; /* for longer than the limit, or never answered */
-    uint64_t late_by[SIM_WAIT_REASON_COUNT]; /* of those, by what the judge
-                                                says; all 0 without one */
+    uint64_t late_by[SIM_WAIT_REASON_COUNT]; /* those, by the judge's reason;
+                                                all 0 without a judge */
 };
 
 /* Writes "12 because there was no leader, 3 because disks were slow or failed",

@@ -30,9 +30,9 @@ struct why_case {
     const struct sim_recorder *rec;
     const struct sim_clients *clients;
     const struct sim_why_story *story;
-    struct sim_evidence evidence;          /* of the violation, or empty */
-    const struct sim_question *question;   /* of a stall; else NULL */
-    const struct sim_diagnosis *diagnosis; /* of that question */
+    struct sim_evidence evidence;          /* the violation's, or empty */
+    const struct sim_question *question;   /* a stall's; else NULL */
+    const struct sim_diagnosis *diagnosis; /* the answer to that question */
 };
 
 void why__put_case(const struct why_case *failure, struct sim_json_writer *json,

@@ -29,9 +29,9 @@ struct builder {
     struct linear_appends *appends;
     const struct sim_history_contents *contents;
     struct sim_table strings; /* from an appended string to its number */
-    uint64_t *sizes;          /* of these, rising, each once */
+    uint64_t *sizes;          /* their sizes, rising, each once */
     uint32_t n_sizes;
-    uint32_t *at;   /* by offset in the text: the value up to there, or 0 */
+    uint32_t *at;   /* for each offset in the text: the value up to it, or 0 */
     uint32_t *open; /* offsets from which to go on */
     uint32_t n_open;
     size_t steps_capacity;

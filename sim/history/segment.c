@@ -13,7 +13,7 @@
 #define LEAST_OPERATIONS 256u
 
 struct segment {
-    const struct history_operation **operations; /* by invocation */
+    const struct history_operation **operations; /* sorted by invocation */
     uint32_t n_operations;
     uint64_t start, end; /* as of a window */
 };

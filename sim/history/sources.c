@@ -25,16 +25,16 @@ struct wanted {
 
 struct finder {
     struct linear_window window;
-    struct writers *setters;   /* by value */
-    struct writers *appenders; /* by what is appended */
-    uint32_t *next_writer;     /* by operation */
-    uint32_t *first_step;      /* by value: the steps that lead to it */
+    struct writers *setters;   /* indexed by value */
+    struct writers *appenders; /* indexed by what is appended */
+    uint32_t *next_writer;     /* indexed by operation */
+    uint32_t *first_step;      /* for each value: the steps that lead to it */
     uint32_t *next_step;
-    bool *is_named; /* by operation */
+    bool *is_named; /* indexed by operation */
     struct wanted *queue;
     uint32_t n_queued;
-    bool *was_queued; /* by value: for an operation that needs it */
-    bool *was_grown;  /* by value: because something is appended to it */
+    bool *was_queued; /* for each value: an operation needs it */
+    bool *was_grown;  /* for each value: something is appended to it */
 };
 
 static void index_writers(struct finder *finder)

@@ -74,7 +74,7 @@ struct sim_program_start {
     const struct sim_data *data; /* its own, by key */
     size_t n_data;
     struct sim_logs logs;
-    struct sim_apply_counts *applies; /* of the run; the node adds to them */
+    struct sim_apply_counts *applies; /* the run's; the node adds to them */
 };
 
 #define SIM_CAUSE_SIZE 48u

@@ -24,7 +24,7 @@ struct rule_step {
     struct rule_request request;
     const struct rec_machine *machine;
     struct sim_text *how;          /* see sim_rules_check_record() */
-    struct sim_evidence *evidence; /* of a breach; NULL: not asked for */
+    struct sim_evidence *evidence; /* for a breach; NULL: not asked for */
 };
 
 /* A message that has left. */
@@ -32,7 +32,7 @@ struct rule_message {
     const struct sim_recorder *rec;
     const struct rec_message *sent;
     const struct rec_record *made; /* the step that made it */
-    const struct rec_record *disk; /* of its sender, when it left */
+    const struct rec_record *disk; /* its sender's disk, when it left */
     struct sim_text *how;
     struct sim_evidence *evidence;
 };

@@ -171,8 +171,8 @@ static bool leads_unheard(const struct rule_step *s)
     sim_tip latest = sim_log_tree_configuration(rec->tree, r->tip);
     struct sim_set heard = {{0}};
     sim_set_add(&heard, r->node);
-    uint64_t looked_us = r->local_us; /* of the earliest timer since */
-    uint64_t between_us = 0; /* of one that is not next to either end */
+    uint64_t looked_us = r->local_us; /* the earliest step looked at */
+    uint64_t between_us = 0; /* a timer that is not next to either end */
     for (uint32_t at = s->record;
          at != REC_NONE && leads(rec, at, r->view.hard_state.term);
          at = sim_rec_get(rec, at)->before) {

@@ -32,8 +32,8 @@ enum sim_form {
     SIM_FORM_SELECTION,    /* an `item`, or a list of them */
 
     /* "one_of" never stands in place of these. */
-    SIM_FORM_LIST,     /* of `item`s */
-    SIM_FORM_OBJECT,   /* of `keys`; or an `item`, if the type has one */
+    SIM_FORM_LIST,     /* it has `item`s */
+    SIM_FORM_OBJECT,   /* it has `keys`, or is an `item` if the type has one */
     SIM_FORM_VARIANTS, /* one key of `variant()`, and the keys `with` it */
 };
 
@@ -69,17 +69,17 @@ struct sim_key {
     const struct sim_key_type *type;
     struct sim_field at;    /* none: the type's reader gets the whole struct */
     struct sim_field given; /* a bool: whether the key is in the file */
-    uint64_t min, max;     /* of its numbers; max 0: none, but sizes need one */
-    uint64_t usual;        /* the default; */
-    uint64_t usual_high;   /* of a range or a uniform distribution, its end */
-    const char *otherwise; /* in words, if it is not a value; "": none */
+    uint64_t min, max;      /* bounds; max 0: none, but sizes need one */
+    uint64_t usual;         /* the default; */
+    uint64_t usual_high;    /* its end, for a range or a uniform distribution */
+    const char *otherwise;  /* in words, if it is not a value; "": none */
     bool required;
     bool is_upper_bound; /* an expectation that a run which does less meets */
     bool changes; /* its object needs at least one key that is so marked */
     bool drawn;   /* "one_of" may stand here and below, */
     bool fixed;   /* or neither here nor below; otherwise as above */
-    const struct sim_key *with; /* of a variant: the keys beside it */
-    const char *example;        /* of a variant: a value, as JSON */
+    const struct sim_key *with; /* for a variant: the keys beside it */
+    const char *example;        /* for a variant: a value, as JSON */
     const char *text;
 };
 
@@ -128,7 +128,7 @@ struct sim_key_type {
                                keys that are marked `changes` */
     const char *if_falling; /* refuses a range whose end comes first */
 
-    scenario_parse *parse; /* of a value that is stored as a number */
+    scenario_parse *parse; /* reads a value that is stored as a number */
     scenario_read *read;   /* NULL: as the form says */
     scenario_check *check; /* or NULL */
 };

@@ -96,7 +96,7 @@ static bool leader_was_heard(struct stall *stall, struct sim_interval time)
     const struct sim_epoch *epoch =
         sim_timeline_at(stall->timeline, sim_middle_us(rest));
     struct sim_set hearers = {{0}};
-    struct sim_set heard = {{0}}; /* by the leader */
+    struct sim_set heard = {{0}}; /* the nodes that the leader heard */
     if (led.us <= sim_length_us(time) / 2) {
         return false;
     }

@@ -44,7 +44,7 @@ struct series {
 /* All that one node got. */
 struct receiver {
     struct series from[SIM_MAX_NODES + 1][N_PURPOSES];
-    enum purpose asked[SIM_MAX_NODES + 1]; /* by the last append_request */
+    enum purpose asked[SIM_MAX_NODES + 1]; /* the last append_request's */
 };
 
 /* Returns N_PURPOSES if it is not a request, or has nothing to achieve. */

@@ -14,7 +14,7 @@ struct stall {
     struct sim_diagnosis *diagnosis;
     uint64_t until_us; /* the end of the time that the question is about */
     bool stalls;       /* as in the question */
-    struct sim_set exchangers; /* of the exchange that was named, if any */
+    struct sim_set exchangers; /* the nodes of the named exchange, if any */
 };
 
 /* --- stall.c -------------------------------------------------------------- */
@@ -84,12 +84,12 @@ struct stall_traffic {
     uint32_t from, to;
     struct stall_counts {
         uint64_t sent, arrived;
-        uint64_t lost;                    /* by chance or by a rule, */
+        uint64_t lost;                    /* lost by chance or by a rule, */
         const struct rec_message *sample; /* and the last of those */
     } all, by_kind[SIM_MESSAGE_KIND_COUNT];
-    uint64_t in_flight;                 /* at the end */
-    uint64_t mean_us;                   /* of those that arrived; 0: none did */
-    uint64_t snapshots;                 /* that were begun, */
+    uint64_t in_flight; /* at the end */
+    uint64_t mean_us;   /* the arrived ones' delay; 0: none did */
+    uint64_t snapshots; /* that were begun, */
     const struct rec_message *snapshot; /* and the first message of the last */
 };
 

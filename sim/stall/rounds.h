@@ -39,9 +39,9 @@ struct sim_round {
     uint32_t end; /* the record that ends it; the number of them: none did */
     uint64_t end_us;
     bool won;
-    struct sim_set voters; /* by its log, old ones included */
+    struct sim_set voters; /* the voters in its log, old ones included */
     struct sim_set given;
-    enum sim_ballot ballots[SIM_MAX_NODES + 1]; /* by voter */
+    enum sim_ballot ballots[SIM_MAX_NODES + 1]; /* indexed by voter */
 };
 
 /* Returns whether the node becomes a candidate in the step, or wins at once. */

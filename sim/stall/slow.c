@@ -17,7 +17,7 @@
 struct pace {
     struct sim_interval time;
     const struct stall_activity *activity;
-    const struct sim_node_options *options; /* of its leader */
+    const struct sim_node_options *options; /* its leader's settings */
     struct stall_traffic traffic;
     uint64_t round_us; /* a message there and back, and a write */
 };

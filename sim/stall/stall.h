@@ -35,7 +35,7 @@ enum sim_topic {
     SIM_TOPIC_FEW_WRITE_ERRORS,
     SIM_TOPIC_FEW_TORN_RECORDS,
     SIM_TOPIC_FEW_REFUSED_STARTS,
-    SIM_TOPIC_NO_VIOLATION, /* of the property that the scenario names */
+    SIM_TOPIC_NO_VIOLATION, /* the scenario's property was not violated */
 };
 
 /* What was missed. Whatever finds that out also fills this in. */

@@ -45,8 +45,7 @@ struct sim_world_event {
     uint32_t node;
     const struct sim_action *origin; /* the step or nemesis that caused it;
                                         NULL: none did */
-    const struct sim_action *action; /* of a fault that is healed, it is not the
-                                        origin */
+    const struct sim_action *action; /* for a healed fault, not the origin */
     uint32_t *nodes;                 /* as they were named */
     struct sim_pair *links; /* from a to b; SIM_NONE: the clients. One may be
                                there twice */

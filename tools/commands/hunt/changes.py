@@ -54,7 +54,7 @@ class Change:
     function: str
     line: int
     column: int
-    start: int  # of the characters that are replaced
+    start: int  # the first character that is replaced
     old: str
     new: str
     word: str
