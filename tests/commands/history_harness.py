@@ -1,5 +1,5 @@
-"""For the tests of `raftsim check-history`: running it, making histories, and
-judging them without it. Takes RAFTSIM and SOURCE from the command line."""
+"""Helpers for the tests of `raftsim check-history`: they run it, make histories, and
+judge them without it. They take RAFTSIM and SOURCE from the command line."""
 
 import functools
 import json
@@ -16,7 +16,7 @@ OWN = pathlib.Path(SOURCE, "tests", "histories")
 
 
 def check(*arguments, text=None):
-    """The exit code and what was printed."""
+    """Returns the exit code and what was printed."""
     if isinstance(text, str):
         text = text.encode()
     done = subprocess.run([RAFTSIM, "check-history", *map(str, arguments)],
@@ -26,7 +26,7 @@ def check(*arguments, text=None):
 
 
 def check_all(texts, *options):
-    """The JSON for each of the texts, from one run."""
+    """Returns the JSON for each of the texts, from one run."""
     with tempfile.TemporaryDirectory() as folder:
         files = [pathlib.Path(folder, str(i)) for i in range(len(texts))]
         for file, text in zip(files, texts):
@@ -37,21 +37,21 @@ def check_all(texts, *options):
 
 
 def as_seen(operation):
-    """The operation without a result that its client never got."""
+    """Returns the operation without a result that its client never got."""
     result = "value" if operation["kind"] == "read" else "succeeded"
     return {name: value for name, value in operation.items()
             if name != result or "end" in operation}
 
 
 def lines(operations):
-    """The operations in JSON Lines."""
+    """Returns the operations in JSON Lines."""
     return "".join(json.dumps(as_seen(each)) + "\n" for each in operations)
 
 
 # --- all orders ---------------------------------------------------------------
 
 def effect(operation, value):
-    """The value after the operation, in a list; empty if its result is wrong."""
+    """Returns the value after the operation, in a list; empty if its result is wrong."""
     ended = "end" in operation
     if operation["kind"] == "read":
         return [value] if not ended or operation["value"] == value else []
@@ -66,7 +66,7 @@ def effect(operation, value):
 
 
 def has_order(operations, value=None):
-    """Whether the operations, all of one key, can have happened one by one. One
+    """Returns whether the operations, all of one key, can have happened one by one. One
     without an end need not happen, nor one that is "optional"."""
     ends = [each.get("end", math.inf) for each in operations]
     must = {i for i, each in enumerate(operations)
@@ -115,7 +115,7 @@ def stored(operations, chance, values, first=None, ending=0.9):
 
 
 def random_history(seed, kinds=None, first=None):
-    """Operations of a correct store; with an odd seed, one result is changed."""
+    """Returns operations of a correct store; with an odd seed, one result is changed."""
     chance = random.Random(seed)
     if seed % 3:
         values = chance.choices("abc", k=8)

@@ -9,8 +9,9 @@ scenario '"nemeses": [
     {"every": "300ms", "pause": "leader", "chance": "0%"}]' >s.json
 scenario >t.json
 
-# What the script of a mutant can use. good, bad and other report the next run. One
-# script serves for a trial and for a single run of it: that one ends as the script does.
+# These are the functions that the script of a mutant can use. good, bad and other
+# report the next run. One script serves for a trial and for a single run of it: that
+# one ends as the script does.
 cat >functions <<'END'
 ARGS=$(echo "$*" | sed 's/ -- /, -- /')
 FIRST=$(echo "$*" | sed -E 's/.* --seeds?=([0-9]+).*/\1/')
@@ -42,12 +43,12 @@ mutant() {
     chmod +x "b/raftsim-$1"
 }
 
-# Two trials in s.json.
+# Hunts with two trials in s.json.
 loud_hunt() {
     raftsim hunt --mutants m --build b --scenario s.json -j 2 --starts 2 --budget 300ms "$@"
 }
 
-# Without what it says of its progress, and without times.
+# Hunts, and leaves out the progress and the times.
 hunt() {
     loud_hunt "$@" 2>/dev/null | timeless
 }
@@ -56,7 +57,7 @@ timeless() {
     sed -E 's/[0-9]+\.[0-9]+ s/T/g'
 }
 
-# The scenarios that a hunt takes if none is named, and such a hunt.
+# Makes the scenarios that a hunt takes if none is named; plain() is such a hunt.
 general_scenarios() {
     mkdir scenarios
     cp s.json scenarios/swarm.json

@@ -5,7 +5,7 @@
 scenario >good.json
 echo '{"description": "y", "duration": "1s", "expect": {"commits_at_least": 43}}' >some.json
 
-# Without what it says of its progress.
+# Sweeps, and leaves out the progress.
 sweep() {
     raftsim sweep "$@" 2>/dev/null
 }

@@ -64,8 +64,9 @@ class Verdicts(unittest.TestCase):
         self.assertGreater(expected.count(False), SEEDS // 10)
 
     def check_possible(self, seed, found):
-        """What is said of the values that the last operation could have met:
-        not the one that it tells, and all with which there is an order."""
+        """Checks the values that the last operation is said to have been able to meet:
+        they lack the one that it returned, and include all with which there is an
+        order."""
         told = found["message"].partition("could only be ")[2]
         if not told:
             return False
@@ -107,7 +108,7 @@ class Verdicts(unittest.TestCase):
                       check("--initial-value", "1", path)[1])
 
     def test_a_million_operations(self):
-        """Clients write by turns, another one reads, and an old value at last."""
+        """Clients write in turn, and another one reads; its last value is an old one."""
         with tempfile.NamedTemporaryFile("w", suffix=".edn") as history:
             for i in range(250000):
                 history.write(
@@ -127,7 +128,7 @@ class Verdicts(unittest.TestCase):
             self.assertEqual(code, 1)
 
     def test_a_limit_is_no_verdict(self):
-        """Twelve writes at once, and readers who disagree at the very end."""
+        """Twelve writes overlap, and the readers disagree at the very end."""
         operations = [
             {"kind": "write", "value": i % 3, "start": 0, "end": 100}
             for i in range(12)]
@@ -156,7 +157,7 @@ class Verdicts(unittest.TestCase):
 
 
 def long_history(seed, values, ending):
-    """Right operations on one key, about six at once."""
+    """Returns correct operations on one key, about six at once."""
     chance = random.Random(seed)
     operations = [{"key": "x", "kind": chance.choice(["read", "write", "cas"]),
                    "start": 5 * i} for i in range(6000)]
@@ -214,11 +215,11 @@ class LongHistories(unittest.TestCase):
 
 
 def contradict(named, others, firsts, last=math.inf):
-    """Whether the named operations have no order, from any of the first values,
-    even if each of the others is done at any time at all, or never. Only a write
-    that ended before a named write of its value keeps its time, and what begins
-    after `last`. A compare-and-set that failed could be explained by any
-    write: then all keep their times."""
+    """Returns whether the named operations have no order, from any of the first values,
+    even if each of the others is done at any time at all, or never. Only a write that
+    ended before a named write of its value keeps its time, and what begins after `last`.
+    A compare-and-set that failed could be explained by any write: then all keep their
+    times."""
     are_free = all(each.get("succeeded", True) or "end" not in each for each in named)
     loose = []
     for other in others:

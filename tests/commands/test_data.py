@@ -48,7 +48,8 @@ HOSTILE = "\x1b[2J\x9b\u202e$(touch marker);`touch marker`/../../out\n::error::x
 
 
 def strings(value, path=()):
-    """The places of the strings in a document; of a list, those of its first item."""
+    """Yields the places of the strings in a document; of a list, those of its first
+    item."""
     if isinstance(value, str):
         yield path
     elif isinstance(value, dict):
@@ -181,7 +182,7 @@ class Consent(Folder):
         self.assertTrue(self.sweeps_and_replays(f"{NODES}/tick.so"))
         self.assertFalse((self.work / "state").exists())
         (store,) = (self.top / "temporary").iterdir()
-        store.chmod(0o777)  # then anybody may have written it
+        store.chmod(0o777)  # then any user may have written it
         self.assertFalse(self.replays("raftsim-failures/s-1.json"))
 
     def test_an_installed_node_needs_no_consent(self):

@@ -41,7 +41,7 @@ class Folder(unittest.TestCase):
         return done.stdout
 
     def page(self, *words, **variables):
-        """What the page of a run holds."""
+        """Returns what the page of a run holds."""
         if "zlib was missing" in subprocess.run(
             [RAFTSIM, "view", "none"], capture_output=True, text=True, check=False
         ).stderr:

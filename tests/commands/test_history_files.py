@@ -38,14 +38,14 @@ def spelled(chance, is_json):
 
 
 def as_map(is_json, **fields):
-    """The fields are written already; None: left out."""
+    """Returns a map of fields that are texts already; None leaves one out."""
     form = '"{}": {}' if is_json else ":{} {}"
     return "{" + ", ".join(form.format(name, value) for name, value in fields.items()
                            if value is not None) + "}"
 
 
 def moments(operations):
-    """Beginnings and ends in their order: (is_end, number, operation)."""
+    """Returns the beginnings and ends in their order: (is_end, number, operation)."""
     found = [(each[field], field == "end", i, each)
              for i, each in enumerate(operations) for field in ("start", "end")
              if field in each]
@@ -74,7 +74,7 @@ def in_trace(operations, chance):
 
 
 def events(operations, chance, is_json, has_tuples):
-    """The fields of Jepsen's events, and why each is skipped if it is."""
+    """Yields the fields of Jepsen's events, and why each is skipped if it is."""
     spell = spelled(chance, is_json)
     word = '"{}"'.format if is_json else ":{}".format
     pair = ("[{}, {}]" if is_json else "[{} {}]").format
@@ -127,8 +127,8 @@ def text_of(written):
 
 
 def common_history(seed):
-    """One that every format can tell: events have no compare-and-set that met
-    another value."""
+    """Returns a history that every format can express: events have no compare-and-set
+    that met another value."""
     operations = random_history(seed, ["read", "read", "write", "cas"])
     return [each for each in operations if each.get("succeeded", True)]
 
@@ -167,7 +167,7 @@ class Formats(unittest.TestCase):
 
 
 def damaged(line):
-    """The line with a word missing, misspelled or replaced, or cut off there. A
+    """Yields the line with a word missing, misspelled or replaced, or cut off there. A
     key that is another one makes another history, not a damaged one."""
     for word in re.finditer(r'"\w+"|:?\w+', line):
         before, text, after = line[:word.start()], word[0], line[word.end():]
@@ -203,7 +203,7 @@ class Damage(unittest.TestCase):
 
 
 def edn(*steps):
-    """One client's operations: (f, value invoked, value of the ok)."""
+    """Returns one client's operations from steps (f, value invoked, value of the ok)."""
     return "".join(as_map(False, process=0, type=end, f=f":{f}", value=value) + "\n"
                    for f, *values in steps
                    for end, value in zip((":invoke", ":ok"), values))

@@ -49,7 +49,7 @@ def raftsim(*words):
 
 
 def traces(setting):
-    """The records of each run."""
+    """Returns the records of each run."""
     runs = []
     text = raftsim("run", "--set", setting, "--trace", "-", "--trace-format", "jsonl")
     for record in (json.loads(line) for line in text.splitlines() if line[0] == "{"):
@@ -61,16 +61,16 @@ def traces(setting):
 
 
 def wait(since_us, ends_us):
-    """Its length and whether it is censored, if the first of `ends_us` ends it."""
+    """Returns a wait's length and whether it is censored; `ends_us` may end it."""
     return (min(ends_us) - since_us, False) if ends_us else (END_US - since_us, True)
 
 
 def samples_of(records):
-    """In thousandths of their units, by the names of the report."""
+    """Returns the samples by the report's names, in thousandths of their units."""
     of = collections.defaultdict(list)
     for record in records:
         of[record["record"]].append(record)
-    elected = {}  # by term
+    elected = {}  # the time of each term's election
     for step in of["step"]:
         if step["view"]["role"] == "leader":
             elected.setdefault(step["view"]["term"], step["time_us"])
@@ -98,7 +98,7 @@ def samples_of(records):
 
 
 def ended(runs, weights):
-    """By Kaplan and Meier: for each length at which waits ended, the share until then."""
+    """Returns the share of waits that ended until each length (Kaplan-Meier)."""
     waits = sorted((sample, weight) for run, weight in zip(runs, weights)
                    for sample in run)
     at_risk = sum(weight for _, weight in waits)
@@ -113,7 +113,8 @@ def ended(runs, weights):
 
 
 def interval(runs):
-    """The first lengths that the sign test does not call too short, and too long."""
+    """Returns the first lengths that the sign test does not call too short, and too
+    long."""
     runs = [run for run in runs if run]
     total = sum(map(len, runs))
     nudge = 1e-6
@@ -133,7 +134,7 @@ def interval(runs):
 
 
 def figures(runs):
-    """None where the waits that ended do not tell."""
+    """Returns the figures, with None where too few waits ended."""
     shares = ended(runs, [1] * len(runs))
     found = {name: next((at for at, share in shares.items() if share >= p - 1e-9), None)
              for name, p in [("median", 0.5), ("p99", 0.99), ("worst", 1)]}

@@ -35,7 +35,7 @@ INCLUDE = re.compile(r'^[ \t]*#[ \t]*include[ \t]*"([^"]+)"', re.MULTILINE)
 
 
 def read_layers(top: Path) -> dict[str, int]:
-    """The row of each module, from the top down: the links of the first column."""
+    """Returns the row of each module, from the links of the table's first column."""
     section = (top / MAP).read_text(encoding="utf-8").split("\n## Modules\n")[1]
     cells = re.findall(r"^\|([^|]*)\|", section.split("\n## ")[0], re.MULTILINE)
     return {
@@ -46,12 +46,12 @@ def read_layers(top: Path) -> dict[str, int]:
 
 
 def module_of(path: str) -> str:
-    """The module of a file, named from the top of the tree."""
+    """Returns the module of a file, named from the top of the tree."""
     return PUBLIC.get(path, os.path.dirname(path))
 
 
 def check_file(top: Path, path: str, layers: dict[str, int]) -> list[str]:
-    """The faults of a source file."""
+    """Returns the faults of a source file."""
     user = module_of(path)
     if user not in layers:
         return [f'{path}: give {user}/ a row in the table "Modules" of {MAP}']
@@ -70,7 +70,7 @@ def check_file(top: Path, path: str, layers: dict[str, int]) -> list[str]:
 
 
 def calls_of_observers(top: Path) -> list[str]:
-    """Files of sim/world that call an observer themselves."""
+    """Returns a fault for each call of an observer by another file of sim/world."""
     call = re.compile(r"\bsim_(?:trace|checker|situations|recorder)_\w+\(")
     return [
         f"{path.relative_to(top)}: {match[0]}) belongs in observers.c"
@@ -81,7 +81,7 @@ def calls_of_observers(top: Path) -> list[str]:
 
 
 def questions_for_programs(top: Path) -> list[str]:
-    """Files that ask whether a node is a program, in place of reading a trait."""
+    """Returns a fault wherever code asks whether a node is a program, not for a trait."""
     question = re.compile(r"\b(?:\w*type|complete)(?:->|\.)program\b|\bsim_program_of\b")
     return [
         f"{name}: {match[0]} is private; read a field of sim/node/traits.h"
@@ -93,7 +93,7 @@ def questions_for_programs(top: Path) -> list[str]:
 
 
 def writes_to_cluster(top: Path) -> list[str]:
-    """Code outside sim/world that changes a field of the cluster or its machines."""
+    """Returns a fault for each change of the cluster's fields outside sim/world."""
     field = r"\bcluster->(?:\w|\.|\[(?:[^][]|\[[^]]*\])*\])+"
     write = re.compile(
         rf"{field}\s*(?:(?:[-+*/%|&^]|<<|>>)?=(?!=)|\+\+|--)"
@@ -115,7 +115,7 @@ def writes_to_cluster(top: Path) -> list[str]:
 
 
 def unlisted_tests(top: Path) -> list[str]:
-    """Test files that the meson.build beside them forgets: they would never run."""
+    """Returns the test files that their meson.build lacks: they would never run."""
     faults = []
     for pattern in "test_*.c", "test_*.py", "check_*.py":
         for path in sorted((top / "tests").rglob(pattern)):

@@ -22,15 +22,15 @@ GIVEN = re.compile(r"<a\s[^>]*?(?:id|name)=\"([^\"]+)\"")
 
 
 def links(text: str) -> Iterator[str]:
-    """Where the links of a page lead; what looks like one in code is none."""
+    """Yields the targets of a page's links, but not of those within code."""
     text = CODE.sub("`", prose(text))
     yield from INLINE.findall(text)
     yield from REFERENCE.findall(text)
 
 
 def anchors(text: str) -> set[str]:
-    """A heading's words in lower case, without punctuation and with '-' for each
-    space; from the second of a name on, with its number."""
+    """Returns the anchors: a heading's words in lower case, without punctuation and with
+    '-' for each space. A repeated name also gets its number."""
     text = prose(text)
     found = set(GIVEN.findall(text))
     seen: dict[str, int] = {}
@@ -44,7 +44,7 @@ def anchors(text: str) -> set[str]:
 
 
 def problem(root: Path, page: Path, link: str) -> str | None:
-    """What is wrong with a link; None: nothing."""
+    """Returns what is wrong with a link, or None."""
     path, _, anchor = link.partition("#")
     target = page
     if path:

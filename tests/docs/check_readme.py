@@ -46,7 +46,7 @@ BEGIN = "<!-- generated:"
 BLOCK = re.compile(rf"^({BEGIN} ([^\n]+) -->\n)(.*?)^(<!-- end -->)$", re.S | re.M)
 TUTORIAL = Path("tools/manual/tutorial.md")
 ELLIPSIS = "..."
-SEEDS = 2  # of a command without output
+SEEDS = 2  # the seeds of a command without output
 FOLDERS = "raft", "scenarios", "sim", "tests", "tools"
 RUN = re.compile(r"(raftsim|build/\S*/raftsim\S*|cat|cc|cp|export|mkdir|sed) ")
 ADAPTERS = "libraft", "etcd"
@@ -66,7 +66,7 @@ def generate(command: str) -> str:
 
 
 def check_generated(file: Path, update: bool) -> tuple[int, int]:
-    """The numbers of generated parts, and of files that are wrong."""
+    """Returns the numbers of generated parts, and of files that are wrong."""
     text = file.read_text("utf-8")
     if str(file) in GENERATED_FILES:
         new, count = generate(GENERATED_FILES[str(file)]), 1

@@ -31,7 +31,7 @@ GUIDE = pathlib.Path("tools/manual/scenarios.md")
 
 
 def keys_of(schema: object) -> set[str]:
-    """The names of all properties that the schema defines."""
+    """Returns the names of all properties that the schema defines."""
     found: set[str] = set()
     if isinstance(schema, dict):
         properties = schema.get("properties")
@@ -46,7 +46,7 @@ def keys_of(schema: object) -> set[str]:
 
 
 def described(schema: object, root: dict[str, Any]) -> list[str]:
-    """All descriptions that an editor may show for a value of this schema."""
+    """Returns all descriptions that an editor may show for a value of this schema."""
     if not isinstance(schema, dict):
         return []
     found = [schema["description"]] if "description" in schema else []
@@ -59,7 +59,7 @@ def described(schema: object, root: dict[str, Any]) -> list[str]:
 
 
 def check_descriptions(schema: object, root: dict[str, Any], place: str = "") -> int:
-    """Of the keys that an object may have; others only restrict their values."""
+    """Checks the descriptions where an object's keys are defined, not just restricted."""
     bad = 0
     if isinstance(schema, list):
         for i, value in enumerate(schema):
@@ -77,7 +77,7 @@ def check_descriptions(schema: object, root: dict[str, Any], place: str = "") ->
 
 
 def keys_in(text: str) -> set[str]:
-    """Those that begin a line of the help or a row of a table, and those of JSON."""
+    """Returns the keys that begin a line of help or a table's row, and those of JSON."""
     found = re.findall(r"^(?:\| `(?:\w+\.)?| {4}| {6})([$\w]+)(?:`|  |$)", text, re.M)
     return set(found) | set(re.findall(r'"([$\w]+)":', text))
 

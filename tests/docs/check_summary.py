@@ -26,7 +26,7 @@ RUNS = (
 
 
 def printed(raftsim: str, *arguments: str, scenario: str = "") -> set[str]:
-    """The labels of the figures, and the words before and below the properties."""
+    """Returns the labels of the figures, and the words around the properties."""
     summary = subprocess.run(
         [raftsim, "run", *arguments],
         input=scenario,
@@ -41,7 +41,7 @@ def printed(raftsim: str, *arguments: str, scenario: str = "") -> set[str]:
 
 
 def explained() -> set[str]:
-    """Those in the first column of the table."""
+    """Returns the labels in the first column of the table."""
     text = PAGE.read_text("utf-8")
     table = text.partition("| line | meaning |")[2].partition("\n\n")[0]
     cells = re.findall(r"^\| (`.*?`) \|", table, re.M)

@@ -18,7 +18,7 @@ class Example(NamedTuple):
 
 
 def pages(root: Path) -> list[Path]:
-    """All of them, but not those in a build folder or in a hidden one."""
+    """Returns all pages, except those in a build folder or in a hidden one."""
     found: list[Path] = []
     folders = [root]
     while folders:
@@ -32,7 +32,7 @@ def pages(root: Path) -> list[Path]:
 
 
 def examples(text: str) -> Iterator[Example]:
-    """The fenced blocks of a page, in order."""
+    """Yields the fenced blocks of a page, in order."""
     for block in FENCE.finditer(text):
         above = text[: block.start()].rstrip("\n").rpartition("\n")[2]
         name = re.search(r"`([\w-]+\.(?:json|jsonl|py|[ch]))`[^`]*$", above)
@@ -56,5 +56,5 @@ def is_for_users(page: Path) -> bool:
 
 
 def prose(text: str) -> str:
-    """What is not in a fenced block."""
+    """Returns the text outside fenced blocks."""
     return FENCE.sub("", text)

@@ -1,7 +1,7 @@
-/* Any lines as the declaration and the answers of three nodes that are
+/* Takes any lines as the declaration and the answers of three nodes that are
  * programs, in the order in which they are asked. They are refused or judged,
  * and the run can be traced and explained; raftsim itself does not fail. No
- * process is started: the functions of program_child.h are these. */
+ * process is started: this file defines the functions of program_child.h. */
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>

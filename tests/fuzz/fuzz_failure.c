@@ -1,5 +1,5 @@
-/* Any bytes as a saved failure: they are refused, or its first steps can be
- * replayed from its decisions, and told. */
+/* Takes any bytes as a saved failure: they are refused, or its first steps can
+ * be replayed from its decisions, and printed. */
 #include <stdlib.h>
 
 #include "sim/builtin/raft_node.h"

@@ -1,5 +1,5 @@
-/* Any bytes as a file for `raftsim check-history`, in whatever format they seem
- * to be: read, judged, and told in text and in JSON. */
+/* Takes any bytes as a file for `raftsim check-history`, in whatever format
+ * they seem to be. They are read, judged, and reported in text and in JSON. */
 #undef NDEBUG
 #include <assert.h>
 #include <stdlib.h>

@@ -1,5 +1,5 @@
-/* Any bytes as the report of a sweep: `raftsim merge` refuses them, or writes a
- * report that it can read again. */
+/* Takes any bytes as the report of a sweep: `raftsim merge` refuses them, or
+ * writes a report that it can read again. */
 #ifndef _GNU_SOURCE
 #define _GNU_SOURCE
 #endif
@@ -19,7 +19,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *bytes, size_t size);
 
 #define PATH_SIZE 32u
 
-/* A file in memory, to be closed. */
+/* Returns a file in memory, which the caller closes. */
 static int file_of(const void *bytes, size_t size, char path[PATH_SIZE])
 {
     int file = memfd_create("report", 0);

@@ -15,7 +15,7 @@
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 
 struct reading {
-    uint64_t sum;     /* of all requests */
+    uint64_t sum;     /* a hash of all requests */
     size_t n_answers; /* that they ask for */
     bool may_end;     /* one of them may be the last that is answered */
 };
@@ -37,7 +37,7 @@ static void note(struct reading *reading, enum resp_status status,
     }
 }
 
-/* The bytes come in pieces of this size. */
+/* Parses the bytes in pieces of this size, and returns what was read. */
 static struct reading read_all(struct slice bytes, size_t piece)
 {
     static struct resp_request request;
@@ -63,8 +63,7 @@ static struct reading read_all(struct slice bytes, size_t piece)
     return reading;
 }
 
-/* Passes over one line, and its string. Gives the elements that it announces.
- */
+/* Skips one line and its string. Returns how many elements it announces. */
 static size_t pass_element(struct slice *answers)
 {
     const uint8_t *end = memmem(answers->bytes, answers->size, "\r\n", 2);

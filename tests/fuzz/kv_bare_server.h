@@ -6,10 +6,10 @@
 
 #include "tools/server/server.h"
 
-/* It is server 1 of cluster 7. */
+/* Returns a new server, which is server 1 of cluster 7. */
 struct server *bare_server_new(void);
 
-/* The client's end of a new connection. */
+/* Returns the client's end of a new connection. */
 int bare_server_connect(struct server *server);
 
 /* Runs the server until it has nothing to do, and adds what it answers at this

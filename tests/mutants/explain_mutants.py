@@ -35,7 +35,7 @@ SCENARIOS = [
     "scenarios/swarm-timing.json",
 ]
 FOLDERS = [TOP / "scenarios", TOP / "tests/mutants"]
-SEEDS = "1..12000"  # of each scenario, at most
+SEEDS = "1..12000"  # the most seeds of each scenario
 ENOUGH = 95  # per cent
 
 Step = dict[str, Any]
@@ -51,14 +51,14 @@ class Story(NamedTuple):
 
 
 class Row(NamedTuple):
-    """All stories of a mutant."""
+    """The explained failures of one mutant."""
 
     name: str
     stories: list[Story]
 
 
 def call(*arguments: str | pathlib.Path) -> str:
-    """Standard output. A failure that is found is no error."""
+    """Returns the standard output. A failure that is found is no error."""
     done = subprocess.run(
         arguments, capture_output=True, text=True, cwd=TOP, check=False
     )
@@ -70,8 +70,8 @@ def call(*arguments: str | pathlib.Path) -> str:
 
 
 def scenarios_of(name: str) -> list[str]:
-    """Where the mutant is found, the soonest first. One that escapes general scenarios
-    may have one of its own."""
+    """Returns the scenarios that find the mutant, the quickest first. A mutant that
+    escapes the general scenarios may have one of its own."""
     patch = (TOP / f"tests/mutants/{name}.patch").read_text(encoding="utf-8")
     if "\nescapes: " in patch:
         own = f"tests/mutants/{name}.json"
@@ -83,14 +83,14 @@ def scenarios_of(name: str) -> list[str]:
 
 
 def seed_of(file: pathlib.Path) -> int:
-    """Files are named SCENARIO-SEED.json."""
+    """Returns the seed of a file, whose name is SCENARIO-SEED.json."""
     return int(file.stem.rsplit("-", 1)[1])
 
 
 def find_failures(
     mutant: pathlib.Path, folder: pathlib.Path, count: int
 ) -> list[pathlib.Path]:
-    """Files of so many failures, or fewer if there are not so many."""
+    """Returns the files of so many failures, or fewer if there are not so many."""
     found: list[pathlib.Path] = []
     for scenario in scenarios_of(mutant.name.removeprefix("raftsim-")):
         missing = count - len(found)
@@ -107,7 +107,7 @@ def find_failures(
 
 
 def fits(step: Step, guilty: list[Step]) -> bool:
-    """Whether the step is one of those that the mutant does wrong."""
+    """Returns whether the step is one of those that the mutant does wrong."""
     return any(
         all(step.get(name) in allowed for name, allowed in kind.items() if name != "who")
         for kind in guilty
@@ -117,8 +117,9 @@ def fits(step: Step, guilty: list[Step]) -> bool:
 def first_difference(
     mutant: pathlib.Path, raftsim: pathlib.Path, file: pathlib.Path
 ) -> int:
-    """The first step in which the mutant does something that the library without the
-    defect does not: up to there, the two runs are the same. It is kept beside FILE."""
+    """Returns the first step in which the mutant does something that the library without
+    the defect does not: up to there, the two runs are the same. It is kept beside
+    FILE."""
     known = file.with_suffix(".step")
     if known.exists():
         return int(known.read_text(encoding="utf-8"))
@@ -148,7 +149,7 @@ def first_difference(
 def explain(
     mutant: pathlib.Path, raftsim: pathlib.Path, file: pathlib.Path, guilty: list[Step]
 ) -> Story:
-    """What the story of the failure says."""
+    """Returns what the explanation of the failure says."""
     told = json.loads(call(mutant, "explain", "--json", file))
     parted = first_difference(mutant, raftsim, file)
     blamed = told.get("first_breach")
@@ -168,7 +169,7 @@ def measure(
     options: argparse.Namespace,
     guilty: list[Step],
 ) -> Row:
-    """The row of one mutant."""
+    """Returns the row of one mutant."""
     mutant = build / f"raftsim-{name}"
     with tempfile.TemporaryDirectory() as temporary:
         folder = (options.keep or pathlib.Path(temporary)).resolve() / name
@@ -177,7 +178,7 @@ def measure(
 
 
 def table(rows: list[Row]) -> str:
-    """Markdown: a line for each mutant, and the sum."""
+    """Returns a table in Markdown, with a line for each mutant and the sum."""
     lines = ["| mutant | stories that agree | with a false step |", "|---|---:|---:|"]
     every = Row("all", [story for row in rows for story in row.stories])
     for name, stories in [*rows, every]:
@@ -188,7 +189,7 @@ def table(rows: list[Row]) -> str:
 
 
 def show(row: Row) -> None:
-    """What disagrees, for people."""
+    """Prints what disagrees."""
     agree = sum(story.agrees for story in row.stories)
     print(f"{row.name}: {agree} of {len(row.stories)}", flush=True)
     for story in row.stories:

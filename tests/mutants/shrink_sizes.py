@@ -52,7 +52,7 @@ class Row:
 
 
 def call(*words):
-    """Standard output of a command whose runs may fail."""
+    """Returns the standard output of a command whose runs may fail."""
     done = subprocess.run([str(word) for word in words], capture_output=True, text=True)
     if done.returncode not in (0, 1, 3):
         sys.exit(f"{shlex.join(done.args)}: exit code {done.returncode}\n{done.stderr}")
@@ -64,14 +64,15 @@ def read(path):
 
 
 def save_failure(raftsim, scenario, seed, node, folder):
-    """Of one run, or None. A sweep survives a node that dies."""
+    """Saves the failure of one run, and returns its path or None. A sweep survives a
+    node that dies."""
     call(raftsim, "sweep", scenario, "--seeds", f"{seed}..{seed}", "--node", node,
          "--failures", folder, "--max-wall-time", "10s" if ".so" in node else "10m")
     return next(folder.glob("*.json"), None)
 
 
 def can_be_shrunk(path):
-    """A run that hangs cannot."""
+    """Returns whether the failure can be shrunk; a run that hangs cannot."""
     failure = read(path)["failure"]
     return failure["what"] not in ("died", "not_repeatable") or "SIG" in failure["kind"]
 
@@ -106,14 +107,14 @@ def children_seconds():
 
 
 def processor_seconds(pid):
-    """With those of the children that it has waited for."""
+    """Returns a process's processor time, with that of the children it has waited for."""
     fields = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()
     return sum(map(int, fields[11:15])) / os.sysconf("SC_CLK_TCK")
 
 
 def shrink(raftsim, path, node, small, limit):
-    """What it says, and its processor time. That includes the programs of nodes, which
-    outlive their parents and are then waited for here."""
+    """Returns what `shrink` prints, and its processor time. That includes the programs of
+    nodes, which outlive their parents and are then waited for here."""
     ctypes.CDLL(None).prctl(PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0)
     began = children_seconds()
     with subprocess.Popen([raftsim, "shrink", path, "--node", node, "-j", "1", "--time",
@@ -133,7 +134,7 @@ def check_of(saved):
 
 
 def problem_of(raftsim, saved, small):
-    """What is wrong with a result, seen by running it."""
+    """Returns what is wrong with a result, seen by running it."""
     scenario = read(small)
     for seed in [scenario["seed"]] if "seed" in scenario else SEEDS:
         with tempfile.TemporaryDirectory() as folder:
@@ -171,7 +172,7 @@ def summary(title, rows):
 
 
 def measure_all(options, folder):
-    """The rows, by their source."""
+    """Returns the rows, by their source."""
     raftsim = options.build.resolve() / "tools/raftsim"
     sources = {}
     if options.draw > 0:

@@ -19,7 +19,7 @@ BUILDER = HERE.parents[1] / "tools/commands/hunt/build.py"
 
 
 def test(raftsim, node, options):
-    """The report."""
+    """Runs `raftsim test`, and returns the report."""
     with tempfile.TemporaryDirectory() as failures:
         done = subprocess.run(
             [raftsim, "test", "--node", node, "--stop-after", "1", "--no-shrink",
@@ -31,7 +31,7 @@ def test(raftsim, node, options):
 
 
 def row(name, report, seconds):
-    """Of the table; and whether the mutant was found."""
+    """Returns a row of the table, and whether the mutant was found."""
     failing = [finding["check"] for finding in report["findings"] if finding["fails"]]
     others = [finding["check"] for finding in report["findings"]]
     result = failing[0] if failing else "**not found**"

@@ -61,7 +61,8 @@ static void create(struct server *server)
     }
 }
 
-/* One step; true if it applied a command. A write is durable at once. */
+/* Takes one step, and returns whether it applied a command. A write is durable
+ * at once. */
 static bool step(struct server *server, struct raft_input input)
 {
     struct raft_outputs outputs;

@@ -13,7 +13,7 @@ NOTHING, LEARNER, VOTER = 0, 1, 2
 
 
 def standing(members: Members, number: int) -> int:
-    """What a node is. An old voter that is nothing else is on its way out."""
+    """Returns a node's standing. An old voter that is nothing else is on its way out."""
     if number in members.voters:
         return VOTER
     return LEARNER if number in members.learners else NOTHING
@@ -31,7 +31,7 @@ def is_as_sent(logged: Entry, sent: Entry) -> bool:
 
 
 def read_request(cause: dict, term: int) -> Optional[Entry]:
-    """The entry that a client's request has to become."""
+    """Returns the entry that a client's request has to become."""
     if cause["kind"] == "session":
         return Entry(term, "session", None, 0, 0)
     if cause["kind"] == "proposal":
@@ -64,8 +64,8 @@ class Requests:
                 self.changes[number] = (term, members)
 
     def new_places(self, log: List[Entry]) -> List[Place]:
-        """Those that no log had before. What comes before an entry that is
-        known is known, too, for Log Matching holds."""
+        """Returns the entries that no log had before. What comes before an entry that is
+        known is known, too, because Log Matching holds."""
         new = []
         for index in range(len(log), 0, -1):
             place = (log[index - 1].term, index)

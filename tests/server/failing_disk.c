@@ -26,7 +26,7 @@ static bool is_meant(int file)
            strstr(target, "/new-table") != NULL;
 }
 
-/* Whether this is how the disk fails now. */
+/* Returns whether this is how the disk fails now. */
 static bool fails(int file, const char *how)
 {
     char word[16] = "";
@@ -40,8 +40,8 @@ static bool fails(int file, const char *how)
     return size > 0 && strncmp(word, how, strlen(how)) == 0 && is_meant(file);
 }
 
-/* The function that is hidden by one of these. ISO C has no way from an address
- * to a function but this. */
+/* Finds the function that one of these hides. ISO C has no other way from an
+ * address to a function. */
 static void find_real(const char *name, void *function)
 {
     void *found = dlsym(RTLD_NEXT, name);
@@ -63,7 +63,7 @@ static int sync_with(int file, const char *name)
     return real(file);
 }
 
-/* In place of the functions that these names stand for. */
+/* These replace the functions that the names stand for. */
 int fail_fsync(int file) __asm__("fsync");
 int fail_fdatasync(int file) __asm__("fdatasync");
 ssize_t fail_pwrite(int file, const void *bytes, size_t size,

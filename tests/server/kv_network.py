@@ -17,7 +17,7 @@ class Network:
         self.doors = []
 
     def door(self, port):
-        """A new door to a port; its own port."""
+        """Opens a new door to a port, and returns the door's own port."""
         door = socket.create_server(("127.0.0.1", 0), backlog=64)
         self.doors.append(door)
         threading.Thread(target=self._answer, args=(door, port), daemon=True).start()

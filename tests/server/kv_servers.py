@@ -45,7 +45,7 @@ class Client:
         self.socket.sendall(request(*words))
 
     def answer(self):
-        """The next answer; an error is given as a Refused, not raised."""
+        """Returns the next answer; an error is returned as a Refused, not raised."""
         line = self.file.readline()
         if not line.endswith(b"\r\n"):
             raise ConnectionError("the connection has ended")
@@ -107,7 +107,7 @@ class Server:
         return self
 
     def end(self, how=signal.SIGKILL):
-        """Ends it, and gives the exit code."""
+        """Ends the server, and returns its exit code."""
         self.process.send_signal(how)
         return self.process.wait(60)
 
@@ -116,7 +116,7 @@ class Server:
             return client(*words)
 
     def info(self):
-        """What INFO says; {} if it does not answer."""
+        """Returns the answer to INFO, or {} if there is none."""
         try:
             lines = self.ask("INFO").splitlines()
         except OSError:
@@ -129,7 +129,7 @@ class Server:
         assert self.process.poll() is None, self.said()
 
     def peak_mib(self):
-        """The most memory that it has had; 0 if a sanitizer hides that."""
+        """Returns its peak of memory, or 0 if a sanitizer hides that."""
         process = pathlib.Path(f"/proc/{self.process.pid}")
         if b"__asan_init" in pathlib.Path(self.program).read_bytes():
             return 0
@@ -137,12 +137,12 @@ class Server:
         return int(status.split("VmHWM:")[1].split()[0]) >> 10
 
     def table(self):
-        """The path of its table-N."""
+        """Returns the path of its table-N."""
         return max((path for path in self.folder.glob("table-*")
                     if path.name[6:].isdigit()), key=lambda path: int(path.name[6:]))
 
     def entries(self):
-        """The data of the entries in its log; it does not run."""
+        """Returns the data of the entries in its log. The server must not run."""
         with contextlib.closing(sqlite3.connect(self.table())) as file:
             return [data for data, in file.execute("SELECT data FROM entries")]
 
@@ -172,7 +172,7 @@ class Cluster:
                 server.end()
 
     def add(self, *options):
-        """A new server, which is waited for."""
+        """Starts a new server, waits for it, and returns it."""
         server = Server(self.program, self.folder / str(next(self.folders)))
         how = ["--new"]
         if self.servers:
@@ -199,7 +199,7 @@ class Cluster:
         return found[-1]
 
     def kinds(self):
-        """What the leader says of the members: voter, learner, ..."""
+        """Returns what the leader says of the members: voter, learner, ..."""
         info = self.leader().info()
         return [value.split()[1] for name, value in info.items()
                 if name.startswith("member")]

@@ -14,12 +14,12 @@ WINDOW = 300  # requests without an answer
 
 
 def padded(name):
-    """A value whose size follows from its name."""
+    """Returns a value whose size follows from its name."""
     return name + " " * SIZES[zlib.crc32(name.encode()) % len(SIZES)]
 
 
 def unpadded(value):
-    """Its name; what is not such a value stays as it is."""
+    """Returns the value's name; another kind of value stays as it is."""
     is_whole = isinstance(value, str) and value == padded(value.rstrip())
     return value.rstrip() if is_whole else value
 
@@ -41,7 +41,7 @@ class Stream:
         self.verdicts = []
 
     def run(self, goes_on):
-        """Until goes_on() is false, or the connection ends."""
+        """Sends until goes_on() is false, or the connection ends."""
         sender = threading.Thread(target=self._send, args=(goes_on,), daemon=True)
         sender.start()
         try:

@@ -177,13 +177,14 @@ class TestServer(Case):
 
     @staticmethod
     def damage(server):
-        """Changes the last entry of its log."""
+        """Changes the last entry of the server's log."""
         with contextlib.closing(sqlite3.connect(server.table())) as file, file:
             file.execute("UPDATE entries SET term = term + 1 WHERE position = "
                          "(SELECT max(position) FROM entries)")
 
     def test_whoever_is_left_can_go_on(self):
-        """Even one that had left, or whose disk forgets, at another address."""
+        """That holds for a server that had left, or whose disk forgets, at another
+        address."""
         cluster = self.cluster(2)
         left, other = cluster.servers
         left.ask("SET", "x", "1")

@@ -35,7 +35,7 @@ BROKEN = (b'SET a "open\r\n', b"SET a 'x'y\r\n", b"*x\r\n", b"*1\r\nGET\r\n",
 
 
 def draw(chance, in_transaction):
-    """A request that raftkv is to answer as Redis does."""
+    """Returns a request that raftkv is to answer as Redis does."""
     key, value = chance.choice(KEYS), chance.choice(VALUES)
     lacking = 0 if in_transaction else 1  # there, raftkv refuses it before EXEC
     flags = chance.choices(("NX", "xx", "GET", "get", "NEVER"), (3, 3, 3, 3, lacking),
@@ -66,7 +66,7 @@ def draw(chance, in_transaction):
 
 
 def conversation(chance):
-    """The requests of one connection; the last one ends it."""
+    """Returns the requests of one connection; the last one ends it."""
     requests = []
     in_transaction = False
     for _ in range(chance.randrange(150)):
@@ -83,8 +83,8 @@ def conversation(chance):
 
 
 def essence(file):
-    """The next answer, byte for byte, but without the wording of an error and without
-    what HELLO says about the server. None at the end."""
+    """Returns the next answer, byte for byte, but without the wording of an error and
+    without what HELLO says about the server. None at the end."""
     line = file.readline()
     kind = line[:1]
     if kind == b"-":
@@ -115,8 +115,9 @@ class TestClients(Case):
         return cluster.servers[cluster.servers[0] is cluster.leader()]
 
     def start_redis(self):
-        """Its port. Debian's redis-server is a link to redis-check-rdb of redis-tools,
-        in a package that also starts a daemon; this link spares that."""
+        """Starts Redis, and returns its port. Debian's redis-server is a link to
+        redis-check-rdb of redis-tools, in a package that also starts a daemon; this link
+        spares that."""
         program = self.folder / "redis-server"
         program.symlink_to(shutil.which("redis-check-rdb"))
         port = free_port()

@@ -40,7 +40,7 @@ class TestDisks(unittest.TestCase):
 
     @staticmethod
     def table(server):
-        """The N of its table-N."""
+        """Returns the N of the server's table-N."""
         return max(int(file.name.split("-")[1])
                    for file in server.folder.glob("table-*"))
 
@@ -92,7 +92,7 @@ class TestDisks(unittest.TestCase):
         self.assertEqual(server.ask("GET", "x"), "2")
 
     def test_what_the_disk_changed_is_not_believed(self):
-        """Neither in the file nor in SQLite's log beside it, of which SQLite would
+        """That holds for the file and for SQLite's log beside it, of which SQLite would
         drop the rest."""
         for name, problem in (("", "has changed or lost"), ("-wal", "lost the last")):
             with self.subTest(name), tempfile.TemporaryDirectory() as folder:

@@ -37,7 +37,7 @@ from kv_streams import Stream, padded, unpadded
 
 SERVERS = 5
 CLIENTS = 6
-DEPTHS = 1, 1, 1, 1, 2, 3, 8  # of their pipelines
+DEPTHS = 1, 1, 1, 1, 2, 3, 8  # the depths of their pipelines
 STREAMS = 3
 MOST_WAIT_S = 5  # for a write, while a majority is whole
 KEYS = 6  # at a time; others every KEYS_S seconds
@@ -87,7 +87,7 @@ class Recorder:
                 self.record(operation, None)
 
     def draw(self, place):
-        """A request, and its operation. The operations of a pipeline overlap, so
+        """Returns a request and its operation. The operations of a pipeline overlap, so
         each place in it counts as a client."""
         epoch = int(time.monotonic() / KEYS_S)
         key = f"{epoch}-{self.chance.randrange(KEYS)}"
@@ -105,7 +105,7 @@ class Recorder:
                        "key": key, "value": value, "start": time.monotonic()}
 
     def ask(self, requests):
-        """Each answer, with the time at which it came."""
+        """Returns each answer, with the time at which it came."""
         answers = []
         try:
             self.client.socket.sendall(b"".join(request(*words) for words in requests))
@@ -139,7 +139,7 @@ class Recorder:
 
 
 def stream(ports, end, chance, verdicts):
-    """Streams, one after the other, each until its connection ends."""
+    """Runs streams one after the other, each until its connection ends."""
     old_keys = ["none"]
     while time.monotonic() < end:
         try:
@@ -155,7 +155,7 @@ def stream(ports, end, chance, verdicts):
 
 
 def count_twice(ports, end, chance, verdicts):
-    """Transactions that keep two counters equal."""
+    """Sends transactions that keep two counters equal."""
     requests = ("MULTI",), ("INCR", "left"), ("INCR", "right"), ("EXEC",)
     while time.monotonic() < end:
         with contextlib.suppress(OSError), Client(chance.choice(ports)) as client:
@@ -183,7 +183,7 @@ def feel_pulse(place, ports, end, beats):
 
 
 def fill(ports, end):
-    """Large values, for snapshots to be made and sent."""
+    """Writes large values, so that snapshots are made and sent."""
     client = None
     for n in itertools.count():
         if time.monotonic() > end:
@@ -208,7 +208,7 @@ class Faults:
         self.hits_leader = False  # whether the present fault does
 
     def victims(self, most):
-        """Some servers, the leader first if it is among them."""
+        """Returns some servers, the leader first if it is among them."""
         servers = list(self.cluster.servers)
         leader = self.cluster.leader()
         self.chance.shuffle(servers)
@@ -251,15 +251,15 @@ class Faults:
             server.process.send_signal(signal.SIGCONT)
 
     def isolate(self):
-        """Some servers are cut off from the others, ..."""
+        """Cuts some servers off from the others."""
         self.cut(("from", "to"))
 
     def mute(self):
-        """... or are not heard by them, ..."""
+        """Keeps the others from hearing some servers."""
         self.cut(("from",))
 
     def deafen(self):
-        """... or do not hear them."""
+        """Keeps some servers from hearing the others."""
         self.cut(("to",))
 
     def cut(self, directions):
@@ -285,7 +285,8 @@ class Faults:
                           "the new one is a voter")
 
     def run(self, end):
-        """All faults until then: what, whether it hit the leader, and when."""
+        """Injects faults until `end`. Returns the name of each, whether it hit the
+        leader, and when it began."""
         faults = []
         kinds = {self.kill: 6, self.stop: 4, self.hand_over: 2, self.replace: 2,
                  self.kill_all: 1}
@@ -305,7 +306,7 @@ class Faults:
 
 
 def waits(beats, faults):
-    """For each kind of fault, and whether it hit the leader, the longest times in
+    """Returns, for each kind of fault and whether it hit the leader, the longest times in
     which no write was answered, one for each fault, in ms."""
     found = collections.defaultdict(list)
     for i, (name, hits_leader, began) in enumerate(faults):
@@ -320,7 +321,7 @@ def waits(beats, faults):
 
 
 def print_waits(found):
-    """A table of them; gives the longest where a majority was whole, in s."""
+    """Prints the waits, and returns the longest where a majority was whole, in s."""
     print("fault       leader  times  median  longest time without an answered write")
     for (name, hits_leader), times in sorted(found.items()):
         print(f"{name:11} {'hit' if hits_leader else 'spared':6} {len(times):6} "
@@ -341,7 +342,7 @@ def check_counter(cluster, recorders):
 
 
 def judge(raftsim, folder):
-    """Whether all that the clients wrote down is linearizable."""
+    """Returns 0 if all that the clients wrote down is linearizable."""
     path = folder / "history.jsonl"
     with open(path, "wb") as history:
         for part in folder.glob("client-*.jsonl"):
@@ -350,7 +351,7 @@ def judge(raftsim, folder):
 
 
 def run(raftkv, raftsim, folder, seconds, chance):
-    """The exit code: 0 if all is as promised."""
+    """Returns the exit code: 0 if all is as promised."""
     network = Network() if chance.random() < 0.7 else None
     with Cluster(raftkv, folder, SERVERS, network) as cluster:
         ports = [server.port for server in cluster.servers]

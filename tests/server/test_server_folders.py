@@ -27,7 +27,7 @@ class TestFolders(Case):
         return server
 
     def stored(self, name):
-        """The server of a copy of a folder in server_formats/."""
+        """Returns the server of a copy of a folder in server_formats/."""
         server = Server(RAFTKV, self.folder / f"format-{name}")
         shutil.copytree(FORMATS / name, server.folder)
         server.host, server.port = "127.73.75.86", 7001

@@ -69,7 +69,7 @@ class TestLimits(Case):
         self.assertEqual(server.entries().count(batch), 2)
 
     def hoard(self, server, count, requests):
-        """Clients that send this, and read nothing."""
+        """Starts clients that send this and read nothing."""
         for _ in range(count):
             client = self.enter(Client(server.port))
             with contextlib.suppress(ConnectionError):

@@ -12,7 +12,7 @@ static struct slice text(const char *string)
     return (struct slice){(const uint8_t *)string, strlen(string)};
 }
 
-/* A batch of one command, with up to two arguments. */
+/* Returns a batch of one command, with up to two arguments. */
 static struct buffer batch(enum batch_kind command, struct slice first,
                            struct slice second)
 {
@@ -63,7 +63,7 @@ static struct buffer add_to(const char *key)
     return batch(BATCH_ADD, text(key), (struct slice){0});
 }
 
-/* The machine of another server, which gets a snapshot. */
+/* Returns the machine of another server, which gets a snapshot. */
 static struct machine copy_of(const struct machine *machine)
 {
     struct machine copy = {0};

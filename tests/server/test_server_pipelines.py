@@ -78,7 +78,7 @@ class TestOneServer(SharedCase):
     program = RAFTKV
 
     def test_all_answers_come(self):
-        """Also if the requests alone are more than the system's buffers hold."""
+        """That holds even if the requests alone exceed the system's buffers."""
         with Client(self.server.port) as client:
             for size, count, key in ((100000, 100, "k"), (1000, 10000, "k"),
                                      (2000, 10000, "k" * 2000)):

@@ -146,7 +146,7 @@ static bool passes(const struct criterion_test *test)
     return false;
 }
 
-/* Whether `names`, with spaces between, has `name`. */
+/* Returns whether `names`, with spaces between, has `name`. */
 static bool has_name(const char *names, const char *name)
 {
     const size_t size = strlen(name);

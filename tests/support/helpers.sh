@@ -24,7 +24,7 @@ pick() {
     squeeze | grep -aE "$@" | squeeze || unexpected "nothing matches $*"
 }
 
-# The input as one line, for a sentence that is wrapped.
+# Prints the input as one line, for a sentence that is wrapped.
 unwrap() {
     tr '\n' ' ' | squeeze
     echo
@@ -53,13 +53,13 @@ refused() {
     [ "$code" = 2 ] || unexpected "exit code $code"
 }
 
-# The value of each member KEY in JSON on one line, if it is no list or object.
+# Prints the value of each member KEY in JSON on one line, if it is no list or object.
 members() { # KEY...
     local keys=$*
     pick -o "\"(${keys// /|})\":(\"[^\"]*\"|[-0-9a-z]+)"
 }
 
-# Why the build leaves a part out; nothing if it does not.
+# Prints why the build leaves a part out; nothing if it does not.
 left_out() { # PURPOSE
     sed -n "s/^$1|[^|]*|//p" ../build/left-out.txt
 }

@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-/* What no compiler may foresee. */
+/* The compiler must not foresee this value. */
 static volatile int zero;
 static void *volatile kept;
 

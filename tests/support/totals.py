@@ -20,7 +20,7 @@ COUNTS = re.compile(r"^[^+\-\n]*Synthesis: Tested: (\d+) \| Passing: (\d+)", re.
 
 
 def count(test: dict, output: str) -> tuple[int, int]:
-    """The numbers of tests, and of those that passed."""
+    """Returns the numbers of tests, and of those that passed."""
     reports = COUNTS.findall(output)
     tested, passing = map(int, reports[-1]) if reports else (1, 1)
     if "counts" in re.split(r"\W+", test["name"]) and not (reports and tested):

@@ -12,7 +12,7 @@ static void add(struct sample_set *samples, uint32_t run, uint64_t value,
                    is_censored);
 }
 
-/* Without its masses. */
+/* Returns the summary without its masses. */
 static struct summary summarize(struct sample_set *samples)
 {
     struct summary summary = sample_set_summarize(samples);

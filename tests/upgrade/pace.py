@@ -24,7 +24,7 @@ from typing import NamedTuple
 
 NEAR = 0.9
 CLIENTS = 16
-OVERHEAD_BYTES = 128  # of a message with one entry, its key included
+OVERHEAD_BYTES = 128  # a message with one entry adds this, its key included
 DELAY_S = 0.003  # between servers, one way: 1 to 5 ms
 CLIENT_DELAY_S = 0.0005
 COMMITS = 600  # that link and disk allow in a run
@@ -99,7 +99,7 @@ GRID = [
 
 
 def share_of(raftsim, node, cell, seeds):
-    """What it commits of what is allowed, and how many runs failed."""
+    """Returns the share of the allowed commits that it makes, and the failed runs."""
     with tempfile.NamedTemporaryFile("w", suffix=".json") as file:
         json.dump(cell.scenario(), file)
         file.flush()
@@ -116,7 +116,7 @@ def share_of(raftsim, node, cell, seeds):
 
 
 def judge(raftsim, nodes, cell):
-    """The shares of all nodes, and what is wrong with the first."""
+    """Returns the shares of all nodes, and what is wrong with the first."""
     for seeds in SEEDS, MORE_SEEDS:
         results = [share_of(raftsim, node, cell, seeds) for node in nodes]
         shares = [share for share, _ in results]

@@ -17,7 +17,7 @@ QUIET = (
 
 
 def find():
-    """The program; None if there is none."""
+    """Returns the path of the browser, or None if there is none."""
     return shutil.which("chromium") or shutil.which("chromium-browser")
 
 
@@ -60,7 +60,7 @@ class Browser:
         shutil.rmtree(self.profile, ignore_errors=True)
 
     def read(self):
-        """The next message."""
+        """Returns the next message."""
         while b"\0" not in self.rest:
             more = os.read(self.receive_from, 1 << 20)
             if not more:
@@ -70,7 +70,7 @@ class Browser:
         return json.loads(text)
 
     def call(self, method, **parameters):
-        """Calls it by its name in the DevTools protocol."""
+        """Calls a method by its name in the DevTools protocol."""
         number = next(self.numbers)
         message = {"id": number, "method": method, "params": parameters}
         if self.session is not None:
@@ -90,7 +90,7 @@ class Browser:
         self.call("Page.navigate", url=url)
 
     def evaluate(self, text):
-        """The value of an expression."""
+        """Returns the value of an expression."""
         result = self.call(
             "Runtime.evaluate", expression=text, returnByValue=True, awaitPromise=True
         )
@@ -118,11 +118,11 @@ class Browser:
                       clickCount=1)
 
     def requests(self):
-        """All addresses that were asked for."""
+        """Returns all addresses that were asked for."""
         return [event["params"]["request"]["url"] for event in self.events
                 if event.get("method") == "Network.requestWillBeSent"]
 
     def faults(self):
-        """What went wrong in scripts."""
+        """Returns what went wrong in scripts."""
         return [event["params"] for event in self.events
                 if event.get("method") in ("Runtime.exceptionThrown", "Log.entryAdded")]

@@ -92,7 +92,7 @@ FIND = """(async () => {
 
 
 def watch(page):
-    """Once, before the pages are opened."""
+    """Records what is written on canvases. Call it once, before pages are opened."""
     page.call("Page.addScriptToEvaluateOnNewDocument", source=WATCH)
 
 
@@ -103,6 +103,6 @@ def resize(page, width, height):
 
 
 def faults(page):
-    """What is wrong with the labels that are shown now."""
+    """Returns what is wrong with the labels that are shown now."""
     found = page.evaluate(FIND)
     return found["faults"] if found["count"] >= 10 else ["there are hardly any labels"]

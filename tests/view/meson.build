@@ -12,7 +12,7 @@ if zlib.found()
   )
 endif
 
-# The same, with the simulator in the page.
+# The playground, which has the simulator in the page.
 if can_compile_wasm
   test('playground', find_program('test_playground.py'),
     args: [raftsim, playground_page, source / 'scenarios'],

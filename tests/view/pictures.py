@@ -41,7 +41,7 @@ def save(page, name, part="body"):
 
 
 def show_failure(page, build, folder):
-    """Figure 8, with a leader that commits by counting."""
+    """Saves a picture of Figure 8, with a leader that commits by counting."""
     path = pathlib.Path(folder, "figure-8.html")
     subprocess.run([build / "tests/mutants/raftsim-commit-old-term", "view",
                     "scenarios/figure-8.json", "-o", path], cwd=TOP, check=True)
@@ -55,7 +55,7 @@ def show_failure(page, build, folder):
 
 
 def show_tutorial(page, build, folder):
-    """The failure of the tutorial, by its own commands up to `raftsim view`."""
+    """Shows the failure of the tutorial, by its own commands up to `raftsim view`."""
     text = (TOP / check_readme.TUTORIAL).read_text("utf-8")
     os.environ["PATH"] = f"{build / 'tools'}:{os.environ['PATH']}"
     os.environ["XDG_STATE_HOME"] = folder
@@ -74,7 +74,7 @@ def show_tutorial(page, build, folder):
 
 
 def show_playground(page, build):
-    """An election after a crash of the leader."""
+    """Shows an election after a crash of the leader."""
     page.open((build / "tools/view/playground/playground.html").as_uri())
     page.wait_for("parseFloat(document.getElementById('now')?.value) > 0.6", 120)
     page.evaluate("document.querySelector('.leads').dispatchEvent(new Event('click'))")

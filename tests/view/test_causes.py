@@ -34,11 +34,11 @@ EXACT = {"network": {"delay": "1ms"}, "disk": {"fsync": "1ms"}, **QUIET}
 
 
 def write(at, node, value):
-    """A step of a scenario."""
+    """Returns a step of a scenario."""
     return {"at": at, "propose": {"to": node, "key": EVIL, "value": value}}
 
 
-# What the library without a defect cannot survive.
+# The library fails these scenarios even without a defect.
 FAILURES = {
     "stale-lease": {
         **QUIET, "duration": "600ms", "raft": {"lease_reads": True, "clock_drift": "1%"},
@@ -71,7 +71,7 @@ FAILURES = {
     },
 }
 
-# By the name of the mutant.
+# Each mutant has a scenario that it fails.
 DEFECTS = {
     "commit-old-term": json.loads((TOP / "scenarios/figure-8.json").read_bytes()),
     "joint-single-quorum": {
@@ -121,7 +121,7 @@ class Causes(unittest.TestCase):
         self.page.wait_for("document.querySelector('.card') !== null")
 
     def texts(self, selector):
-        """What the elements say that are shown."""
+        """Returns the texts of the elements that are shown."""
         return self.page.evaluate(
             f"[...document.querySelectorAll({json.dumps(selector)})]"
             ".filter((one) => one.checkVisibility()).map((one) => one.textContent)"

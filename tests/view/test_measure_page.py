@@ -109,7 +109,7 @@ READINGS = """(() => {
 
 
 def read_axis(labels, x):
-    """In ms. Three labels tell whether the axis is linear or logarithmic."""
+    """Returns ms. Three labels tell whether the axis is linear or logarithmic."""
     (x0, v0), (x1, v1), *_, (x2, v2) = sorted(
         (at, float(text.split()[0]) * (1000 if text.endswith(" s") else 1))
         for at, text in labels)

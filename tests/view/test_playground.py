@@ -53,7 +53,7 @@ TEXT = "document.getElementById('text')"
 
 
 def native_hash(text):
-    """The hash of the same run by the command."""
+    """Returns the hash of the same run by the command."""
     with tempfile.TemporaryDirectory() as folder:
         path = os.path.join(folder, "mine.json")
         pathlib.Path(path).write_text(text, encoding="utf-8")
@@ -82,7 +82,7 @@ class Playground(unittest.TestCase):
         self.page.wait_for(LEADER)
 
     def set_speed(self, speed):
-        """One of the menu."""
+        """Chooses a speed of the menu."""
         self.page.evaluate(f"document.getElementById('speed').value = '{speed}'")
 
     def write(self, text):

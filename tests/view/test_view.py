@@ -52,7 +52,7 @@ class Files(unittest.TestCase):
             json.dump(SCENARIO, file)
 
     def path(self, name):
-        """Of a file in the folder."""
+        """Returns the path of a file in the folder."""
         return os.path.join(self.folder, name)
 
     def test_a_page_is_named_after_scenario_and_seed(self):
@@ -115,12 +115,12 @@ class Pages(unittest.TestCase):
         self.page.wait_for("document.body?.dataset.view")
 
     def text(self, selector):
-        """What an element says."""
+        """Returns the text of an element."""
         name = json.dumps(selector)
         return self.page.evaluate(f"document.querySelector({name}).textContent")
 
     def step(self):
-        """The number of the step that is shown."""
+        """Returns the number of the step that is shown."""
         return int(self.text("#moment h2").split(",")[0].split()[1])
 
     def test_it_opens_with_what_went_wrong_and_loads_nothing(self):
@@ -174,7 +174,7 @@ class Pages(unittest.TestCase):
         self.assertEqual(self.step(), 4)
 
     def picture(self):
-        """The diagram of the whole run, once it is drawn."""
+        """Returns the diagram of the whole run, once it is drawn."""
         self.page.press("0")
         self.page.evaluate("new Promise((done) => setTimeout(done, 100))")
         return self.page.evaluate("document.querySelector('#diagram').toDataURL()")

@@ -14,7 +14,7 @@ import (
 // A moment is a state of a server, in the numbers of the paper. Servers count from 0.
 type moment struct {
 	term, vote, commit, applied, snapshot int
-	terms                                 []int // of the entries from index 1 on
+	terms                                 []int // the terms of the entries from index 1 on
 }
 
 var (

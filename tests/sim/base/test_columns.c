@@ -5,7 +5,7 @@
 
 static const char *const names[] = {"step", "node", NULL};
 
-/* `columns` as an object without a name. */
+/* Expects `columns` to be written as this object without a name. */
 static void expect(struct sim_columns *columns, const char *text)
 {
     struct sim_json_writer json = {0};

@@ -1,5 +1,4 @@
-/* What was asked for, against what the logs take; and who voted for a leader.
- */
+/* The checks that compare logs with requests, and leaders with their votes. */
 #include <criterion/criterion.h>
 #include <string.h>
 
@@ -11,14 +10,16 @@ static const struct sim_node_type type = {
     .shows = SIM_SHOWS_ALL,
 };
 
-/* All that happens is told, so that nothing else may have happened. */
+/* Tells the checker that it sees all, so that nothing else may have
+ * happened. */
 static void tell_all(struct paper *c)
 {
     sim_checker_set_type(c->checker, &type);
 }
 
-/* A step of node 1 to the log `tip`, in which it is given `input` and accepts
- * that as the entry at `accepted`, or, if that is 0, rejects it for now. */
+/* Takes a step of node 1 to the log `tip`, in which it is given `input` and
+ * accepts that as the entry at `accepted`, or, if that is 0, rejects it for
+ * now. */
 static void ask(struct paper *c, struct sim_input input, uint64_t accepted,
                 sim_tip tip)
 {
@@ -65,7 +66,7 @@ static struct sim_input timer(void)
     return (struct sim_input){.kind = SIM_INPUT_TIMER};
 }
 
-/* A leader with the entries a, b and c. */
+/* Returns a history whose leader has the entries a, b and c. */
 static struct paper *start(void)
 {
     struct paper *c = paper_start_with_leader(1);

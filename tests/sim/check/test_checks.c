@@ -18,8 +18,8 @@ static const char *owner_of(enum sim_check check)
     return property == SIM_CONTRACT ? "contract" : sim_property_name(property);
 }
 
-/* The first check from `from` on that has the words; SIM_CHECK_COUNT if none
- * has. */
+/* Returns the first check from `from` on that has the words; SIM_CHECK_COUNT if
+ * none has. */
 static enum sim_check find(int from, const char *owner, const char *kind)
 {
     for (int i = from; i < SIM_CHECK_COUNT; i++) {
@@ -100,8 +100,8 @@ Test(checks, know_all_released_words)
     }
 }
 
-/* So many letters fit a phone. A placeholder is longer than most of its values.
- */
+/* So many characters fit a phone. A placeholder is longer than most of its
+ * values. */
 #define LONGEST_HEADLINE 56u
 
 Test(checks, each_violation_has_a_short_headline)

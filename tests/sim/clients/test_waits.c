@@ -1,4 +1,4 @@
-/* What clients feel: latencies, the longest wait, and why. */
+/* What clients see: latencies, the longest wait, and its reason. */
 #include "sim/clients/waits.h"
 
 #include <criterion/criterion.h>
@@ -21,7 +21,7 @@ static int by_size(const void *a, const void *b)
     return x < y ? -1 : x > y;
 }
 
-/* Beside the sorted durations themselves, of all sizes. */
+/* The quantiles are compared with the sorted durations, of all sizes. */
 Test(waits, a_quantile_is_less_than_a_128th_too_high)
 {
     enum { MOST = 3000 };
@@ -90,7 +90,7 @@ Test(waits, a_wait_lasts_until_the_answer_and_names_the_silent_node)
     sim_clients_free(clients);
 }
 
-/* Of the time from 2 s to 3 s only that part counts. */
+/* Only the part of the wait from 2 s to 3 s counts. */
 Test(waits, a_wait_that_goes_on_counts_within_the_time_that_is_watched)
 {
     struct sim_workload workload = workload_of(0);

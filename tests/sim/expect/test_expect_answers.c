@@ -1,4 +1,4 @@
-/* What a scenario expects clients to feel. */
+/* What a scenario expects of the answers to clients. */
 #include <criterion/criterion.h>
 #include <stdio.h>
 #include <string.h>
@@ -49,7 +49,7 @@ Test(expect_answers, are_met_or_missed)
          " 'answers_at_least': 1}]",
          "/expect/during/0/answers_at_least",
          "expected at least 1 answer, saw 0"},
-        /* Nobody waits for long, but some go without an answer. */
+        /* No client waits for long, but some go without an answer. */
         {", 'give_up': '100ms'", "'answered_within': '3s'",
          "/expect/answered_within", ", and gave up "},
         {", 'give_up': '100ms'",

@@ -1,4 +1,5 @@
-/* Stories of broken nodes tell what is broken; of sound ones, nothing is. */
+/* The explanation names the defect of a broken node, and none of a sound
+ * one. */
 #include <criterion/criterion.h>
 #include <string.h>
 
@@ -15,9 +16,9 @@
 struct tale {
     const struct broken_type *type;
     const char *body;
-    const char *words[MAX_WORDS]; /* of lines, in their order */
-    const char *breach;           /* of the line that breaks a rule; or NULL */
-    const char *rule;             /* of the rule; or NULL: none is known */
+    const char *words[MAX_WORDS]; /* parts of the lines, in their order */
+    const char *breach;           /* a part of the line that breaks a rule */
+    const char *rule;             /* a part of the rule; NULL: none is known */
 };
 
 /* Node 3 becomes leader while node 1 has a lease, and is cut off. */
@@ -165,7 +166,7 @@ Test(why, who_trusts_a_false_claim_is_not_blamed)
     sim_why_story_free(&told.story);
 }
 
-/* Node 1 claims the same in term 1, and nobody comes to harm. */
+/* Node 1 claims the same in term 1, and that does no harm. */
 Test(why, the_broken_step_that_did_harm_is_named)
 {
     struct told told =
@@ -286,7 +287,7 @@ Test(rec, a_lost_message_is_blamed_on_a_cut_that_held_its_link)
     sim_why_story_free(&told.story);
 }
 
-/* Of a cut in one direction, also whom nobody reaches any more. */
+/* For a cut in one direction, it also names the node that is out of reach. */
 Test(why, a_cut_has_its_direction)
 {
     struct told told = why_told("'nodes': 5, 'duration': '3s',"

@@ -7,7 +7,7 @@
 
 #define SIZE 1024u
 
-/* Its steps are done by hand. */
+/* Returns a rig whose steps are done by hand. */
 static struct rig *recorded_rig(uint32_t n, const char *action)
 {
     char text[SIZE];

@@ -15,7 +15,7 @@
 
 enum { MOST_LETTERS = 14, N_TEXTS = 2 << MOST_LETTERS };
 
-/* Longer than all that anybody reads, whatever is appended. */
+/* This is longer than any value that is read, whatever is appended. */
 #define OTHER UINT64_MAX
 
 struct texts {
@@ -101,7 +101,8 @@ static bool take_effect(const struct sim_history_operation *operation,
     return false;
 }
 
-/* Whether the operation can take effect when `done` have, and nothing else. */
+/* Returns whether the operation can take effect when `done` have, and nothing
+ * else. */
 static bool can_be_next(const struct belief *belief, unsigned done, uint32_t i)
 {
     const struct sim_history_operation *next =
@@ -137,9 +138,9 @@ static void reach(struct reached *reached, unsigned done, uint64_t value)
     reached->n[done]++;
 }
 
-/* From no value; in a window that starts later, from any. Those that make a
- * difference are what somebody asks about, and what that can have grown from.
- */
+/* Starts from no value; in a window that starts later, from any. The values
+ * that make a difference are those that an operation asks about, and what these
+ * can have grown from. */
 static void start(struct reached *reached, const struct belief *belief)
 {
     memset(reached->n, 0, sizeof(reached->n));
@@ -184,7 +185,8 @@ static bool has_order(const struct belief *belief)
     return false;
 }
 
-/* The operations that were invoked from `start` on and returned until `end`. */
+/* Returns the operations that were invoked from `start` on and returned until
+ * `end`. */
 static unsigned within(const struct sim_history *history, uint64_t start,
                        uint64_t end)
 {
@@ -199,7 +201,7 @@ static unsigned within(const struct sim_history *history, uint64_t start,
     return bits;
 }
 
-/* Where the shortest prefix without an order ends; 0: nowhere. */
+/* Returns where the shortest prefix without an order ends; 0: nowhere. */
 static uint64_t end_of_order(const struct sim_history *history)
 {
     for (uint64_t end = 1; end <= UINT64_C(2) * TINY; end++) {
@@ -238,8 +240,8 @@ static struct sim_history_request random_request(struct sim_prng *prng,
     return request;
 }
 
-/* A few operations of a correct store. Of the first `n_right` everything is
- * true; the next to return told something else. */
+/* Returns a few operations of a correct store. The first `n_right` are right in
+ * everything; the next one to return reports something else. */
 static struct sim_history *tiny_history(struct texts *texts, uint64_t seed,
                                         uint32_t n_right)
 {

@@ -145,7 +145,7 @@ static void wait_for_heartbeat(struct broken_node *self,
     }
 }
 
-/* Only in a life in which it has followed another leader. */
+/* It waits only in a life in which it has followed another leader. */
 static void wait_once_it_followed(struct broken_node *self,
                                   const struct sim_input *input)
 {

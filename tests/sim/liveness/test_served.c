@@ -69,7 +69,7 @@ Test(served, only_a_majority_that_works_has_to_serve)
         RUN(", 'faults': [{'at': '1s', 'isolate': 'all'}]"),
         RUN(", 'nodes': 5, 'faults': [{'at': '1s', 'mesh': [[1, 2], [2, 3], "
             "[3, 4], [4, 5]], 'for': '20s'}]"),
-        /* The leader is heard, but hears nobody, and nothing makes it step
+        /* The leader is heard, but hears no node, and nothing makes it step
          * down. */
         RUN(", 'raft': {'check_quorum': false}, 'faults': [{'at': '1s', 'cut': "
             "{'from': 'rest', 'to': 'leader'}, 'for': '20s'}]"),

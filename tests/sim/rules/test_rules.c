@@ -14,7 +14,7 @@
 
 /* --- the table ------------------------------------------------------------ */
 
-/* The first of that name; NULL. */
+/* Returns the first rule of that name, or NULL. */
 static const struct sim_rule *rule_named(const char *name)
 {
     const struct sim_rule_topic *topic;

@@ -80,7 +80,7 @@ static struct use *use_of(struct survey *survey, const void *owner,
     return &survey->uses[survey->n_uses++];
 }
 
-/* The type of the single values of a key. */
+/* Returns the type of the single values of a key. */
 static const struct sim_key_type *leaf_of(const struct sim_key_type *type)
 {
     while (type->item != NULL) {
@@ -168,7 +168,7 @@ static void note(struct survey *survey, const struct sim_key *key,
     sim_keys_below(key, &keys);
     const struct sim_json_value *part = sim_json_first(&survey->json, value);
     for (; part != NULL; part = sim_json_next(&survey->json, part)) {
-        const struct sim_key *row = key; /* of an item, or of "one_of" */
+        const struct sim_key *row = key; /* the key of an item or of "one_of" */
         for (size_t i = 0; i < keys.count; i++) {
             if (strcmp(keys.names[i], sim_json_key(part)) == 0) {
                 row = keys.rows[i];
@@ -193,7 +193,8 @@ static void note_file(struct survey *survey, const char *name)
 
 /* --- what they should have ------------------------------------------------ */
 
-/* NULL if nothing is missing. Where "one_of" cannot stand, one value does. */
+/* Returns what is missing, or NULL. Where "one_of" cannot stand, one value
+ * does. */
 static const char *lack_of(const struct sim_key *key, const struct use *use,
                            bool is_open)
 {

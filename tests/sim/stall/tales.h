@@ -7,11 +7,10 @@
 #define MAX_LINES 6u
 
 struct tale {
-    const char *body;                 /* of the scenario, as harness_parse() */
+    const char *body;                 /* the scenario, for harness_parse() */
     const struct sim_node_type *type; /* NULL: raft/ */
 
-    /* Of the first thing that is missed, with each of 20 seeds that misses one:
-     */
+    /* The causes of the first miss, with each of 20 seeds that has one: */
     enum sim_cause_kind
         causes[SIM_MAX_CAUSES]; /* in their order, among others */
     enum sim_cause_kind never;
@@ -19,15 +18,15 @@ struct tale {
 
     /* With seed 1; '#' stands for a number: */
     const char *words; /* a part of what was in the way; NULL: nothing was */
-    const char *rule;  /* of the story; or NULL */
-    const char *lines[MAX_LINES]; /* of the story, in their order */
+    const char *rule;  /* the explanation's rule; or NULL */
+    const char *lines[MAX_LINES]; /* parts of its lines, in their order */
 };
 
 void expect_tales(const struct tale *tales, size_t count);
 
 #define EXPECT_TALES(tales) expect_tales(tales, sizeof(tales) / sizeof *(tales))
 
-/* A whole run, to be freed before the scenario. */
+/* Returns a whole run, which is to be freed before the scenario. */
 struct sim_simulation *run_to_end(const struct sim_scenario *scenario,
                                   uint64_t seed, bool recorded);
 

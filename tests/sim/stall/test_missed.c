@@ -373,8 +373,8 @@ Test(missed, a_removal_that_is_not_committed_removes_nobody)
     EXPECT_TALES(tales);
 }
 
-/* Whoever lacks the change counts by the members before it, and is refused by
- * those that have it. */
+/* A node that lacks the change counts by the members before it, and is refused
+ * by those that have it. */
 Test(missed, a_change_of_the_members_takes_the_majority)
 {
     static const struct tale tales[] = {
@@ -445,7 +445,7 @@ Test(missed, what_slows_commits_is_told)
     EXPECT_TALES(tales);
 }
 
-/* Who answers the leader, and who is of use to it, are two questions. */
+/* A voter can answer the leader, and still be of no use to it. */
 Test(missed, a_voter_that_gets_nothing_is_told)
 {
     static const struct tale tales[] = {
@@ -546,7 +546,7 @@ Test(missed, a_leader_is_told_since_it_leads)
     EXPECT_TALES(tales);
 }
 
-/* Each node with its own time, or with none. */
+/* Each node is named with its own time, or with none. */
 Test(missed, who_never_answered_is_told_apart)
 {
     static const struct tale tales[] = {
@@ -580,7 +580,7 @@ Test(missed, the_last_change_of_the_members_is_told)
     EXPECT_TALES(tales);
 }
 
-/* Why that node does not lead, rather than that another one does. */
+/* The report says why that node does not lead, not that another one does. */
 Test(missed, what_keeps_a_node_from_leading_is_told)
 {
     static const struct tale tales[] = {
@@ -688,7 +688,7 @@ Test(missed, a_setting_that_is_in_the_way_is_named)
     EXPECT_TALES(tales);
 }
 
-/* Of several things that are slow, the one that holds the others back. */
+/* If several things are slow, the one that holds the others back is named. */
 Test(missed, the_narrowest_place_is_named)
 {
     static const struct tale tales[] = {
@@ -790,7 +790,8 @@ Test(missed, limits_of_clients_and_leaders_are_named)
     EXPECT_TALES(tales);
 }
 
-/* Who deposed it counts, not that it never heard from another leader. */
+/* The report names the node that deposed it, not that it never heard from
+ * another leader. */
 Test(missed, a_leader_that_was_deposed_campaigns_again)
 {
     static const struct tale tales[] = {

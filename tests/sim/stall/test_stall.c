@@ -10,7 +10,8 @@
 
 #define MS UINT64_C(1000)
 
-/* Node 1 is down in every other of `count` milliseconds, from the second on. */
+/* Returns a timeline in which node 1 is down in every other of `count`
+ * milliseconds, from the second on. */
 static struct sim_timeline flapping(uint64_t count, bool is_bounded)
 {
     struct sim_timeline timeline = sim_timeline_new(2, is_bounded);
@@ -76,8 +77,8 @@ static const char random_faults[] =
 
 #define SEEDS 200u
 
-/* Whether an entry was appended and committed within one epoch of that time.
- * Across epochs, nodes can store it in turn. */
+/* Returns whether an entry was appended and committed within one epoch of that
+ * time. Across epochs, nodes can store it in turn. */
 static bool commits_new_entry(const struct sim_recorder *rec,
                               struct sim_interval time)
 {
@@ -232,7 +233,7 @@ Test(stall, time_without_a_leader_is_of_the_whole_wait_however_many_faults)
                  result.longest_wait.waited_us);
 }
 
-/* What was in the way of the first unmet expectation. */
+/* Describes what was in the way of the first unmet expectation. */
 static void tell_first(const char *text, const struct sim_node_type *type,
                        uint64_t seed, char words[SIM_OBSTACLE_SIZE])
 {
@@ -305,7 +306,7 @@ Test(stall, leaders_that_nothing_shows_are_not_said_to_be_missing)
     cr_expect_null(strstr(words, "no leader"), "%s", words);
 }
 
-/* As in a run that its first step stops. */
+/* This happens in a run that its first step stops. */
 Test(stall, no_election_is_missed_in_no_time)
 {
     struct sim_scenario *scenario =

@@ -136,7 +136,7 @@ Test(hosts, all_others_can_be_cut_off_from_a_drawn_node)
                 n_open++;
             }
         }
-        cr_expect_eq(n_open, 9); /* of 12, without the three to that node */
+        cr_expect_eq(n_open, 9); /* 12 links, less the three to that node */
         rig_free(rig);
     }
 }

@@ -18,7 +18,7 @@
     " 'disk': {'write': '0us', 'fsync': '2ms'},"                               \
     " 'workload': {'clients': 0, 'delay': '0us'}, " keys "}"
 
-/* Of the echo node; from this sender, for a message. */
+/* Returns an input of the echo node; for a message, one from this sender. */
 static const struct echo_input *nth_input(const struct rig *rig, uint32_t node,
                                           enum sim_input_kind kind,
                                           uint32_t from, size_t n)
@@ -316,7 +316,7 @@ Test(late_host, clients_are_not_owed_service_by_busy_state_machines)
                  result.violation.text);
 }
 
-/* Votes come before the report of the candidate's own. */
+/* The votes arrive before the host reports the candidate's own as written. */
 Test(late_host, a_candidate_may_wait_for_the_report_of_its_vote)
 {
     struct sim_result result = harness_run(

@@ -48,7 +48,7 @@ type record struct {
 // durable is what a server saves.
 type durable struct {
 	Epoch    int
-	Choice   int      // the vote in Epoch, or nobody
+	Choice   int      // the vote in Epoch, if any
 	Cut      int      // the snapshot's last index
 	CutEpoch int      // and its term
 	Tail     []record // from index Cut + 1 on
@@ -66,7 +66,7 @@ type Raft struct {
 
 	role      role
 	heard     time.Time // from a leader
-	deadline  time.Time // of the next election
+	deadline  time.Time // when the next election begins
 	settled   int       // the commit index
 	delivered int
 	news      *sync.Cond // settled has grown
