@@ -7,6 +7,7 @@
 import os
 import subprocess
 import sys
+import tempfile
 import unittest
 
 sys.dont_write_bytecode = True
@@ -14,7 +15,7 @@ SOURCE = os.path.abspath(sys.argv.pop(1))
 sys.path.insert(0, os.path.join(SOURCE, "tools"))
 
 # pylint: disable=wrong-import-position
-from benchmark import callgrind, runs, table  # noqa: E402
+from benchmark import callgrind, report, runs, table  # noqa: E402
 
 # As callgrind writes it: names that are numbers the second time, code that was
 # inlined from b.c, and a call whose cost is that of what was called.
@@ -142,6 +143,13 @@ class Command(unittest.TestCase):
         self.assertGreater(len(groups), 10)
         for group in map(str.strip, groups):
             self.assertIn(f"\n  {group} ", told.stdout)
+
+    def test_output_keeps_the_other_sections(self):
+        self.assertIn("--output FILE", self.bench("--help").stdout)
+        with tempfile.NamedTemporaryFile("r") as file:
+            report.write(file.name, ["## A\n\n1", "## B\n\n2"])
+            report.write(file.name, ["## A\n\n3"])
+            self.assertEqual(file.read(), "## A\n\n3\n\n## B\n\n2\n")
 
     def test_bad_usage(self):
         for arguments, said in (

@@ -1,11 +1,13 @@
 """What tools/bench prints: one section for each group."""
 
+import re
 import textwrap
+from pathlib import Path
 
 
-def _wrapped(content):
-    """Paragraphs in lines as long as a terminal is wide; tables as they are."""
-    blocks = content.strip("\n").split("\n\n")
+def text(section, conditions):
+    """Returns a section and its conditions. Paragraphs are wrapped, and tables not."""
+    blocks = ["## " + section.title, *section.text.strip("\n").split("\n\n"), conditions]
     return "\n\n".join(
         block.strip("\n")
         if block.startswith("|") or "\n|" in block
@@ -14,6 +16,13 @@ def _wrapped(content):
     )
 
 
-def text(section, conditions):
-    """Returns a section, with the conditions under which it was measured."""
-    return "\n\n".join(map(_wrapped, ["## " + section.title, section.text, conditions]))
+def write(output, texts):
+    """Prints the sections for "-". A file keeps its sections of other titles."""
+    path = Path(output)
+    old = path.read_text("utf-8") if output != "-" and path.is_file() else ""
+    parts = [*re.split(r"^(?=## )", old, flags=re.M)[1:], *texts]
+    page = "\n\n".join({each.split("\n")[0]: each.strip() for each in parts}.values())
+    if output == "-":
+        print(page)
+    else:
+        path.write_text(page + "\n", "utf-8")
