@@ -115,17 +115,11 @@ const char *failure_check_name(const struct failure *failure)
     return failure->check[0] != '\0' ? failure->check : failure_name(failure);
 }
 
-bool failure_is_rule_allowed(const char *rule, const struct arguments *names)
-{
-    return arguments_have(names, rule);
-}
-
 bool failure_is_allowed(const struct failure *failure,
                         const struct arguments *names)
 {
     if (failure->type == FAILURE_EXPECTATION) {
-        return failure_is_rule_allowed(failure->rule, names) &&
-               failure->n_unmet == 1 &&
+        return arguments_have(names, failure->rule) && failure->n_unmet == 1 &&
                failure->unmet[0].demand == DEMAND_RULES;
     }
     return arguments_have(names, failure->check) ||

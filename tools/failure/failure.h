@@ -137,9 +137,6 @@ const char *failure_check_name(const struct failure *failure);
 bool failure_is_allowed(const struct failure *failure,
                         const struct arguments *names);
 
-/* Returns whether these names waive a broken rule. */
-bool failure_is_rule_allowed(const char *rule, const struct arguments *names);
-
 /* Adds the remark of a run that ended with an allowed failure. */
 void failure_remark_allowed(const struct failure *failure,
                             struct sim_remarks *remarks);

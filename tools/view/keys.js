@@ -3,13 +3,13 @@
 import { get, make } from "view/dom";
 
 /**
- * @typedef {Object} Deed
+ * @typedef {Object} Command
  * @property {string} name  as in the page's data-do
  * @property {string[]} keys as KeyboardEvent.key has them
  * @property {string} help
  */
 
-/** @type {Deed[]} */
+/** @type {Command[]} */
 export const COMMANDS = [
   { name: "view", keys: ["v"], help: "the cause of a failure, or the timeline of the run" },
   { name: "side", keys: ["s"], help: "hide or show the text at the side" },

@@ -114,7 +114,7 @@ void test_note_breaches(struct test *test, const struct test_source *source,
     const struct failed_run *failure = outcome->failure;
     for (uint32_t i = 0; i < failure->n_breaches; i++) {
         const struct run_breach *breach = &failure->breaches[i];
-        if (!failure_is_rule_allowed(breach->rule, &test->request.allow)) {
+        if (!arguments_have(&test->request.allow, breach->rule)) {
             struct test_broken_rule *broken =
                 broken_rule_of(test, breach->rule, failure->id.rule);
             add_origin(broken->origins, &broken->n_origins,
