@@ -28,6 +28,7 @@ static enum exit_code run_batch(const struct run *options, char *request)
     }
     enum exit_code code = run_seeds(&run, (const char *[]){file}, 1);
     alike_clear(&run.alike);
+    free(run.origins.bytes);
     return run.state->failed ? EXIT_BAD_INPUT : code;
 }
 

@@ -50,7 +50,7 @@ static void add_remarks(struct sim_text *text,
 static void add_failures(struct sim_text *text,
                          const struct sweep_scenario *scenario, bool idle)
 {
-    const struct failed_run *first = &scenario->failures[0];
+    const struct failed_run *first = scenario->failures;
     sim_text_put(text, ">\n      <failure type=\"");
     if (scenario->n_failures > 0) {
         junit_add_escaped(text, failure_name(&first->id), true);
