@@ -8,7 +8,7 @@
 #include <string.h>
 #include <sys/resource.h>
 
-#include "tests/tools/pool_harness.h"
+#include "tests/tools/process/pool_harness.h"
 
 static void limit_files(rlim_t soft, rlim_t hard)
 {

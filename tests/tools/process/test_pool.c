@@ -13,7 +13,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "tests/tools/pool_harness.h"
+#include "tests/tools/process/pool_harness.h"
 
 /* Opens a pipe that the workers inherit, and names its ends to them as $READ
  * and $WRITE. Tests wait for it, and not for the clock. */

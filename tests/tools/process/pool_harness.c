@@ -1,4 +1,4 @@
-#include "tests/tools/pool_harness.h"
+#include "tests/tools/process/pool_harness.h"
 
 #include <criterion/criterion.h>
 #include <stdio.h>

@@ -1,0 +1,4 @@
+tools_units += files(
+  'test_json_write.c',
+  'test_progress_bar.c',
+)

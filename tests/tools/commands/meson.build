@@ -1,0 +1,4 @@
+tools_units += files(
+  'test_ranges.c',
+  'test_statistics.c',
+)

@@ -1,0 +1,4 @@
+tools_units += files(
+  'test_plan.c',
+  'test_start_from.c',
+)

@@ -1,0 +1,5 @@
+tools_units += files(
+  'test_error_line.c',
+  'test_program_child.c',
+  'test_program_log.c',
+)

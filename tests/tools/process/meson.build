@@ -1,0 +1,6 @@
+tools_units += files(
+  'pool_harness.c',
+  'test_child.c',
+  'test_pool.c',
+  'test_pool_limits.c',
+)
