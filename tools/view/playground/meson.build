@@ -17,6 +17,7 @@ if can_compile_wasm
   simulator_module = custom_target('simulator_module',
     input: playground_sources,
     output: 'simulator.wasm',
+    depends: sim_library, # which is built again when a header changes
     command: [find_program('build.py'), wasm_clang, meson.project_source_root(),
       meson.project_version(), '@OUTPUT@', '@INPUT@'],
   )
