@@ -14,7 +14,7 @@ if counts_instructions
     workdir: source,
   )
   test('script_cost', find_program('check_script.py'), args: measure,
-    suite: 'benchmark',
+    suite: ['benchmark_long', 'long'],
     timeout: 300,
     workdir: source,
   )

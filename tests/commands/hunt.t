@@ -34,7 +34,7 @@
   $ row progress 'exit 3'
   a 2 of 2 exit 3 progress 3 3 20 20 T
 
-## It names what hangs until its budget is over
+## It names what hangs until its budget is over (long)
 
 It hangs in t.json, long before it would count as silent.
 

@@ -75,7 +75,7 @@
 
   $ found b; found a; hunt --output t.md >out
   $ grep '^    raftsim hunt' t.md | squeeze
-  raftsim hunt --mutants m --build b --scenario s.json -j 2 --starts 2 --budget 300ms --output t.md
+  raftsim hunt --mutants m --build b --scenario s.json -j 2 --starts 2 --budget 100ms --output t.md
   $ grep -A 3 '^| mutant' t.md | cut -c 1-22
   | mutant | found | cau
   |---|---:|---|---|---:

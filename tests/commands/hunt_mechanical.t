@@ -57,8 +57,10 @@ Mechanical mutants: `raftsim hunt --draw` and `--only`.
 
 ## Mutants are classed, and a named one can be run again
 
-The names have line numbers, so they are looked up by what they change.
+The names have line numbers, so they are looked up by what they change. One mutant crashes, which
+a sanitizer would report.
 
+  $ unless_sanitized
   $ name() {
   >   PYTHONPATH=$hunter python3 -B - "$@" <<'END'
   > import changes, sys

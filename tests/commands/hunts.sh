@@ -45,7 +45,7 @@ mutant() {
 
 # Hunts with two trials in s.json.
 loud_hunt() {
-    raftsim hunt --mutants m --build b --scenario s.json -j 2 --starts 2 --budget 300ms "$@"
+    raftsim hunt --mutants m --build b --scenario s.json -j 2 --starts 2 --budget 100ms "$@"
 }
 
 # Hunts, and leaves out the progress and the times.
@@ -65,5 +65,5 @@ general_scenarios() {
 }
 
 plain() {
-    raftsim hunt --mutants m --build b -j 2 --starts 1 --budget 300ms "$@"
+    raftsim hunt --mutants m --build b -j 2 --starts 1 --budget 100ms "$@"
 }

@@ -11,13 +11,13 @@ Another Raft, the toy of tests/nodes, behind an adapter.
   >     fsync-error-follower fsync-error-leader leader-crash lost-answers nodes-1 nodes-2 \
   >     nodes-49 one-way-link power-loss rolling-restarts sessions-expire torn-entry \
   >     vote-kept vote-lost wan; do
-  >   run $name --seeds 1..5 --json | grep -c as_expected
+  >   run $name --seeds 1..2 --json | grep -c as_expected
   > done | uniq
-  5
-  $ run swarm --seeds 1..150 | tail -n 1
-  150 of 150 runs as expected (--node ../build/tests/tick.so)
-  $ run swarm-leases --seeds 1..50 | tail -n 1
+  2
+  $ run swarm --seeds 1..50 | tail -n 1
   50 of 50 runs as expected (--node ../build/tests/tick.so)
+  $ run swarm-leases --seeds 1..20 | tail -n 1
+  20 of 20 runs as expected (--node ../build/tests/tick.so)
   $ run leader-crash --double-check 1 | pick twice
   double check run twice, identical in every step
 

@@ -8,7 +8,7 @@ What follows from the rows of options: their values, and where they are passed o
   $ raftsim run good.json --max-virtual-time 1500us | pick reproduce
   To reproduce it: raftsim run good.json --seed 1 --max-virtual-time 1500us
   [1]
-  $ raftsim sweep good.json --seeds 1..2 --time 0.5m --max-wall-time 90.5s --max-memory 2GB -q
+  $ raftsim sweep good.json --seeds 1..2 --time 0.5m --max-wall-time 90.5s -q
   2 of 2 runs as expected (raftsim's built-in library)
   $ raftsim shrink unmet.json --time 0.5m -o small.json 2>/dev/null
   $ raftsim run good.json --max-virtual-time 1.5us

@@ -136,7 +136,7 @@ These run batch after batch. Whatever kills one, the node did not.
   "scenario":"good.json" "seed":"5"
   "scenario":"some.json" "seed":"1"
   $ raftsim sweep good.json --seeds 1..99999999 -j 1 --json r &>out &
-  $ killed() { worker=$(cat /proc/$!/task/$!/children); has_worked $worker && kill -SEGV $worker; }
+  $ killed() { worker=$(cat /proc/$!/task/$!/children); has_worked $worker && kill -KILL $worker; }
   $ await killed; await test ! -e /proc/${worker% }; await killed; interrupt TERM
   [130]
   $ members failed <r | uniq; pick -o '"done":[^]]*\]\]' <r

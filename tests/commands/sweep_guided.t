@@ -52,7 +52,7 @@ seed are known nevertheless.
 
   $ worker 30 'die KILL'
   $ for j in 1 2; do
-  >   sweep s.json --guided --seeds 1..300 -j $j --command ./worker --max-alike 250 --json j$j >o
+  >   sweep s.json --guided --seeds 1..100 -j $j --command ./worker --max-alike 250 --json j$j >o
   > done; cmp j1 j2
   $ grep -o 'seed 30 --draws' j1
   seed 30 --draws

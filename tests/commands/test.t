@@ -252,7 +252,7 @@ This one commits entries of older terms by counting. Its empty entry follows the
   $ raftsim run raftsim-failures/shrunk/depose*.json --node $tick --json | members check verdict
   "verdict":"as_expected"
 
-## A harmless deviation does not hide a harmful one, also on three nodes only
+## A harmless deviation does not hide a harmful one, also on three nodes only (long)
 
 This one counts entries of older terms too. Long before, it clears its vote once its log ends in the current term.
 

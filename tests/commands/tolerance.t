@@ -90,7 +90,7 @@ builds the toy Raft in that way.
   $ raftsim run test/followers-down --seed 2 --portable --node threaded.py | pick -o '^AS EXPECTED|no fault stayed|^FAILED'
   AS EXPECTED
 
-## A Raft in Python that needs every node, to commit or to be elected
+## A Raft in Python that needs every node, to commit or to be elected (long)
 
   $ slow; cp ../tests/python/threaded.py .
   $ change ../tests/python/threaded_raft.py 's/if self.is_majority(1 + sum(\(.*\))):/if all(\1):/' >threaded_raft.py

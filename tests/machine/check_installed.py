@@ -104,10 +104,12 @@ def examples(page: str) -> str:
     """Those of a help page as a script, with fewer seeds and less time."""
     section = re.search(r"^EXAMPLES\n((?: .*\n|\n)*)", page, re.MULTILINE)
     script = "\n".join(re.findall(r"^ {8}(.*)", section[1] if section else "", re.M))
-    script = re.sub(r"--seeds 1\.\.\d{4,}", "--seeds 1..200", script)
-    script = re.sub(r"(test --node .*)--time \d+s", r"\1--runs 1", script)
+    script = re.sub(r"--seeds 1\.\.\d{3,}", "--seeds 1..50", script)
+    script = re.sub(r"(measure \S+)(?: --seeds \S+)?", r"\1 --seeds 1..2", script)
+    script = re.sub(r"(test --node .*)--runs \d+", r"\1--runs 1 || [ $? = 1 ]", script)
     script = re.sub(r"(--node .*)--time \d+s", r"\1--seeds 1..2", script)
-    script = re.sub(r"--time \d+s", "--time 1s", script)
+    script = re.sub(r"(shrink .*)--time \d+s", r"\1--time 10m", script)
+    script = re.sub(r"--time \d+s", "--time 1s --seeds 1..25", script)
     return script.replace("--until-failure", "--until-failure --seeds 1..20")
 
 

@@ -44,13 +44,13 @@ hash=$(sed -n 's/^  hash *//p' out)
 # shellcheck disable=SC2046
 "$@" embed.c tick_node.c tick_raft.c $(pkg-config --cflags --libs raftsim) \
     -o shared || fail "a program by one line"
+# Optimizing the whole library again would take most of this test's time.
 # shellcheck disable=SC2046
-"$@" embed.c tick_node.c tick_raft.c $(pkg-config --cflags raftsim) \
+"$@" -fno-lto embed.c tick_node.c tick_raft.c $(pkg-config --cflags raftsim) \
     "$lib/libraftsim.a" -o static || fail "a program with the static library"
 for program in shared static; do
     [ "$(./$program some.json 5)" = "$hash holds" ] ||
         fail "$program ran otherwise than the command"
-    # With a suffix, it is a static name that the optimizer shares between its parts.
     if nm -g "$program" | grep -q ' raft_[a-z0-9_]*$'; then
         fail "$program has something of raft/"
     fi

@@ -4,6 +4,7 @@
 # the compiling are stand-ins; Meson and the scripts are real.
 # usage: order.sh RAFTSIM
 set -eu
+unset RAFTSIM_NO_INSTALL # this machine is a stand-in
 source=$(cd "$(dirname "$0")/../.." && pwd)
 scratch=$(mktemp -d)
 trap 'rm -rf "$scratch"' EXIT
@@ -16,6 +17,10 @@ mkdir -p "$MACHINE/bin" "$scratch/a tree"
 tar -C "$source" -c LICENSE README.md meson.build meson_options.txt raft scenarios sim \
     tests tools | tar -x -C "$scratch/a tree"
 cd "$scratch/a tree"
+
+# Looking for the packages that no build uses would take most of the time.
+awk '/^\[/ { skip = /^.(python|installed|browser|clients|shards|clang|fuzzers|linters)/ }
+    /^\[/ || !skip' "$source/tools/dependencies.txt" >tools/dependencies.txt
 
 stand_in() { # PROGRAM
     { echo '#!/bin/sh' && cat; } >"$MACHINE/bin/$1"
@@ -60,10 +65,10 @@ fail() {
     exit 1
 }
 
-# set_up CI CODE: the last lines of the output are left in $scratch/last.
+# set_up CI CODE [OPTION]: the last lines of the output are left in $scratch/last.
 set_up() {
     code=0
-    env "CI=$1" ./tools/test --set-up >"$scratch/out" 2>&1 || code=$?
+    env "CI=$1" ./tools/test --set-up ${3:+"$3"} >"$scratch/out" 2>&1 || code=$?
     [ "$code" = "$2" ] || fail "exit code $code with CI=$1, not $2"
     sed -n '/ s in all/,$p' "$scratch/out" >"$scratch/last"
 }
@@ -94,12 +99,14 @@ rm "$MACHINE/libuv"
 set_up true 1
 ! has_server || fail "libuv is gone, and build/ does not know"
 says 'the server raftkv: apt-get failed.*apt-get install libuv1-dev (FAILED'
-set_up '' 0
-says 'the server raftkv: apt-get failed.*apt-get install libuv1-dev$'
+
+# It could be installed, but the user declines. Outside CI that is no failure.
+rm "$MACHINE/offline" "$MACHINE/apt.log"
+set_up '' 0 --no-install
+says 'the server raftkv: --no-install was given.*apt-get install libuv1-dev$'
 
 # The distribution does not have it: that is no failure, and nothing is fetched.
 : >"$MACHINE/not-packaged"
-rm "$MACHINE/apt.log"
 set_up true 0
 says 'the server raftkv: the distribution has no package libuv1-dev'
 [ ! -e "$MACHINE/apt.log" ] || fail "apt-get was called: $(cat "$MACHINE/apt.log")"

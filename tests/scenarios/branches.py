@@ -10,7 +10,10 @@ they were taken or not:
 - those of a statement that begins with `assert(`;
 - those of the VALIDATORS, and of all functions that these call, by gcc's call graph.
 
-The exit code is 1 if less than LEAST percent of the others were taken.
+The exit code is 1 if less than LEAST percent of the others were taken. Most of the
+rest need a state that correct servers and hosts do not cause, a value at the limit of its
+type, another byte order, a snapshot above 32 MiB, or a call that the simulator does not
+make.
 """
 
 import json

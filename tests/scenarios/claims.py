@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """What a scenario claims does not hang on luck, and each part of it tests something.
 
-    claims.py RAFTSIM   (at the top of the tree)
+    claims.py RAFTSIM SEEDS   (at the top of the tree)
 """
 
 import json
@@ -11,7 +11,7 @@ import sys
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-SEEDS = 10
+SEEDS = int(sys.argv[2])
 SWARM_SEEDS = 200  # its random faults need more until each has struck
 
 

@@ -12,10 +12,14 @@ test('valid', raftsim,
 )
 
 # Each of these uses all processors.
-foreach name, suite : {'claims': 'scenarios', 'swarms': 'swarms'}
-  test(name, find_program(name + '.py'), args: raftsim,
+foreach name, run : {
+  'claims': ['claims.py', '3', 'scenarios'],
+  'claims_long': ['claims.py', '10', ['scenarios_long', 'long']],
+  'swarms': ['swarms.py', [], 'swarms'],
+}
+  test(name, find_program(run[0]), args: [raftsim, run[1]],
     is_parallel: false,
-    suite: [suite, 'counts'],
+    suite: [run[2], 'counts'],
     timeout: 0,
     workdir: source,
   )

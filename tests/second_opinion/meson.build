@@ -11,9 +11,13 @@ foreach name, quick : {'second_opinion': true, 'second_opinion_whole': false}
   )
 endforeach
 
-foreach name : ['second_opinion_rules', 'etcd_trace']
+# The first of these tests the second checker, and not the simulator.
+foreach name, suite : {
+  'second_opinion_rules': ['second_opinion_long', 'long'],
+  'etcd_trace': 'second_opinion',
+}
   test(name, python, args: [files('test_' + name + '.py'), raftsim, source],
-    suite: 'second_opinion',
+    suite: suite,
     timeout: 120,
   )
 endforeach

@@ -9,6 +9,11 @@ list, in memory and on disk, nothing is ever dropped, and whole lists are compar
 with each other. What the properties say is in tools/manual/checks.md; what the
 records are, in tools/manual/traces.md.
 
+A trace does not show whether clients are served while a part of the cluster is broken
+or after the end of the run, nor what a disk lost after it had reported it as durable,
+so these are not checked. A leader that postpones a change of members is reported,
+although the simulator allows that.
+
 Where one record breaks several properties, the first counts, in this order: the
 term; if the node leads, its vote, that it is the only leader, its log; the log;
 the members; what is committed; changes; what is applied; snapshots.

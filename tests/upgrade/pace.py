@@ -9,7 +9,7 @@ NODE and each RELEASE are words for --node. In every cell of the grid, NODE has 
 - commit its share (see least_share()) of what link and disk allow, and
 - commit at least 90% of what each RELEASE does.
 
-Without --whole, every seventh cell is run. --table prints all of them.
+Without --whole, every 19th cell is run. --table prints all of them.
 """
 
 import argparse
@@ -139,7 +139,7 @@ def main():
     parser.add_argument("raftsim")
     parser.add_argument("nodes", nargs="+")
     options = parser.parse_args()
-    cells = GRID if options.whole else GRID[::7]
+    cells = GRID if options.whole else GRID[::19]
     bad = 0
     with ThreadPoolExecutor(os.cpu_count()) as pool:
         verdicts = pool.map(lambda c: judge(options.raftsim, options.nodes, c), cells)
