@@ -4,7 +4,19 @@
 The format is cram's. A line "## TITLE" begins a case, which runs in a shell and an
 empty folder of its own, after the commands that stand above the first title. A case
 that ends with `exit 80` is left out, and one whose title ends in "(long)" is left out
-with --quick. tests/README.md tells what a case finds there.
+with --quick. One that begins with `slow` is left out of the quick tests under sanitizers.
+
+- raftsim and the mutants are on the PATH. ../scenarios, ../tests, ../tools and ../build
+  lead to these folders.
+- Keep only the output that the case is about, so that a new property, fault or option
+  changes no other transcript. helpers.sh has `pick` for lines, `members` for JSON,
+  `refused` for errors, and more. A line that ends in "(glob)" or "(re)" is a pattern.
+- A pipe has the exit code of the last command that failed. Use `sed -n 1p` in it, because
+  `head` and `grep -q` may kill the command before them.
+
+--update keeps the patterns that still match, and says which cases got other exit codes or
+fewer lines. It does not write a case in which `pick` finds nothing or `refused` gets
+another exit code than 2, because the case would then test less.
 """
 
 import argparse
