@@ -64,6 +64,9 @@ static void confine(const struct child_options *options)
     if (options->own_group) {
         setpgid(0, 0);
     }
+    if (options->variable != NULL) { /* while memory is not limited */
+        setenv(options->variable, "1", 1);
+    }
     if (options->no_core) {
         set_limit(RLIMIT_CORE, 0);
     }
@@ -72,9 +75,6 @@ static void confine(const struct child_options *options)
     }
     if (options->memory_bytes > 0) {
         set_limit(RLIMIT_AS, options->memory_bytes);
-    }
-    if (options->variable != NULL) {
-        setenv(options->variable, "1", 1);
     }
 }
 
