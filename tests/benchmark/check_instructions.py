@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Holds the instructions that a step takes to those that are recorded.
 
-    check_instructions.py MEASURE BUILD [--update]
+    check_instructions.py MEASURE BUILD [--update | --quick]
 
 MEASURE is the program of that name in tools/benchmark, BUILD what made it:
 compiler, its major version, optimization and processor, as gcc-12-O2-x86_64.
@@ -16,7 +16,8 @@ a slow-down, or a gain that is to be recorded, so that it is held from then on.
 What was recorded is in instructions.txt beside this file. Where BUILD is not, the
 counts have to be within 40% of the nearest that is, and the same a second time.
 
---update records the counts of BUILD.
+--update records the counts of BUILD. --quick counts only the whole runs, for which
+MEASURE need not be built.
 """
 
 import json
@@ -96,8 +97,10 @@ def count(measure):
     jobs = os.cpu_count() or 1
     with tempfile.TemporaryDirectory() as folder:
         raftsim = stripped(os.path.join(os.path.dirname(measure), "../raftsim"), folder)
-        measure = stripped(measure, folder)
-        parts = {name: command_of(measure, name, folder) for name in RUNS}
+        parts = {}
+        if "--quick" not in sys.argv:
+            measure = stripped(measure, folder)
+            parts = {name: command_of(measure, name, folder) for name in RUNS}
         wholes = {
             name: [raftsim, "run", os.path.join(TOP, file), *options]
             for name, (file, *options) in WHOLE_RUNS.items()
@@ -144,7 +147,7 @@ def differs(name, value, wanted, most):
 
 
 def check_known(values, wanted):
-    if set(values) != set(wanted):
+    if not set(values) <= set(wanted):
         print("recorded are", ", ".join(sorted(wanted)))
         return False
     return not any([differs(name, values[name], wanted[name], NEAR) for name in values])
@@ -167,7 +170,7 @@ def check_unknown(values, again, recorded):
 
 
 def main():
-    arguments = [each for each in sys.argv[1:] if each != "--update"]
+    arguments = [each for each in sys.argv[1:] if each not in ("--update", "--quick")]
     if len(arguments) != 2:
         print(__doc__, file=sys.stderr)
         return 2
@@ -179,7 +182,7 @@ def main():
         print(problem)
         return 1
     if "--update" in sys.argv:
-        write({**recorded, build: values})
+        write({**recorded, build: {**recorded.get(build, {}), **values}})
         return 0
     if build in recorded:
         good = check_known(values, recorded[build])

@@ -1,6 +1,6 @@
 Saved failures are read back, however long the run was.
 
-## A failure of twice the size that a scenario may have is replayed and explained
+## A failure of twice the size that a scenario may have is replayed and explained (long)
 
   $ slow
   $ echo '{"description": "long", "duration": "300s", "expect": {"commits_at_least": 9000000}}' >long.json

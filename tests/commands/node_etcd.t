@@ -22,7 +22,7 @@ etcd's Raft library as a node, where Go was there to build it.
   > done | grep -c 'AS EXPECTED'
   9
 
-## It is held to the rules that it shows
+## It is held to the rules that it shows (long)
 
 It shows what came of several messages late, and changes members at the commit: neither
 is held against it. What it does wrong is.

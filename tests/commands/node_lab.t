@@ -223,7 +223,7 @@ The same holds with pre-votes, and the field can be named.
   $ GOPATH=$PWD/libraries refused raftsim build-go src | pick -o 'undefined: nothing'
   undefined: nothing
 
-## Before modules: labrpc is in a GOPATH, or beside the Raft
+## Before modules: labrpc is in a GOPATH, or beside the Raft (long)
 
 Also a Raft with pre-votes that a number marks, and a tester in its package from which it borrows. Its
 Make has options, sends on applyCh, and starts a loop that only spins. It votes only as it enters a term, so it need not save its vote.

@@ -105,7 +105,7 @@ A follower whose disk hangs acknowledges what it has not stored.
   "check":"durable_before_acknowledged.entries_forgotten"
   [1]
 
-## Files lose what was not synced only in their own topic
+## Files lose what was not synced only in their own topic (long)
 
   $ story "$power"; check 'files never-syncs'
   "verdict":"as_expected"

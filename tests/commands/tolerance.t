@@ -66,7 +66,7 @@ builds the toy Raft in that way.
   [1] STALLS: progress.minority_not_tolerated minority-down STALLS
   [1]
 
-## A program that drops an answer which comes after the next heartbeat
+## A program that drops an answer which comes after the next heartbeat (long)
 
   $ slow
   $ change ../tools/nodes/template.py 's/commit=self.commit)/commit=self.commit, sent=self.now)/
@@ -110,7 +110,7 @@ builds the toy Raft in that way.
   [1] STALLS: progress.minority_not_tolerated minority-down STALLS
   [1]
 
-## A lab that needs every node
+## A lab that needs every node (long)
 
   $ slow; command -v go >/dev/null || exit 80
   $ cp -r ../tests/nodes/lab/ mine

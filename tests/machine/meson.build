@@ -38,7 +38,7 @@ if 'yaml' in python_with
     suite: 'machine',
   )
   test('machine', find_program('order.sh'), args: raftsim,
-    suite: 'machine',
+    suite: ['machine_long', 'long'],
     timeout: 300,
   )
 endif

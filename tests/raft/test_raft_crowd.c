@@ -3,6 +3,7 @@
  * claimed of single steps is looked at after each by tests/raft/crowd.h. */
 #include "tests/raft/crowd.h"
 #include "tests/raft/member_lists.h"
+#include "tests/support/effort.h"
 
 #include <criterion/criterion.h>
 
@@ -23,7 +24,7 @@ Test(raft_crowd, safe_under_faults_and_live_after_them)
 {
     uint64_t n_committed = 0, n_leaders = 0, n_configurations = 0;
     uint64_t n_crashes = 0, n_installed = 0;
-    for (uint64_t seed = 0; seed < 128; seed++) {
+    for (uint64_t seed = 0; seed < effort(128); seed++) {
         struct crowd *c = crowd_new(seed, true);
         for (int moves = 0; moves < 15000; moves++)
             crowd_move(c);
@@ -36,11 +37,11 @@ Test(raft_crowd, safe_under_faults_and_live_after_them)
         n_installed += c->n_installed;
         crowd_free(c);
     }
-    cr_assert_geq(n_committed, 10000); /* the runs were worth watching */
-    cr_assert_geq(n_leaders, 500);
-    cr_assert_geq(n_configurations, 1500);
-    cr_assert_geq(n_crashes, 1500);
-    cr_assert_geq(n_installed, 200);
+    cr_assert_geq(n_committed, effort(10000)); /* worth watching */
+    cr_assert_geq(n_leaders, effort(500));
+    cr_assert_geq(n_configurations, effort(1500));
+    cr_assert_geq(n_crashes, effort(1500));
+    cr_assert_geq(n_installed, effort(200));
 }
 
 /* --- a swap of all members, with a crash at every step of it -------------- */

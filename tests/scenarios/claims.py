@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """What a scenario claims does not hang on luck, and each part of it tests something.
 
-    claims.py RAFTSIM SEEDS   (at the top of the tree)
+    claims.py RAFTSIM [--long]   (at the top of the tree)
 """
 
 import json
@@ -11,14 +11,18 @@ import sys
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-SEEDS = int(sys.argv[2])
-SWARM_SEEDS = 200  # its random faults need more until each has struck
+LONG = "--long" in sys.argv[2:]
+SEEDS = 10 if LONG else 3
+SWARM_SEEDS = 200 if LONG else 30
 
 
 def check(file: Path) -> tuple[int, int]:
     """The numbers of runs, and of those that passed."""
-    seeds = SWARM_SEEDS if file.name.startswith("swarm") else SEEDS
-    command = [sys.argv[1], "run", str(file), "--seeds", f"1..{seeds}", "--strict"]
+    is_swarm = file.name.startswith("swarm")
+    seeds = SWARM_SEEDS if is_swarm else SEEDS
+    command = [sys.argv[1], "run", str(file), "--seeds", f"1..{seeds}"]
+    if LONG or not is_swarm:  # a swarm needs many seeds until each fault has struck
+        command.append("--strict")
     done = subprocess.run([*command, "--json"], stdout=subprocess.PIPE, check=False)
     verdicts = [json.loads(line)["verdict"] for line in done.stdout.splitlines()]
     good = verdicts.count("as_expected")

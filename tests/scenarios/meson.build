@@ -13,8 +13,8 @@ test('valid', raftsim,
 
 # Each of these uses all processors.
 foreach name, run : {
-  'claims': ['claims.py', '3', 'scenarios'],
-  'claims_long': ['claims.py', '10', ['scenarios_long', 'long']],
+  'claims': ['claims.py', [], 'scenarios'],
+  'claims_long': ['claims.py', '--long', ['scenarios_long', 'long']],
   'swarms': ['swarms.py', [], 'swarms'],
 }
   test(name, find_program(run[0]), args: [raftsim, run[1]],
@@ -31,7 +31,7 @@ test('more_swarms', raftsim,
     'scenarios/swarm-timing.json', '--seeds', '201..1200', '--rules', '--quiet',
     '--failures', meson.current_build_dir() / 'failures'],
   is_parallel: false,
-  suite: 'swarms',
+  suite: ['swarms_long', 'long'],
   timeout: 0,
   workdir: source,
 )

@@ -11,13 +11,9 @@ foreach name, quick : {'second_opinion': true, 'second_opinion_whole': false}
   )
 endforeach
 
-# The first of these tests the second checker, and not the simulator.
-foreach name, suite : {
-  'second_opinion_rules': ['second_opinion_long', 'long'],
-  'etcd_trace': 'second_opinion',
-}
+foreach name : ['second_opinion_rules', 'etcd_trace']
   test(name, python, args: [files('test_' + name + '.py'), raftsim, source],
-    suite: suite,
+    suite: ['second_opinion_long', 'long'],
     timeout: 120,
   )
 endforeach

@@ -40,13 +40,13 @@ NODE_EVENTS = {"InitState", "BecomeCandidate", "BecomeFollower", "BecomeLeader",
 DELAY = "1ms"
 RATE = "50/s"
 STEPS = 6000
-SEEDS = (7,)
+SEEDS = (7, 9)
 # The reasons for which a trace may end early.
 REASONS = {"a request begins below the commit index and reaches beyond",
            "a crash left another state than the last Ready made durable",
            "a higher term came with a message that has no counterpart"}
 LINES = 300  # at least, of a trace that ends early
-RESTARTS = 10  # at least, of all traces
+RESTARTS = 20  # at least, of all traces
 NIL, FOLLOWER, CANDIDATE, LEADER = ("0", "StateFollower", "StateCandidate",
                                     "StateLeader")
 

@@ -9,7 +9,7 @@ counts_instructions = valgrind.found() and \
 measure = executable('measure', 'measure.c', 'meter.c',
   c_args: whole_c_args,
   dependencies: [builtin_whole, sim_whole, cjson],
-  build_by_default: counts_instructions,
+  build_by_default: false,
 )
 
 # raft/ without the simulator.

@@ -10,6 +10,7 @@
 #include "sim/run/internal.h"
 #include "tests/support/broken_node.h"
 #include "tests/support/broken_run.h"
+#include "tests/support/effort.h"
 #include "tests/support/sim_harness.h"
 #include "tests/support/why_harness.h"
 
@@ -347,7 +348,7 @@ Test(broken_nodes, a_correct_node_holds_in_the_same_runs)
     for (size_t i = 0; i < N_DEFECTS; i++) {
         const struct defect *defect = &defects[i];
         const char *name = defect->type->base.name;
-        for (uint64_t seed = 1; seed <= N_SEEDS; seed++) {
+        for (uint64_t seed = 1; seed <= effort(N_SEEDS); seed++) {
             struct sim_result result =
                 broken_run(defect->body, "none", &sim_raft_node_type, seed);
             cr_assert_not(result.violated, "%s, seed %" PRIu64 ": %s", name,

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "sim/random/prng.h"
+#include "tests/support/effort.h"
 
 /* --- values ---------------------------------------------------------------
  *
@@ -307,10 +308,10 @@ static void check_window(const struct sim_history *history, uint64_t end,
 
 Test(appends, agrees_with_all_orders)
 {
-    enum { SEEDS = 6000 };
+    const uint64_t seeds = effort(6000);
     struct texts *texts = new_texts();
     uint32_t n_linearizable = 0;
-    for (uint64_t seed = 0; seed < SEEDS; seed++) {
+    for (uint64_t seed = 0; seed < seeds; seed++) {
         struct sim_history *history =
             tiny_history(texts, seed, (uint32_t)(seed % (TINY + 1)));
         struct sim_linearizability verdict;
@@ -326,7 +327,7 @@ Test(appends, agrees_with_all_orders)
         sim_linearizability_free(&verdict);
         sim_history_free(history);
     }
-    cr_expect_gt(n_linearizable, SEEDS / 4);
-    cr_expect_lt(n_linearizable, SEEDS / 4 * 3, "%u", (unsigned)n_linearizable);
+    cr_expect_gt(n_linearizable, seeds / 4);
+    cr_expect_lt(n_linearizable, seeds / 4 * 3, "%u", (unsigned)n_linearizable);
     free(texts);
 }

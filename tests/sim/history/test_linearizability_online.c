@@ -6,6 +6,7 @@
 
 #include "sim/history/linearizability.h"
 #include "sim/random/prng.h"
+#include "tests/support/effort.h"
 
 enum { MOST_CLIENTS = 16, MOST_KEYS = 64, MOST_LOST = 64 };
 
@@ -260,10 +261,11 @@ Test(linearizability_online, agrees_with_the_whole_history)
      * with the second the window could seem to start with an operation that met
      * one that is forgotten. */
     static const uint64_t rare[] = {33933, 150809};
-    enum { SEEDS = 10000, RARE = sizeof(rare) / sizeof(*rare) };
+    enum { RARE = sizeof(rare) / sizeof(*rare) };
+    const uint64_t seeds = effort(10000);
     struct tally tally = {0};
-    for (uint64_t i = 0; i < SEEDS + RARE; i++) {
-        struct making making = any_making(i < SEEDS ? i : rare[i - SEEDS]);
+    for (uint64_t i = 0; i < seeds + RARE; i++) {
+        struct making making = any_making(i < seeds ? i : rare[i - seeds]);
         struct maker *maker = make(&making, true);
         compare(maker, &tally);
         maker_free(maker);
@@ -273,20 +275,20 @@ Test(linearizability_online, agrees_with_the_whole_history)
                 tally.n_linearizable, tally.n_failed, tally.n_from_cut,
                 tally.n_same_window, tally.n_undecided,
                 (unsigned long)tally.n_forgotten);
-    cr_expect_gt(tally.n_linearizable, SEEDS / 4);
-    cr_expect_gt(tally.n_failed, SEEDS / 10);
-    cr_expect_gt(tally.n_from_cut, 10);
-    cr_expect_gt(tally.n_same_window, SEEDS / 50);
-    cr_expect_gt(tally.n_forgotten, SEEDS * 20);
-    cr_expect_lt(tally.n_undecided, SEEDS / 20);
+    cr_expect_gt(tally.n_linearizable, seeds / 4);
+    cr_expect_gt(tally.n_failed, seeds / 10);
+    cr_expect_gt(tally.n_from_cut, effort(10));
+    cr_expect_gt(tally.n_same_window, seeds / 50);
+    cr_expect_gt(tally.n_forgotten, seeds * 20);
+    cr_expect_lt(tally.n_undecided, seeds / 20);
 }
 
 /* Where each value is written once, many a history needs no search. */
 Test(linearizability_online, agrees_where_each_value_is_new)
 {
-    enum { SEEDS = 10000 };
+    const uint64_t seeds = effort(10000);
     struct tally tally = {0};
-    for (uint64_t seed = 0; seed < SEEDS; seed++) {
+    for (uint64_t seed = 0; seed < seeds; seed++) {
         struct making making = any_making(seed);
         making.n_clients = 1 + (uint32_t)seed % 12;
         making.n_values = 0;
@@ -299,9 +301,9 @@ Test(linearizability_online, agrees_where_each_value_is_new)
                 "%lu",
                 tally.n_linearizable, tally.n_without_search, tally.n_failed,
                 (unsigned long)tally.n_forgotten);
-    cr_expect_gt(tally.n_without_search, SEEDS / 4);
-    cr_expect_gt(tally.n_failed, SEEDS / 4);
-    cr_expect_gt(tally.n_forgotten, SEEDS * 20);
+    cr_expect_gt(tally.n_without_search, seeds / 4);
+    cr_expect_gt(tally.n_failed, seeds / 4);
+    cr_expect_gt(tally.n_forgotten, seeds * 20);
     cr_expect_eq(tally.n_undecided, 0);
 }
 

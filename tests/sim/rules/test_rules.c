@@ -9,6 +9,7 @@
 #include "sim/run/internal.h"
 #include "tests/support/broken_node.h"
 #include "tests/support/broken_run.h"
+#include "tests/support/effort.h"
 #include "tests/support/sim_harness.h"
 #include "tests/support/why_harness.h"
 
@@ -115,12 +116,12 @@ Test(rules, a_learner_that_leads_is_named_as_the_cause)
 /* --- sound runs ----------------------------------------------------------- */
 
 static void expect_sound_of(const struct sim_node_type *type, const char *name,
-                            uint64_t seeds)
+                            unsigned seeds)
 {
     char path[128];
     snprintf(path, sizeof path, "scenarios/%s", name);
     char *text = harness_read_file(path, NULL);
-    for (uint64_t seed = 1; seed <= seeds; seed++) {
+    for (uint64_t seed = 1; seed <= effort(seeds); seed++) {
         struct sim_scenario *scenario = harness_parse(text, seed);
         struct sim_options options = {
             .seed = seed,
@@ -144,7 +145,7 @@ static void expect_sound_of(const struct sim_node_type *type, const char *name,
     free(text);
 }
 
-static void expect_sound(const char *name, uint64_t seeds)
+static void expect_sound(const char *name, unsigned seeds)
 {
     expect_sound_of(&sim_raft_node_type, name, seeds);
 }
@@ -161,10 +162,10 @@ Test(rules, messages_that_cannot_be_read_are_not_blamed)
 {
     struct sim_node_type type = sim_raft_node_type;
     type.classify = classify_as_other;
-    expect_sound_of(&type, "swarm.json", 10);
-    expect_sound_of(&type, "swarm-hosts.json", 4);
-    expect_sound_of(&type, "swarm-leases.json", 4);
-    expect_sound_of(&type, "swarm-transfers.json", 4);
+    expect_sound_of(&type, "swarm.json", 40);
+    expect_sound_of(&type, "swarm-hosts.json", 10);
+    expect_sound_of(&type, "swarm-leases.json", 10);
+    expect_sound_of(&type, "swarm-transfers.json", 10);
 }
 
 Test(rules, no_step_of_a_sound_run_is_a_breach)

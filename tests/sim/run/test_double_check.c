@@ -10,9 +10,10 @@
 #include "sim/builtin/raft_node.h"
 #include "tests/support/broken_internal.h"
 #include "tests/support/broken_run.h"
+#include "tests/support/effort.h"
 #include "tests/support/sim_harness.h"
 
-#define N_SEEDS 10u
+#define N_SEEDS effort(10)
 
 static const char busy[] =
     "{'description': 'For a test.', " BROKEN_BUSY

@@ -2,6 +2,7 @@
  * nobody can tell them apart. And what keeps the past from going. */
 #include "sim/base/memory.h"
 #include "sim/run/internal.h"
+#include "tests/support/effort.h"
 #include "tests/support/sim_harness.h"
 
 #include <criterion/criterion.h>
@@ -76,7 +77,7 @@ static int compare_seeds(const char *file, uint64_t seeds)
 
 Test(reclaim, changes_nothing_in_the_swarm)
 {
-    cr_assert_gt(compare_seeds("scenarios/swarm.json", 60), 15);
+    cr_assert_gt(compare_seeds("scenarios/swarm.json", effort(60)), effort(15));
     cr_assert_gt(compare_seeds("scenarios/swarm-leases.json", 40), 3);
 }
 

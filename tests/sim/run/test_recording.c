@@ -9,9 +9,10 @@
 #include "sim/run/recording_json.h"
 #include "sim/scenario/expand.h"
 #include "sim/simulation.h"
+#include "tests/support/effort.h"
 #include "tests/support/sim_harness.h"
 
-#define N_SEEDS 25u
+#define N_SEEDS effort(25)
 
 static struct sim_result run(const struct sim_scenario *scenario, uint64_t seed,
                              struct sim_recording *recording)

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "sim/explain/why.h"
+#include "tests/support/effort.h"
 #include "tests/support/sim_harness.h"
 
 #define SEEDS 20u
@@ -119,7 +120,8 @@ static void expect_tale(const struct tale *tale)
     int size = snprintf(text, sizeof text, "{'description': 'For a test.', %s}",
                         tale->body);
     cr_assert(size > 0 && (size_t)size < sizeof text);
-    for (unsigned seed = 1; seed <= SEEDS; seed++) {
+    for (unsigned seed = 1;
+         seed <= effort(SEEDS) || (seed <= SEEDS && shown < 2); seed++) {
         struct sim_scenario *scenario = harness_parse(text, seed);
         struct sim_simulation *simulation =
             run_type(scenario, tale->type, seed, true);

@@ -6,6 +6,7 @@
 #include "sim/explain/obstacles.h"
 #include "sim/run/internal.h"
 #include "tests/sim/stall/tales.h"
+#include "tests/support/effort.h"
 #include "tests/support/sim_harness.h"
 
 #define MS UINT64_C(1000)
@@ -75,7 +76,7 @@ static const char random_faults[] =
     "  {'from': '4s', 'elections_at_least': 90, 'leader': 1, 'voters': [1]},"
     "  {'from': '1s', 'terms_at_most': 0, 'commits_at_most': 0}]}}";
 
-#define SEEDS 200u
+#define SEEDS effort(200)
 
 /* Returns whether an entry was appended and committed within one epoch of that
  * time. Across epochs, nodes can store it in turn. */

@@ -8,9 +8,10 @@
 #include "sim/builtin/raft_node.h"
 #include "tests/support/broken_node.h"
 #include "tests/support/broken_run.h"
+#include "tests/support/effort.h"
 #include "tests/support/sim_harness.h"
 
-#define N_SEEDS 8u
+#define N_SEEDS effort(8)
 
 /* --- scenarios ------------------------------------------------------------ */
 

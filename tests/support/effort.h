@@ -1,0 +1,13 @@
+/* How many random cases a property test tries. */
+#ifndef TESTS_SUPPORT_EFFORT_H
+#define TESTS_SUPPORT_EFFORT_H
+
+#include <stdlib.h>
+
+/* Returns `count` in the long tests, and a quarter of it otherwise. */
+static inline unsigned effort(unsigned count)
+{
+    return getenv("RAFTSIM_LONG") != NULL ? count : (count + 3) / 4;
+}
+
+#endif
