@@ -97,6 +97,15 @@ What follows from another delay is another step.
   The run diverged from the recording at step
   [1]
 
+## A run that goes on behind the end of its recording has not diverged
+
+  $ raftsim run lease-beyond-drift --set expect=null --max-steps 50 --failures g >/dev/null
+  [1]
+  $ sed -i -E 's/"(max_)?steps": 50\b/"\1steps": 60/' g/*.json
+  $ raftsim replay g/*.json | pick 'diverged|followed'
+  The run followed the recording to its end, and went on.
+  [1]
+
 ## It refuses what is not a saved failure
 
   $ keep

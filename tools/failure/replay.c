@@ -84,12 +84,11 @@ enum replay_end replay_end_named(const char *word)
 }
 
 static void print_step(const char *label, bool has,
-                       const struct sim_recorded_step *step, const char *none,
-                       FILE *out)
+                       const struct sim_recorded_step *step, FILE *out)
 {
     char text[SIM_RECORDED_STEP_SIZE];
     fprintf(out, "    %s  %s\n", label,
-            has ? sim_recorded_step_print(step, text) : none);
+            has ? sim_recorded_step_print(step, text) : "the end of the run");
 }
 
 static void print_parting(const struct replay *replay, FILE *out)
@@ -103,15 +102,16 @@ static void print_parting(const struct replay *replay, FILE *out)
         fputs("  The file records no decisions, so the run was repeated from "
               "its seed.\n",
               out);
+    } else if (parting->parted && !parting->has_recorded) {
+        fputs("  The run followed the recording to its end, and went on.\n",
+              out);
     } else if (parting->parted) {
         fprintf(out,
                 "  The run diverged from the recording at step %" PRIu64
                 " (time in us, node, input):\n",
                 parting->step);
-        print_step("recorded", parting->has_recorded, &parting->recorded,
-                   "the end of the run", out);
-        print_step("now     ", parting->has_here, &parting->here,
-                   "the end of the run", out);
+        print_step("recorded", true, &parting->recorded, out);
+        print_step("now     ", parting->has_here, &parting->here, out);
     } else if (replay->same_hash) {
         fputs("  The run is identical to the recorded one, byte for byte.\n",
               out);
