@@ -59,8 +59,8 @@ static const struct option_row options[] = {
     {.name = "no-shrink",
      .type = &option_flag,
      .offset = offsetof(struct test, no_shrink),
-     .help = "Only save the failures: neither look for their causes nor shrink "
-             "them."},
+     .help = "Only save the failures: neither trace them back to a broken rule "
+             "nor shrink them."},
     {.name = "failures",
      .letter = 'f',
      .value = "DIR",
