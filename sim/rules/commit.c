@@ -49,12 +49,57 @@ static bool applies_late(const struct rule_step *s)
                                 s->machine->traits.batches_events);
 }
 
-/* Returns whether a node that batches events repeats an earlier commit. It may
- * have learned that as a follower, or from a message that cannot be read. */
+/* Returns the commit index that the message of the step allows a follower. A
+ * request that fails the consistency check allows 0, and a message that cannot
+ * be read allows any. */
+static uint64_t covered(const struct sim_recorder *rec, uint32_t record)
+{
+    const struct rec_message *sent = sim_rec_input(rec, record);
+    if (sent != NULL && sent->message.kind == SIM_MESSAGE_OTHER) {
+        return UINT64_MAX;
+    }
+    if (sent == NULL ||
+        sent->message.term != sim_rec_get(rec, record)->view.hard_state.term) {
+        return 0;
+    }
+    const struct sim_message *message = &sent->message;
+    if (message->kind == SIM_MESSAGE_INSTALL_REQUEST) {
+        return message->place.index;
+    }
+    if (sim_rec_is_bare_heartbeat(rec, sent)) {
+        return message->commit_index;
+    }
+    if (message->kind != SIM_MESSAGE_APPEND_REQUEST ||
+        !sim_rec_has_entry(rec, sim_rec_tip_before(rec, record),
+                           message->place)) {
+        return 0;
+    }
+    uint64_t end = message->place.index + message->n_entries;
+    return message->commit_index < end ? message->commit_index : end;
+}
+
+/* Returns whether a readable request since the node's start let it commit that
+ * far as a follower. */
+static bool learned_as_follower(const struct rule_step *s)
+{
+    for (uint32_t at = s->record; at != REC_NONE;) {
+        const struct rec_record *r = sim_rec_get(s->rec, at);
+        uint64_t end = r->kind == REC_START ? 0 : covered(s->rec, at);
+        if (end != UINT64_MAX && end >= s->after->commit_index) {
+            return true;
+        }
+        at = r->kind == REC_START ? REC_NONE : r->before;
+    }
+    return false;
+}
+
+/* Returns whether the node only shows an earlier commit. If it hides commits,
+ * its first request as leader may reveal one that it has not applied yet. If it
+ * batches events, it may also have learned it from an unreadable message. */
 static bool repeats_commit(const struct rule_step *s)
 {
     if (!s->machine->traits.batches_events) {
-        return false;
+        return hides_commits(s) && learned_as_follower(s);
     }
     for (uint32_t i = s->record; i-- > 0;) {
         const struct rec_record *r = sim_rec_get(s->rec, i);
@@ -147,35 +192,6 @@ bool rules__lacks_own_commit(const struct rule_step *s)
 }
 
 /* --- followers ----------------------------------------------------------- */
-
-/* Returns the commit index that the message of the step allows a follower. A
- * request that fails the consistency check allows 0, and a message that cannot
- * be read allows any. */
-static uint64_t covered(const struct sim_recorder *rec, uint32_t record)
-{
-    const struct rec_message *sent = sim_rec_input(rec, record);
-    if (sent != NULL && sent->message.kind == SIM_MESSAGE_OTHER) {
-        return UINT64_MAX;
-    }
-    if (sent == NULL ||
-        sent->message.term != sim_rec_get(rec, record)->view.hard_state.term) {
-        return 0;
-    }
-    const struct sim_message *message = &sent->message;
-    if (message->kind == SIM_MESSAGE_INSTALL_REQUEST) {
-        return message->place.index;
-    }
-    if (sim_rec_is_bare_heartbeat(rec, sent)) {
-        return message->commit_index;
-    }
-    if (message->kind != SIM_MESSAGE_APPEND_REQUEST ||
-        !sim_rec_has_entry(rec, sim_rec_tip_before(rec, record),
-                           message->place)) {
-        return 0;
-    }
-    uint64_t end = message->place.index + message->n_entries;
-    return message->commit_index < end ? message->commit_index : end;
-}
 
 /* Returns whether the node commits more than any message since its start has
  * allowed. One that hides its commits may have made them as leader, and a

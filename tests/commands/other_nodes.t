@@ -122,3 +122,20 @@ What `run` and `sweep` do for a Raft of another make: --allow, --portable,
   $ scenario '"members": [1, {"node": 2, "as": "witness"}, {"node": 3, "priority": 1}]' >m.json
   $ raftsim run m.json --node ../build/tests/variants/configuration-begins-a-term.so -q
   1 of 1 scenario as expected (--node ../build/tests/variants/configuration-begins-a-term.so)
+
+## A node that hides its commits may first show as leader what it learned as a follower
+
+  $ raftsim run swarm-timing --seed 9 --portable --rules --node ../build/tests/variants/late-acknowledgement.so -q | unnamed
+  1 of 1 scenario as expected
+
+It is still accused if it counts too few replicas, or those of an older term's entry.
+
+  $ for defect in 's/have > raft->settings.members . 2/have > 0/' 's/ && term_at(raft, index) == raft->term;/;/'; do
+  >   sed "$defect" ../tests/nodes/tick_raft.c >toy.c
+  >   cc -shared -fPIC -I../tests/.. -I../tests/nodes ../tests/nodes/tick_node.c toy.c -o toy.so
+  >   raftsim run test/figure-8 test/replication --seeds 1..30 --until-failure --portable --rules --node ./toy.so |
+  >     pick -o 'majority_commits|own_term_commits|committed_on_quorum was' | sed -n 1p
+  > done
+  committed_on_quorum was
+  own_term_commits
+  [1]
