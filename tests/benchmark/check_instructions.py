@@ -147,7 +147,8 @@ def differs(name, value, wanted, most):
 
 
 def check_known(values, wanted):
-    if not set(values) <= set(wanted):
+    skipped = set(RUNS) if "--quick" in sys.argv else set()
+    if set(values) != set(wanted) - skipped:
         print("recorded are", ", ".join(sorted(wanted)))
         return False
     return not any([differs(name, values[name], wanted[name], NEAR) for name in values])
@@ -171,7 +172,7 @@ def check_unknown(values, again, recorded):
 
 def main():
     arguments = [each for each in sys.argv[1:] if each not in ("--update", "--quick")]
-    if len(arguments) != 2:
+    if len(arguments) != 2 or len(sys.argv) > 4:
         print(__doc__, file=sys.stderr)
         return 2
     measure, build = arguments
@@ -182,7 +183,7 @@ def main():
         print(problem)
         return 1
     if "--update" in sys.argv:
-        write({**recorded, build: {**recorded.get(build, {}), **values}})
+        write({**recorded, build: values})
         return 0
     if build in recorded:
         good = check_known(values, recorded[build])

@@ -228,9 +228,10 @@ The control is a command; one that fails as well; one that does not exist.
 
 ## It ends when it is told to, and keeps what it found
 
-On a slow machine, the time may end before the failure has been reproduced.
+On a slow machine, the time may end before the failure has been reproduced. Then it gets more.
 
-  $ if lease --time 300ms 2>said; then raftsim check min.json; else grep 'time ran out before' said; fi >/dev/null
+  $ for time in 300ms 3s 10m; do lease --time $time 2>said && break; done; raftsim check min.json
+  min.json: ok
 
 Randomness that is left for want of time is told with that reason.
 

@@ -90,7 +90,7 @@ Test(pool, measures_time)
                     &(struct pool_limits){.cpu_us = 200000});
     cr_assert(pool_run(recorder.pool));
     cr_expect_geq(recorder.ends[0].wall_us, 300000);
-    cr_expect_lt(recorder.ends[0].cpu_us, recorder.ends[0].wall_us / 2);
+    cr_expect_lt(recorder.ends[0].cpu_us, 150000);
     cr_expect_geq(recorder.ends[1].cpu_us, 200000);
     pool_free(recorder.pool);
 }
