@@ -197,11 +197,12 @@ static void put_messages(const struct part *part, struct sim_json_writer *json)
         const struct rec_message *sent = &rec->messages[i];
         const struct sim_message *message = &sent->message;
         const struct rec_record *made = sim_rec_get(rec, sent->made);
+        bool has_arrived = sent->arrived != REC_NONE;
         const struct rec_record *arrived =
-            sent->arrived != REC_NONE ? sim_rec_get(rec, sent->arrived) : NULL;
+            has_arrived ? sim_rec_get(rec, sent->arrived) : NULL;
         uint64_t left_us =
             sent->left_us != SIM_NEVER ? sent->left_us : made->time_us;
-        uint64_t end_us = arrived != NULL              ? arrived->time_us
+        uint64_t end_us = has_arrived                  ? arrived->time_us
                           : sent->lost_us != SIM_NEVER ? sent->lost_us
                                                        : 0;
         const int64_t row[] = {
@@ -209,7 +210,7 @@ static void put_messages(const struct part *part, struct sim_json_writer *json)
             sent->to,
             (int64_t)made->step,
             (int64_t)left_us,
-            arrived != NULL ? (int64_t)arrived->step : 0,
+            has_arrived ? (int64_t)arrived->step : 0,
             (int64_t)end_us,
             (int64_t)sent->fate,
             (int64_t)message->kind,

@@ -171,7 +171,6 @@ static bool leads_unheard(const struct rule_step *s)
     sim_tip latest = sim_log_tree_configuration(rec->tree, r->tip);
     struct sim_set heard = {{0}};
     sim_set_add(&heard, r->node);
-    uint64_t looked_us = r->local_us; /* the earliest step looked at */
     uint64_t between_us = 0; /* a timer that is not next to either end */
     for (uint32_t at = s->record;
          at != REC_NONE && leads(rec, at, r->view.hard_state.term);
@@ -189,7 +188,7 @@ static bool leads_unheard(const struct rule_step *s)
             r->local_us - step->local_us > limit && between_us == 0) {
             between_us = step->local_us;
         }
-        looked_us = step->local_us;
+        uint64_t looked_us = step->local_us;
         if (between_us > looked_us + limit) {
             return rules__say(
                        s->how,

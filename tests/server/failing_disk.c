@@ -52,8 +52,9 @@ static int sync_with(int file, const char *name)
 {
     int (*real)(int);
     find_real(name, &real);
-    if (fails(file, "error")) {
-        unlink(getenv("FAILING_DISK"));
+    const char *order = getenv("FAILING_DISK");
+    if (order != NULL && fails(file, "error")) {
+        unlink(order);
         errno = EIO;
         return -1;
     }

@@ -90,6 +90,7 @@ Test(fails, use_after_free)
     char *byte = malloc(1);
     kept = byte;
     free(byte);
+    /* NOLINTNEXTLINE(clang-analyzer-unix.Malloc): this is the defect. */
     cr_assert_eq(*(char *)kept, zero);
 }
 

@@ -130,6 +130,7 @@ static void ask_for_last_steps(struct driver *driver, struct job *job,
     struct run_request request = run_request_single(
         &job->request, seed, run_request_is_twice(&job->request, seed));
     struct driver_worker worker = {job, death, .limits = job->limits};
+    assert(death != NULL);
     memcpy(request.draws, death->draws, DRAWS_SIZE);
     request.failures = NULL;
     request.verbose = true;

@@ -2,6 +2,7 @@
 
 #include "tools/load/program.h"
 
+#include <assert.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -261,6 +262,7 @@ static void name_it(struct program *program)
         sim_text_put(&name, word == program->words.argv ? "" : "-");
         sim_text_put(&name, slash == NULL ? *word : slash + 1);
     }
+    assert(name.bytes != NULL);
     static const char good[] =
         "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789.";
     for (char *at = name.bytes; *at != '\0'; at++) {

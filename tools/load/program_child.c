@@ -119,6 +119,7 @@ static void pass_on_errors(struct program_child *child)
 /* Reads what has arrived. Returns the first newline in that, or NULL. */
 static char *read_answer(struct program_child *child)
 {
+    /* NOLINTNEXTLINE(clang-analyzer-unix.Malloc): its end clears the text. */
     child->text = sim_grow(child->text, &child->capacity,
                            child->size + CHUNK_SIZE + 1, 1);
     char *new = child->text + child->size;

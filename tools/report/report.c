@@ -259,7 +259,7 @@ static void print_reasons(FILE *out, const struct report *report)
     if (result->n_unmet > 0) {
         fputs("\n  Expectations of the scenario that were not met:\n", out);
     }
-    uint32_t order[SIM_MAX_UNMET];
+    uint32_t order[SIM_MAX_UNMET] = {0};
     report_order_unmet(result, order);
     for (uint32_t i = 0; i < result->n_unmet; i++) {
         const struct sim_unmet *unmet = &result->unmet[order[i]];

@@ -1,5 +1,6 @@
 #include "tools/commands/help/key_tables.h"
 
+#include <assert.h>
 #include <inttypes.h>
 #include <stdlib.h>
 
@@ -271,6 +272,7 @@ static void print_markdown(const struct table *table, bool of_words, FILE *out)
 {
     static const char *const heads[] = {"key", "value", "meaning", "default"};
     static const char *const word_heads[] = {"word", "meaning"};
+    assert(table->count > 0);
     if (table->entries[0].cells[MEANING].size == 0) {
         for (size_t i = 0; i < table->count; i++) {
             fprintf(out, "- `%s`\n", table->entries[i].cells[TERM].bytes);

@@ -2,6 +2,7 @@
 
 #include "tools/commands/history/data.h"
 
+#include <assert.h>
 #include <ctype.h>
 #include <stdint.h>
 #include <string.h>
@@ -78,6 +79,7 @@ static bool skip_brackets(struct data_reader *reader)
     const char *at = reader->at;
     do {
         if (at == reader->end) {
+            assert(depth > 0);
             return refuse(reader, places[depth - 1],
                           "this bracket is never closed");
         }

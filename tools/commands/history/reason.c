@@ -1,4 +1,5 @@
 /* Explains why no order fits: what the last operation could have returned. */
+#include <assert.h>
 #include <string.h>
 
 #include "tools/commands/history/value.h"
@@ -64,7 +65,8 @@ static struct bytes bytes_of(const struct verdict *verdict, uint64_t value)
 /* Returns whether the value contains the part; in a list, as whole items. */
 static bool contains(struct bytes value, struct bytes part)
 {
-    for (uint32_t i = 0; i + part.size <= value.size; i++) {
+    assert(part.at != NULL);
+    for (uint32_t i = 0; value.at != NULL && i + part.size <= value.size; i++) {
         uint32_t end = i + part.size;
         if (memcmp(value.at + i, part.at, part.size) == 0 &&
             (part.at[0] != NAMES_ITEM || end == value.size ||
@@ -128,6 +130,7 @@ static uint32_t common_size(struct bytes a, struct bytes b)
 static void add_rest(struct sim_text *text, const struct verdict *verdict,
                      struct bytes value, uint32_t from)
 {
+    assert(from < value.size);
     const uint8_t *at = value.at + from;
     uint32_t size = value.size - from;
     if (*at == NAMES_ITEM) {

@@ -126,7 +126,7 @@ static void add_rule(struct sim_text *words, const cJSON *rule)
     const cJSON *number = get(rule, "number");
     sim_text_put(words, number != NULL ? "the " : "each ");
     sim_text_put(words, kind != NULL ? kind : "message");
-    if (cJSON_IsArray(number)) {
+    if (number != NULL && cJSON_IsArray(number)) {
         sim_text_add(words, "s number %.0f to %.0f", number->child->valuedouble,
                      number->child->next->valuedouble);
     } else if (number != NULL) {

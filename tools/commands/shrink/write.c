@@ -1,5 +1,6 @@
 /* The best's run, written down as a script in the first manner that still shows
  * the failure. */
+#include <assert.h>
 #include <string.h>
 
 #include "tools/commands/shrink/nodes.h"
@@ -63,6 +64,7 @@ static bool try_manner(struct shrink *shrink, const cJSON *log,
     bool are_disks_said = form != SHRINK_CERTAIN ||
                           cJSON_IsString(get(get(from, "disk"), "fsync"));
     unsigned n_disks = are_disks_said ? 1 : 2 + shrink_nodes_of(from);
+    assert(n_disks > 0);
     unsigned n_orders = get(from, "nemeses") != NULL ? 2 : 1;
     for (unsigned i = 0; i < n_orders * n_disks && !shrink_is_over(shrink);
          i++) {

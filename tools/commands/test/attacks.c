@@ -1,5 +1,6 @@
 #include "tools/commands/test/attacks.h"
 
+#include <assert.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -52,6 +53,7 @@ bool test_attack_is_for(const struct test_attack *attack, const char *rule)
 /* NOLINTNEXTLINE(misc-no-recursion): JSON is nested. */
 static void cast_nodes(cJSON *item, uint32_t offender, uint32_t rival)
 {
+    assert(item != NULL);
     if (cJSON_IsNumber(item)) {
         cJSON_SetNumberValue(item, item->valueint == 1 ? offender : rival);
     }
