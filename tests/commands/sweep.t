@@ -201,9 +201,9 @@ Not everything below /dev is a stream.
 
 A worker that is killed while it saves a failure may leave a temporary file.
 
-  $ worker 30 'die SEGV' 47 'exec sleep 9' 60 'sleep 0.3; pass' 61 'echo garbage' 90 'die ABRT'
+  $ worker 30 'die SEGV' 47 exit 60 'sleep 0.3; pass' 61 'echo garbage' 90 'die ABRT'
   $ for j in 1 2 7; do
-  >   sweep some.json good.json --seeds 20..120 --command ./worker -j $j --max-wall-time 1s \
+  >   sweep some.json good.json --seeds 20..120 --command ./worker -j $j \
   >     --json json --junit junit >out
   >   echo $? >code; mkdir $j; mv json junit out code raftsim-failures $j
   > done

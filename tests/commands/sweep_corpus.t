@@ -147,13 +147,13 @@ Then it runs and saves nothing.
 ## It survives the workers that replay
 
   $ replaying() { program w "case \$* in replay*$1*) $2 ;; esac" 'exec raftsim "$@"'; }
-  $ with_it() { again --command ./w --max-wall-time 1s "$@"; }
+  $ with_it() { again --command ./w "$@"; }
   $ keep
   $ replaying 21 'kill -SEGV $$'; with_it | pick '^corpus, some-(21|36)'
   corpus, some-21.json: fails differently: killed by SIGSEGV; it was: expectation: /expect/commits_at_least
   corpus, some-36.json: still failing: /expect/commits_at_least: ...
   [3]
-  $ replaying 21 'exec sleep 9'; with_it | pick '^corpus, some-21'
+  $ replaying 21 'exec sleep 1000'; with_it --max-wall-time 1s | pick '^corpus, some-21'
   corpus, some-21.json: fails differently: no sign of life for 1.000 s; it was: expectation: /expect/commits_at_least
   [3]
   $ replaying 21 'echo {}'; with_it | pick '^corpus, some-21'

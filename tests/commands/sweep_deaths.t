@@ -3,7 +3,7 @@ A sweep whose workers die: each takes one seed with it, and the sweep says how.
   $ . ../tests/commands/sweeps.sh
   $ sixty() {
   >   worker "$@"
-  >   sweep good.json --seeds 1..60 --command ./worker --max-wall-time 1s --json r | pick ^good.json
+  >   sweep good.json --seeds 1..60 --command ./worker --json r | pick ^good.json
   > }
 
 ## A death costs one seed
@@ -31,8 +31,9 @@ A sweep whose workers die: each takes one seed with it, and the sweep says how.
   $ how 'echo too much >&2; die KILL'
   good.json, seed 30: killed by SIGKILL: too much
   [3]
-  $ how 'exec sleep 9'
-  good.json, seed 30: no sign of life for 1.000 s
+  $ worker 30 'exec sleep 1000'
+  $ sweep good.json --seeds 30..30 --command ./worker --max-wall-time 300ms | pick 'seed 30:'
+  good.json, seed 30: no sign of life for 0.300 s
   [3]
   $ how 'echo garbage'
   good.json, seed 30: printed something that is not a report
@@ -97,6 +98,7 @@ does it again.
 
   $ sixty 30 '[ -f once ] && pass || { : >once; die TERM; }'
   good.json: 60 of 60 seeds as expected (1 to 60)
+  $ sweep good.json --seeds 1..60 --json undisturbed >/dev/null; cmp r undisturbed
   $ sixty 30 'die TERM' | pick 'seed 30:'
   good.json, seed 30: killed by SIGTERM
   [3]

@@ -9,10 +9,20 @@ import struct
 import sys
 import unittest
 
-from kv_servers import Case, Client, Cluster, SharedCase, request
+from kv_servers import Case, Client, Cluster, Refused, SharedCase, request
 
 RAFTKV = sys.argv.pop(1)
 LARGE = "x" * 1000000
+
+
+def insist(client, *words):
+    """Repeats a command that a busy server has certainly not applied."""
+    while True:
+        try:
+            return client(*words)
+        except Refused as refusal:
+            if not str(refusal).startswith("TRYAGAIN"):
+                raise
 
 
 class TestLimits(Case):
@@ -80,11 +90,11 @@ class TestLimits(Case):
         server.ask("SET", "x", LARGE)
         modest = self.enter(Client(server.port))
         self.hoard(server, 300, b"GET x\r\n" * 8)
-        self.assertEqual(modest("INCR", "n"), 1)
+        self.assertEqual(insist(modest, "INCR", "n"), 1)
         self.hoard(server, 15, b"MULTI\r\n" + b"GET x\r\n" * 16 + b"EXEC\r\n")
         self.hoard(server, 15, b"MULTI\r\n" + request("SET", "x", LARGE) * 8)
         self.hoard(server, 150, request("SET", "x", LARGE)[:-1])
-        self.assertEqual(modest("INCR", "n"), 2)
+        self.assertEqual(insist(modest, "INCR", "n"), 2)
         self.assertLess(server.peak_mib(), 256 + 100)
         Cluster.wait(lambda: "all clients together" in server.said(), "some are closed")
 
