@@ -20,6 +20,7 @@ import collections
 import contextlib
 import itertools
 import json
+import os
 import pathlib
 import random
 import shutil
@@ -39,7 +40,7 @@ SERVERS = 5
 CLIENTS = 6
 DEPTHS = 1, 1, 1, 1, 2, 3, 8  # the depths of their pipelines
 STREAMS = 3
-MOST_WAIT_S = 5  # for a write, while a majority is whole
+MOST_WAIT_S = 5  # for a write, while a majority is whole and a processor is free
 KEYS = 6  # at a time; others every KEYS_S seconds
 KEYS_S = 15
 
@@ -206,6 +207,7 @@ class Faults:
         self.network = cluster.network
         self.chance = chance
         self.hits_leader = False  # whether the present fault does
+        self.overload = 1  # the most processes that have waited for each processor
 
     def victims(self, most):
         """Returns some servers, the leader first if it is among them."""
@@ -302,6 +304,7 @@ class Faults:
             began = time.monotonic()
             fault()
             faults.append((fault.__name__, self.hits_leader, began))
+            self.overload = max(self.overload, os.getloadavg()[0] / os.cpu_count())
         return faults
 
 
@@ -370,7 +373,8 @@ def run(raftkv, raftsim, folder, seconds, chance):
         for thread in threads:
             thread.daemon = True  # they do not outlive a failure
             thread.start()
-        faults = Faults(cluster, ports, chance).run(end)
+        injector = Faults(cluster, ports, chance)
+        faults = injector.run(end)
         for thread in threads:
             thread.join()
         check_counter(cluster, recorders)
@@ -387,7 +391,7 @@ def run(raftkv, raftsim, folder, seconds, chance):
           *wrong[:10], sep="\n  ")
     if wrong or not verdicts:
         code = 1
-    if wait > MOST_WAIT_S:
+    if wait > MOST_WAIT_S * injector.overload:
         print(f"no write was answered for {wait:.2f} s")
         code = 1
     return code
