@@ -199,7 +199,7 @@ job() {
     service=$1
     fresh "$service-$#"
     "$(python_with yaml)" tests/machine/jobs.py "$@" >"$given/job.sh"
-    sed -i 's/--time 60s/--time 5s/' "$given/job.sh"
+    sed -i 's/--start-from git/--runs 100 &/' "$given/job.sh"
     runner=root
     if [ "$service" = github ]; then
         runner=user
@@ -217,7 +217,7 @@ job() {
         "$codename-$service" >"$scratch/job" 2>&1 ||
         { tail -n 60 "$scratch/job" && return 1; }
     tail -n 1 "$scratch/job"
-    say "$*: $(($(seconds) - began)) s, of which the test takes 5"
+    say "$*: $(($(seconds) - began)) s, with 100 runs"
 }
 
 try_jobs() {

@@ -19,7 +19,7 @@ jobs:
       - uses: OWNER/raftsim/tools/ci@REVISION
       - run: sh -ec "$RAFT_BUILD"
       - run: raftsim test --node "$RAFT_NODE"
-          --time 60s --start-from git --json test.json --junit junit.xml
+          --start-from git --json test.json --junit junit.xml
       - uses: actions/upload-artifact@v4.4.3
         if: always()
         with:

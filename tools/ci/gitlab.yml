@@ -21,7 +21,7 @@ raftsim:
   script:
     - sh -ec "$RAFT_BUILD"
     - raftsim test --node "$RAFT_NODE"
-      --time 60s --start-from git --json test.json --junit junit.xml
+      --start-from git --json test.json --junit junit.xml
   artifacts:
     when: always
     paths: [test.json, junit.xml, raftsim-failures]
