@@ -27,14 +27,31 @@ class Pipe:
         os.dup2(nothing, 0)
         os.dup2(nothing, 1)
 
-    def receive(self) -> Json:
-        """Returns the next input. Ends the process if there is none, or at "stop"."""
+    def read_line(self) -> Any:
+        """Ends the process if there is none."""
         parts = [read(self.input, 65536)]
         while not parts[-1].endswith(b"\n"):
             if not parts[-1]:
                 _exit(0)
             parts.append(read(self.input, 65536))
-        event: Json = self.decode(b"".join(parts).decode(), 0)[0]
+        return self.decode(b"".join(parts).decode(), 0)[0]
+
+    def write_line(self, value: Any) -> None:
+        line = ("".join(self.encode(value, 0)) + "\n").encode()
+        try:
+            while line:
+                line = line[write(self.output, line):]
+        except BrokenPipeError:
+            _exit(0)
+
+    def call(self, call: tuple[str | int, ...]) -> list[Any]:
+        self.write_line(call)
+        reply: list[Any] = self.read_line()
+        return reply
+
+    def receive(self) -> Json:
+        """Returns the next input. Ends the process at "stop"."""
+        event: Json = self.read_line()
         if event["input"] == "stop":
             self.answer({})
             _exit(0)
@@ -42,13 +59,8 @@ class Pipe:
         return event
 
     def answer(self, answer: Json) -> None:
-        line = ("".join(self.encode(answer, 0)) + "\n").encode()
         self.owes_answer = False
-        try:
-            while line:
-                line = line[write(self.output, line):]
-        except BrokenPipeError:
-            _exit(0)
+        self.write_line(answer)
 
     def give_up(self, answer: Json) -> NoReturn:
         """Gives this answer from now on. No 'except' of the Raft can prevent that."""
