@@ -14,7 +14,7 @@ from contextlib import closing
 from typing import Any
 from weakref import WeakKeyDictionary
 
-from .descriptors import table
+from .old_descriptors import table
 from .disk import File, disk
 from .files import OpenFile, os_open
 from .scheduler import Signal, scheduler

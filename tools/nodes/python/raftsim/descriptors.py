@@ -1,127 +1,190 @@
-"""The table of simulated file descriptors, and the calls of os that take one."""
+"""Simulated file descriptors, and the calls of os and fcntl that take any of them.
+
+The Raft's number for a descriptor is raftsim's plus FIRST.
+"""
 
 import errno
 import fcntl
 import os
-import stat
-from collections.abc import Callable
-from select import POLLIN, POLLOUT
+import sys
+import termios
+from collections.abc import Callable, Iterable
 from typing import Any
-from weakref import WeakValueDictionary
 
+from . import problems
+from .machine import error, machine
 from .patching import replace
-from .scheduler import Signal
 
 # Above all real ones.
 FIRST = 10_000
 
-
-def error(number: int, *path: Any) -> OSError:
-    return OSError(number, os.strerror(number), *path)
+SETTABLE_FLAGS = os.O_NONBLOCK | os.O_APPEND
 
 
-class Descriptor:
-    """A file or a socket. Each overrides the calls that it has."""
+class Description:
+    """What the duplicates of a descriptor share. This one is a file's."""
 
-    timeout: float | None = None
+    def __init__(self, flags: int) -> None:
+        self.flags = flags & (os.O_ACCMODE | os.O_SYNC | SETTABLE_FLAGS)
 
-    def events(self) -> int:
-        """Returns the events of poll()."""
-        return POLLIN | POLLOUT
+    def read(self, number: int, size: int) -> bytes:
+        return bytes.fromhex(machine.call("read", number, size)[1])
 
-    def signal(self) -> Signal:
-        """Announces a change of the events."""
-        return Signal()
-
-    def os_close(self) -> None:
-        pass
-
-    def os_fstat(self) -> os.stat_result:
-        return os.stat_result((stat.S_IFSOCK | 0o600, 0, 0, 1, 0, 0, 0, 0, 0, 0))
-
-    def os_set_blocking(self, blocks: bool) -> None:
-        self.timeout = None if blocks else 0.0
-
-    def os_get_blocking(self) -> bool:
-        return self.timeout != 0
-
-    def os_fcntl(self, command: int, argument: int = 0) -> int:
-        if command == fcntl.F_SETFL:
-            self.os_set_blocking(not argument & os.O_NONBLOCK)
-        return os.O_NONBLOCK if command == fcntl.F_GETFL and self.timeout == 0 else 0
+    def write(self, number: int, data: Any) -> int:
+        size: int = machine.call("write", number, memoryview(data).hex())[0]
+        return size
 
 
 class Table:
+    """Its keys are raftsim's numbers."""
+
     def __init__(self) -> None:
-        # A socket closes when its last user drops it; a bare number stays open.
-        self.open: WeakValueDictionary[int, Descriptor] = WeakValueDictionary()
-        self.kept: dict[int, Descriptor] = {}
-        self.next = FIRST
+        self.open: dict[int, Description] = {}
+        # As on Linux, a call that blocks keeps its descriptor open until it returns.
+        self.held: list[int] = []
 
-    def add(self, descriptor: Descriptor, keep: bool) -> int:
-        self.next += 1
-        self.open[self.next] = descriptor
-        if keep:
-            self.kept[self.next] = descriptor
-        return self.next
+    def add(self, number: int, description: Description) -> int:
+        """Returns the Raft's number."""
+        self.open[number] = description
+        return number + FIRST
 
-    def get(self, number: int) -> Descriptor:
-        descriptor = self.open.get(number)
-        if descriptor is None:
+    def get(self, number: int) -> Description:
+        if number not in self.open:
             raise error(errno.EBADF)
-        return descriptor
+        return self.open[number]
 
     def close(self, number: int) -> None:
-        descriptor = self.get(number)
+        self.get(number)
         del self.open[number]
-        self.kept.pop(number, None)
-        if descriptor not in self.kept.values():
-            descriptor.os_close()
+        if number not in self.held:
+            machine.close(number)
+
+    def release(self, numbers: Iterable[int]) -> None:
+        for number in numbers:
+            self.held.remove(number)
+            if number not in self.open and number not in self.held:
+                machine.close(number)
 
 
 table = Table()
 
 
 def number_of(file: Any) -> int:
+    """Returns the Raft's number."""
     number: int = file if isinstance(file, int) else file.fileno()
     return number
 
 
 def redirect(module: object, name: str, simulated: Callable[..., Any]) -> None:
-    """Makes a function call `simulated` if its first argument is in the table."""
-    real = getattr(module, name)
+    """Makes a function call `simulated`, with raftsim's number, if its first argument
+    is a simulated descriptor. One that is closed gives EBADF."""
+    real = getattr(module, name, None)
 
-    def call(file: Any, *arguments: Any) -> Any:
-        number = number_of(file)
-        return (real if number < FIRST else simulated)(number, *arguments)
+    def call(file: Any, *arguments: Any, **options: Any) -> Any:
+        number = number_of(file) - FIRST
+        if number < 0 and real is not None:
+            return real(file, *arguments, **options)
+        table.get(number)
+        return simulated(number, *arguments, **options)
 
     replace(module, **{name: call})
 
 
-def method(name: str) -> Callable[..., Any]:
-    def call(number: int, *arguments: Any) -> Any:
-        function = getattr(table.get(number), "os_" + name, None)
-        if function is None:
-            raise error(errno.EINVAL)
-        return function(*arguments)
-
-    return call
+def status(mode: int, inode: int, size: int, time_us: int, links: int) -> os.stat_result:
+    """Takes the values of the call 'stat'."""
+    times = [time_us // 10**6] * 3 + [time_us / 1e6] * 3 + [time_us * 1000] * 3
+    fields: Any = (mode, inode, 0, links, 0, 0, size, *times, 4096, -(-size // 512), 0)
+    return os.stat_result(fields)
 
 
-def ignore(number: int, *arguments: Any) -> bool:
-    table.get(number)
-    return False
+def fstat(number: int) -> os.stat_result:
+    return status(*machine.call("stat", number, "")[1:])
+
+
+def read(number: int, size: int) -> bytes:
+    if size < 0:
+        raise error(errno.EINVAL)
+    return table.get(number).read(number, size)
+
+
+def write(number: int, data: Any) -> int:
+    return table.get(number).write(number, data)
+
+
+def scatter(take: Callable[[int], bytes], buffers: Iterable[Any]) -> int:
+    """Spreads what one read gives over the buffers, and returns its size."""
+    views = [memoryview(buffer).cast("B") for buffer in buffers]
+    data = rest = take(sum(map(len, views)))
+    for view in views:
+        part, rest = rest[:len(view)], rest[len(view):]
+        view[:len(part)] = part
+    return len(data)
+
+
+def dup(number: int) -> int:
+    return table.add(machine.call("dup", number, -1)[0], table.open[number])
+
+
+def dup2(number: int, fd2: int, inheritable: bool = True) -> int:
+    """A server that sends its output to a file still prints to raftsim."""
+    wanted = fd2 - FIRST
+    if fd2 in (0, 1, 2) or wanted == number:
+        return fd2
+    if wanted < 0 or wanted in table.held:
+        problems.mistake(f"os.dup2() to descriptor {fd2} is not simulated"
+                         f"{problems.here()}. Use os.dup().")
+    if wanted in table.open:
+        table.close(wanted)
+    return table.add(machine.call("dup", number, wanted)[0], table.open[number])
+
+
+def set_blocking(number: int, blocks: bool) -> None:
+    description = table.get(number)
+    description.flags &= ~os.O_NONBLOCK
+    description.flags |= 0 if blocks else os.O_NONBLOCK
+
+
+def control(number: int, command: int, argument: Any = 0) -> Any:
+    description = table.open[number]
+    if command == fcntl.F_GETFL:
+        return description.flags
+    if command == fcntl.F_SETFL:
+        description.flags &= ~SETTABLE_FLAGS
+        description.flags |= argument & SETTABLE_FLAGS
+    elif command in (fcntl.F_DUPFD, fcntl.F_DUPFD_CLOEXEC):
+        return dup(number)
+    elif command == fcntl.F_GETFD:
+        return fcntl.FD_CLOEXEC
+    elif command in (fcntl.F_SETLK, fcntl.F_SETLKW):  # no other process has a lock
+        return argument
+    elif command != fcntl.F_SETFD:
+        problems.mistake(f"fcntl() with the command {command} is not simulated"
+                         f"{problems.here()}. In start(), replace that call.")
+    return 0
+
+
+def ioctl(number: int, request: int, argument: Any = 0, mutate_flag: bool = True) -> Any:
+    if request != termios.FIONREAD:
+        problems.mistake(f"ioctl() with the request {request:#x} is not simulated"
+                         f"{problems.here()}. In start(), replace that call.")
+    value = machine.call("unread", number)[0].to_bytes(4, sys.byteorder)
+    if isinstance(argument, (bytes, str)) or not mutate_flag:
+        return value + bytes(max(0, len(argument) - 4))
+    memoryview(argument).cast("B")[:4] = value
+    return 0
 
 
 def install() -> None:
-    for name in ("read", "write", "pread", "pwrite", "lseek", "fsync", "ftruncate",
-                 "fstat", "set_blocking", "get_blocking", "posix_fallocate"):
-        redirect(os, name, method(name))
-    redirect(os, "fdatasync", method("fsync"))
-    redirect(os, "close", table.close)
-    redirect(os, "dup", lambda number: table.add(table.get(number), keep=True))
-    redirect(fcntl, "fcntl", method("fcntl"))
-    for name in "fchmod", "fchown", "isatty", "get_inheritable", "set_inheritable":
-        redirect(os, name, ignore)
-    for name in "flock", "lockf":  # no other process could hold the lock
-        redirect(fcntl, name, ignore)
+    calls: dict[str, Callable[..., Any]] = {
+        "read": read, "write": write, "close": table.close, "dup": dup, "dup2": dup2,
+        "fstat": fstat, "set_blocking": set_blocking,
+        "get_blocking": lambda number: not table.open[number].flags & os.O_NONBLOCK,
+        "readv": lambda number, views: scatter(lambda size: read(number, size), views),
+        "readinto": lambda number, view: scatter(lambda size: read(number, size), [view]),
+        "writev": lambda number, buffers: write(number, b"".join(buffers)),
+        "isatty": lambda number: False, "get_inheritable": lambda number: False,
+        "set_inheritable": lambda number, inheritable: None}
+    for name, simulated in calls.items():
+        redirect(os, name, simulated)
+    redirect(fcntl, "fcntl", control)
+    redirect(fcntl, "ioctl", ioctl)

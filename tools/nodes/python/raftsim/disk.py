@@ -15,7 +15,7 @@ from typing import Any
 
 from . import problems
 from .clock import wall
-from .descriptors import error
+from .old_descriptors import error
 from .scheduler import Signal, scheduler
 from .streams import encode
 

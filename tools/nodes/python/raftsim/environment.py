@@ -5,6 +5,7 @@ import sys
 
 from . import (busy, chance, clock, descriptors, files, libraries, mapping, patching,
                polling, prints, problems, refusals, sockets, threads)
+from . import old_descriptors
 from .pipe import pipe
 
 
@@ -36,6 +37,7 @@ def install() -> None:
     for part in (clock, chance, threads, descriptors, polling, sockets, files, mapping,
                  refusals):
         part.install()
+    old_descriptors.install()
     patching.rebind()
     libraries.install()
     busy.install()

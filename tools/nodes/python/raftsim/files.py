@@ -14,7 +14,7 @@ from typing import Any
 
 from . import problems
 from .clock import wall
-from .descriptors import FIRST, Descriptor, error, table
+from .old_descriptors import FIRST, Descriptor, error, table
 from .disk import FOLDER, GONE, File, disk, status
 from .patching import replace
 

@@ -13,6 +13,7 @@ from .chance import entropy
 from .clock import wall
 from .declaration import declare, timeouts_us
 from .disk import disk
+from .machine import machine
 from .network import network
 from .node import Node
 from .observer import Observer
@@ -129,6 +130,9 @@ class Life:
         elif kind == "synced":
             disk.synced = event["sync"]
             disk.sync_done.notify()
+        elif kind == "ready":
+            machine.take_events(event["ready"])
+            machine.take_results(event["done"])
         elif kind == "command" and self.observer.role == "leader":
             self.answer["accepted"] = True
             self.proposals.propose(event["command"])

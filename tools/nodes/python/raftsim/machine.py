@@ -40,6 +40,11 @@ class Machine:
             raise error(-reply[0]) if path is None else error(-reply[0], path)
         return reply
 
+    def close(self, number: int) -> None:
+        self.events.pop(number, None)
+        self.changed.pop(number, None)
+        self.attempt("close", number)
+
     def wait_for(self, ticket: int) -> int:
         if scheduler.current is scheduler.observer:
             return 0

@@ -4,7 +4,7 @@ import mmap
 from mmap import mmap as real_mmap
 from typing import Any
 
-from .descriptors import FIRST, table
+from .old_descriptors import FIRST, table
 from .disk import File, disk
 from .files import OpenFile
 from .patching import replace

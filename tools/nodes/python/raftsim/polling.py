@@ -7,7 +7,7 @@ from collections.abc import Iterable
 from select import POLLERR, POLLHUP, POLLIN, POLLNVAL, POLLOUT, POLLPRI
 from typing import Any
 
-from .descriptors import FIRST, Descriptor, error, number_of, table
+from .old_descriptors import FIRST, Descriptor, error, number_of, table
 from .patching import replace
 from .scheduler import scheduler
 

@@ -11,7 +11,7 @@ from typing import Any
 
 from . import problems
 from .addresses import Address, addresses
-from .descriptors import Descriptor, error, table
+from .old_descriptors import Descriptor, error, table
 from .network import Port, network
 from .patching import replace
 from .scheduler import Signal, scheduler
