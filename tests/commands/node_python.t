@@ -344,8 +344,8 @@ Its text does not tell causes apart.
 
 ## What cannot be simulated is refused by name
 
-  $ starts 'import grpc'
-  gRPC cannot be simulated; it is used in mine.py:9 in start. In your file, replace the functions that send and receive by ones that use socket or xmlrpc, and put a stand-in into sys.modules: see 'What is refused' in the manual's page on Python.
+  $ starts 'import zmq; zmq.Context()'
+  ZeroMQ cannot be simulated; it is used in mine.py:9 in start. In your file, replace the functions that send and receive by ones that use socket or xmlrpc.
   $ starts 'import subprocess; subprocess.run("true")'
   A child process cannot be simulated; it is used in mine.py:9 in start. Start one node in start(), and not a launcher. If the node itself uses multiprocessing, write 'multiprocessing.Process = threading.Thread' and 'multiprocessing.Queue = queue.Queue' before you import it.
   $ starts 'import os; os.system("clear")\n        os.system("true")' | cut -d. -f1,2

@@ -9,6 +9,7 @@ import ast
 import builtins
 import functools
 import gc
+import os
 import sys
 from collections.abc import Callable
 from importlib.machinery import SourceFileLoader
@@ -19,20 +20,23 @@ from typing import Any
 from .patching import is_library
 from .scheduler import scheduler
 
-# A loop over a log takes fewer turns. A loop that is known to be busy gets fewer still.
+# After so many turns a loop is busy: one that works towards its own end, and any other.
+# From then on it gets few turns.
+WORKING_TURNS = 3_000_000
 BUSY_TURNS = 30_000
 TURNS_PER_TICK = 20
 
 ENTER = "_raftsim_loop"
-CACHE_TAG = "raftsim1"  # takes another number when Counters writes other code
+CACHE_TAG = "raftsim2"  # takes another number when Counters writes other code
 
 _busy_loops: set[str] = set()
 
 
-def enter(loop: str) -> Callable[[], None]:
+def enter(loop: str, limit: int) -> Callable[[], None]:
     """Returns the counter for one execution of a loop."""
     turns, wakes = 0, -1
-    limit = TURNS_PER_TICK if loop in _busy_loops else BUSY_TURNS
+    if loop in _busy_loops:
+        limit = TURNS_PER_TICK
 
     def turn() -> None:
         nonlocal turns, wakes, limit
@@ -47,14 +51,41 @@ def enter(loop: str) -> Callable[[], None]:
     return turn
 
 
+def parts_of(*trees: ast.AST) -> set[str]:
+    """Returns the variables that are read, such as 'at' and 'self.applied'."""
+    return {ast.unparse(node) for tree in trees for node in ast.walk(tree)
+            if isinstance(node, (ast.Name, ast.Attribute))
+            and isinstance(node.ctx, ast.Load)}
+
+
+def is_working(loop: ast.While) -> bool:
+    """Returns whether each turn advances a variable that can end the loop, as in
+    'at += 1', 'entry = entry.next' and 'stack.pop()'."""
+    tests, advanced = [loop.test], set()
+    for statement in loop.body:
+        if isinstance(statement, ast.If):
+            if isinstance(statement.body[-1], (ast.Break, ast.Return)):
+                tests.append(statement.test)
+        elif isinstance(statement, ast.AugAssign):
+            advanced.add(ast.unparse(statement.target))
+        elif isinstance(statement, (ast.Assign, ast.Expr)):
+            for node in ast.walk(statement):
+                if isinstance(getattr(node, "ctx", None), ast.Store):
+                    advanced |= {ast.unparse(node)} & parts_of(statement.value)
+                elif isinstance(node, ast.Attribute) and node.attr in ("pop", "popleft"):
+                    advanced.add(ast.unparse(node.value))
+    return bool(advanced & parts_of(*tests))
+
+
 class Counters(ast.NodeTransformer):
     def __init__(self, path: str) -> None:
         self.path = path
 
     def visit_While(self, loop: ast.While) -> list[ast.stmt]:
+        limit = WORKING_TURNS if is_working(loop) else BUSY_TURNS
         self.generic_visit(loop)
         counter, name = f"{ENTER}_{loop.lineno}", f"{self.path}:{loop.lineno}"
-        added = ast.parse(f"{counter} = {ENTER}({name!r}); {counter}()")
+        added = ast.parse(f"{counter} = {ENTER}({name!r}, {limit}); {counter}()")
         for node in ast.walk(added):
             ast.copy_location(node, loop.test)
         loop.body.insert(0, added.body[1])
@@ -94,13 +125,14 @@ def install() -> None:
     real_compile: Any = SourceFileLoader.source_to_code
 
     def cache_from_source(path: str, *more: Any, **options: Any) -> Any:
-        if more or options or is_library(path):
-            return real_cache(path, *more, **options)
-        return real_cache(path, optimization=CACHE_TAG)
+        if not is_library(os.fspath(path)):
+            options.setdefault("optimization", CACHE_TAG)
+        return real_cache(path, *more, **options)
 
-    def source_to_code(loader: Any, data: Any, path: Any, **options: Any) -> Any:
+    def source_to_code(loader: Any, data: Any, path: Any, *more: Any,
+                       **options: Any) -> Any:
         if is_library(path):
-            return real_compile(loader, data, path, **options)
+            return real_compile(loader, data, path, *more, **options)
         return compile_counted(data, path)
 
     setattr(builtins, ENTER, enter)

@@ -16,7 +16,7 @@ _home = os.environ.get("XDG_CACHE_HOME") or os.path.expanduser("~/.cache")
 
 def cache_from_source(path: str, *more: Any, **options: Any) -> Any:
     cached = _beside_source(path, *more, **options)
-    if os.path.dirname(path) != KIT:
+    if not os.fspath(path).startswith(KIT + os.sep):
         return cached
     return os.path.join(_home, "raftsim", "python", cached.lstrip(os.sep))
 

@@ -2,6 +2,7 @@
 
 import abc
 import builtins
+import enum
 import itertools
 import os
 import random
@@ -11,7 +12,6 @@ import weakref
 from typing import Any
 
 from . import problems
-from .clock import wall
 from .patching import is_library, replace
 
 _real_seed = random.Random.seed
@@ -96,16 +96,21 @@ class Ordered:
 
 
 def build_class(body: Any, name: str, *bases: Any, **keywords: Any) -> Any:
-    if bases in ((), (object,), (abc.ABC,)) and not is_library(body.__code__.co_filename):
-        bases = (abc.ABC, Ordered) if abc.ABC in bases else (Ordered,)
+    """Ordered always comes last, as object does, so it never upsets an order of bases.
+    An enum is the exception, because its last base has to be an enum."""
+    own = tuple(base for base in bases if base is not object)
+    if not is_library(body.__code__.co_filename) and (
+            own in ((), (abc.ABC,))
+            or len(own) > 1 and not isinstance(own[-1], enum.EnumMeta)
+            and any(Ordered in getattr(base, "__mro__", ()) for base in own)):
+        bases = (*own, Ordered)
     return _real_build_class(body, name, *bases, **keywords)
 
 
 def install() -> None:
     replace(random.Random, seed=seed)
     replace(random, seed=getattr(random, "_inst").seed)
-    replace(os, urandom=entropy.urandom, getppid=lambda: 1,
-            getpid=lambda: 4242 + wall.node,  # some Rafts seed their timeouts with it
+    replace(os, urandom=entropy.urandom,
             getrandom=lambda size, flags=0: entropy.urandom(size),
             cpu_count=lambda: 4, process_cpu_count=lambda: 4)
     replace(builtins, __build_class__=build_class)

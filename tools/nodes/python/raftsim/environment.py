@@ -5,15 +5,23 @@ import sys
 
 from . import (busy, chance, clock, descriptors, files, libraries, mapping, patching,
                polling, prints, problems, refusals, sockets, threads)
+from . import process, standins
 from . import old_descriptors
 from .pipe import pipe
+
+
+def is_of_python(name: str) -> bool:
+    """Python's list of its modules lacks some private ones, so the place counts too."""
+    path = getattr(sys.modules[name], "__file__", None) or patching.LIBRARY_FOLDERS[0]
+    return (name.partition(".")[0] in sys.stdlib_module_names
+            or path.startswith(patching.LIBRARY_FOLDERS) and "-packages" not in path)
 
 
 def check_imports() -> None:
     """A module that was imported earlier may already have real locks and threads."""
     names = list(sys.modules)
     for name in names[names.index("site") + 1:] if "site" in names else []:
-        if name.partition(".")[0] not in {*sys.stdlib_module_names, __package__}:
+        if name.partition(".")[0] != __package__ and not is_of_python(name):
             problems.mistake(f"{name} was imported before raftsim. Make 'import raftsim' "
                              "the first import of your file.")
 
@@ -35,7 +43,7 @@ def install() -> None:
     check_imports()
     check_hashes()
     for part in (clock, chance, threads, descriptors, polling, sockets, files, mapping,
-                 refusals):
+                 process, refusals, standins):
         part.install()
     old_descriptors.install()
     patching.rebind()

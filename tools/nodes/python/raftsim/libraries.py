@@ -36,6 +36,10 @@ def adjust_asyncio(asyncio: Any) -> None:
     task: Any = type("Task", (asyncio.Task, future), {"__hash__": serial_hash})
     asyncio.Future = asyncio.futures.Future = future
     asyncio.Task = asyncio.tasks.Task = task
+    asyncio.tasks._GatheringFuture = type(
+        "_GatheringFuture", (asyncio.tasks._GatheringFuture, future), {})
+    if hasattr(asyncio, "eager_task_factory"):
+        asyncio.eager_task_factory = asyncio.create_eager_task_factory(task)
     run_forever = asyncio.BaseEventLoop.run_forever
 
     def run_and_note(loop: Any) -> None:

@@ -20,6 +20,7 @@ from .observer import Observer
 from .patching import replace
 from .pipe import Json, pipe
 from .preload import preload
+from .process import process
 from .proposals import Proposals
 from .scheduler import scheduler
 from .sockets import Socket
@@ -60,6 +61,7 @@ class Life:
         wall.node = prints.Prints.node = me
         threads.tolerated, Socket.segment_size = node.tolerated, node.segment_size
         entropy.begin(seed)
+        process.begin(me, start["life"])
         network.begin(seed)
         addresses.begin(me, {other: node.address(other) for other in node.nodes})
         scheduler.begin(seed + 1, self.born_us, shortest_us, self.idle)

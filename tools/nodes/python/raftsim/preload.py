@@ -15,8 +15,8 @@ from .busy import compile_file
 from .patching import is_library
 
 # Their imports are the same for all nodes. Another package may be the Raft itself.
-PACKAGES = {"aiohttp", "fastapi", "flask", "httpx", "msgpack", "pydantic", "requests",
-            "rpyc", "urllib3", "uvicorn", "werkzeug", "yaml"}
+PACKAGES = {"aiohttp", "fastapi", "flask", "google", "grpc", "httpx", "msgpack",
+            "pydantic", "requests", "rpyc", "urllib3", "uvicorn", "werkzeug", "yaml"}
 WITH_EFFECTS = {"antigravity", "curses", "idlelib", "readline", "this", "tkinter",
                 "turtle"}
 

@@ -12,47 +12,15 @@ from typing import Any, NoReturn
 
 from . import problems
 from .patching import is_library, replace
-from .pipe import pipe
 
-TRANSPORT = ("In your file, replace the functions that send and receive by ones that use "
-             "socket or xmlrpc, and put a stand-in into sys.modules: see 'What is "
-             "refused' in the manual's page on Python.")
 PROCESSES = ("Start one node in start(), and not a launcher. If the node itself uses "
              "multiprocessing, write 'multiprocessing.Process = threading.Thread' and "
              "'multiprocessing.Queue = queue.Queue' before you import it.")
 STORAGE = "In start(), give your Raft a storage class that uses open() or sqlite3."
-LOOP = "Use the event loop of asyncio, or threads."
-
-# The name and the advice for each module that does its I/O, or its waiting, in C.
-MODULES = {
-    "grpc": ("gRPC", TRANSPORT), "zmq": ("ZeroMQ", TRANSPORT),
-    "pynng": ("nng", TRANSPORT), "pycurl": ("pycurl", TRANSPORT),
-    "mpi4py": ("MPI", TRANSPORT), "uvloop": ("uvloop", LOOP), "gevent": ("gevent", LOOP),
-    "eventlet": ("eventlet", LOOP), "lmdb": ("LMDB", STORAGE),
-    "plyvel": ("LevelDB", STORAGE), "leveldb": ("LevelDB", STORAGE),
-    "rocksdb": ("RocksDB", STORAGE), "rocksdict": ("RocksDB", STORAGE),
-    "aiodns": ("aiodns", "Use socket.getaddrinfo()."),
-    "_gdbm": ("dbm.gnu", STORAGE), "_dbm": ("dbm.ndbm", STORAGE),
-}
-
-# Libraries try these and do without, so they only seem to be missing.
-OPTIONAL = ("uvloop", "gevent", "eventlet", "pycurl", "aiodns", "_gdbm", "_dbm")
 
 
 def refuse(what: str, advice: str) -> NoReturn:
     problems.mistake(f"{what} cannot be simulated; it is used{problems.here()}. {advice}")
-
-
-class Refuser:
-    """Stands first in sys.meta_path."""
-
-    @staticmethod
-    def find_spec(name: str, path: Any = None, target: Any = None) -> None:
-        if name in OPTIONAL:
-            what, advice = MODULES[name]
-            raise ImportError(f"{what} cannot be simulated. {advice}", name=name)
-        if name in MODULES:
-            refuse(*MODULES[name])
 
 
 def audit(event: str, arguments: tuple[Any, ...]) -> None:
@@ -88,19 +56,9 @@ def alarm(*arguments: Any) -> NoReturn:
     refuse("A timer that sends a signal", "In start(), replace it by a threading.Timer.")
 
 
-def end_process(*arguments: Any) -> NoReturn:
-    """Reports a crash, with the exception that is being handled if there is one."""
-    if (error := sys.exc_info()[1]) is not None:
-        problems.crashed(error)
-    pipe.give_up({"crashed": "it ended or signalled a process" + problems.here()})
-
-
 def install() -> None:
-    finder: Any = Refuser
-    sys.meta_path.insert(0, finder)
     sys.addaudithook(audit)
-    replace(os, fork=child_process, forkpty=child_process, _exit=end_process,
-            kill=end_process, killpg=end_process, abort=end_process, system=system)
+    replace(os, fork=child_process, forkpty=child_process, system=system)
     replace(sys.modules.get("_posixsubprocess") or __import__("_posixsubprocess"),
             fork_exec=child_process)
     replace(signal, alarm=alarm, setitimer=alarm, set_wakeup_fd=lambda *_, **__: -1)

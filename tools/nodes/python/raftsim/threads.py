@@ -21,6 +21,15 @@ INNER_LOCK_WEIGHT = 0.02
 AGAIN_WEIGHT = 8
 
 
+_free_lock = _thread.allocate_lock()
+
+
+def check_timeout(blocking: bool, timeout: float) -> None:
+    """Raises what a real lock does, as for a deadline that has passed."""
+    _free_lock.acquire(blocking, timeout)
+    _free_lock.release()
+
+
 class QuietLock:
     """A lock at which no switch is offered: taking it does not change the run."""
 
@@ -29,6 +38,8 @@ class QuietLock:
     released: Signal | None = None
 
     def acquire(self, blocking: bool = True, timeout: float = -1) -> bool:
+        if timeout != -1:
+            check_timeout(blocking, timeout)
         if self.owner is not None:
             if blocking and scheduler.current is scheduler.observer:
                 self.borrowed += 1
@@ -61,6 +72,9 @@ class QuietLock:
         while self.owner is not None:
             self.release()
 
+    def __repr__(self) -> str:
+        return f"<{'locked' if self.locked() else 'unlocked'} _thread.lock object at 0x0>"
+
     def __reduce__(self) -> Any:
         raise TypeError("cannot pickle '_thread.lock' object")
 
@@ -75,6 +89,8 @@ class Lock(QuietLock):
             self.weight = INNER_LOCK_WEIGHT
 
     def acquire(self, blocking: bool = True, timeout: float = -1) -> bool:
+        if timeout != -1:
+            check_timeout(blocking, timeout)
         task, weight = scheduler.current, self.weight
         if blocking and weight:
             if scheduler.pause_chance and not task.locks_held:
@@ -117,6 +133,8 @@ class RLock(Lock):
 
     def acquire(self, blocking: bool = True, timeout: float = -1) -> bool:
         if self.owner is scheduler.current:
+            if timeout != -1:
+                check_timeout(blocking, timeout)
             self.depth += 1
             return True
         return Lock.acquire(self, blocking, timeout)
@@ -170,11 +188,15 @@ class Threads:
             pass
         except BaseException as error:
             self.uncaught(error)
+            if threading.excepthook is not getattr(threading, "__excepthook__"):
+                thread._invoke_excepthook(thread)
         del self.active[thread._ident]
         thread._raftsim_ended.notify()
 
     def uncaught(self, error: BaseException) -> None:
-        if not isinstance(error, self.tolerated):
+        """A call of gRPC that the network has failed counts as a ConnectionError."""
+        kinds = type(error), getattr(error, "_raftsim_counts_as", type(error))
+        if not any(issubclass(kind, self.tolerated) for kind in kinds):
             problems.crashed(error)
         print("a thread has ended with", repr(error), file=sys.stderr)
 
@@ -203,6 +225,8 @@ def join(thread: Any, timeout: float | None = None) -> None:
         raise RuntimeError("cannot join thread before it is started")
     if thread._ident == scheduler.current.number:
         raise RuntimeError("cannot join current thread")
+    if timeout is not None:
+        check_timeout(True, max(timeout, 0))
     ended = thread._raftsim_ended if thread._ident != scheduler.main.number else Signal()
     scheduler.wait(lambda: not is_alive(thread), (ended,), timeout)
 

@@ -1,0 +1,201 @@
+The Python kit runs ordinary code: any version of Python, any import, and gRPC. The scripts are in
+tests/python/ordinary.
+
+  $ if /usr/bin/python3 -S -c 'import sys; assert sys.version_info >= (3, 11)' 2>/dev/null; then
+  >   mkdir .bin; ln -s /usr/bin/python3 .bin; PATH=$PWD/.bin:$PATH
+  > fi
+  $ python_with() { (cd ../tools/.. && . tools/setup.sh && python_with "$1"); }
+  $ scripts=../tests/python/ordinary python=python3
+  $ scenario '"nodes": 1, "workload": {"clients": 0}, "expect": {"progress_within": "never"}' |
+  >   sed 's/"1s"/"5s"/' >one.json
+
+`kit` and `native` run a script, and keep its lines "name: result". `uses` runs code that is refused.
+
+  $ kit() {
+  >   RAFTSIM_PRINTS=1 raftsim run "${plan:-one.json}" --node "$python $scripts/node.py $*" >all 2>&1 || cat all
+  >   sed -n 's/^\[[0-9] [-0-9.]*\] \([a-z_]*: \)/\1/p' all
+  > }
+  $ native() { "$python" "$scripts/$1" 2>/dev/null; }
+  $ uses() {
+  >   printf '%s\n' "$@" >mine.py
+  >   refused raftsim run one.json --node "$python $scripts/node.py $PWD/mine.py" | sed -n "s/^raftsim: --node '[^']*': //p"
+  > }
+
+## Threads and the language are as without the kit
+
+  $ kit language.py | tee simulated
+  bases: ('LEADER', True, True, False)
+  futures: (True, [1, 2])
+  timeouts: ['ValueError', 'ValueError', 'ValueError', 'TypeError', 'OverflowError', False, None, True]
+  excepthook: [('ConnectionResetError', 'peer')]
+  processes: (None, 'ProcessLookupError')
+  long_loops: True
+  waiting_loop: True
+  $ native language.py | diff simulated -
+
+## A private module of Python may be imported before the kit
+
+sysconfig loads one that is not in Python's list of its modules.
+
+  $ sed '1i import sysconfig; sysconfig.get_config_vars()' $scripts/node.py >node.py
+  $ echo 'print("it: runs")' >mine.py
+  $ scripts=. kit mine.py
+  it: runs
+
+## Each life has its own process id, and the earlier ones are gone
+
+  $ cat >mine.py <<'END'
+  > import os, pathlib
+  > file = pathlib.Path("pid")
+  > try:
+  >     os.kill(int(file.read_text()), 0)
+  > except OSError as error:
+  >     print("owner:", type(error).__name__)
+  > file.write_text(str(os.getpid()))
+  > END
+  $ sed 's/"nodes"/"faults": [{"at": "500ms", "crash": 1, "for": "1ms"}], &/' one.json >crash.json
+  $ plan=crash.json kit "$PWD/mine.py"
+  owner: FileNotFoundError
+  owner: ProcessLookupError
+
+A signal that ends the process is still a crash.
+
+  $ echo 'import os; os.kill(os.getpid(), 9)' >mine.py
+  $ kit "$PWD/mine.py" | unwrap | pick -o 'it ended or signalled a process' | uniq
+  it ended or signalled a process
+
+## The kit's gRPC
+
+  $ kit grpc_probes.py
+  replies: ('a', '', 'b', 'OK')
+  replies: c
+  replies: (300000, 'UNIMPLEMENTED: Method not found!')
+  replies: ('INTERNAL: Exception serializing request!', 'DEADLINE_EXCEEDED: Deadline Exceeded')
+  replies: ValueError
+  errors_of_servicers: ('abort', 'FAILED_PRECONDITION: not the leader')
+  errors_of_servicers: ('code', 'NOT_FOUND: no key')
+  errors_of_servicers: ('raise', 'UNKNOWN: Exception calling application: 1')
+  errors_of_servicers: ('code raise', 'NOT_FOUND: no key')
+  errors_of_servicers: ('none', 'INTERNAL: Failed to serialize response!')
+  errors_of_servicers: ('code none', 'NOT_FOUND: no key')
+  errors_of_servicers: ('ok', 'ok')
+  metadata: ['2', True, 'ipv4:127.0.0.1', True]
+  metadata: [('early', '1'), ('leader-bin', b'\xff')]
+  metadata: ValueError
+  deadlines_and_futures: DEADLINE_EXCEEDED: Deadline Exceeded
+  deadlines_and_futures: (False, 'FutureTimeoutError', True)
+  deadlines_and_futures: (True, True, 'FutureCancelledError', False)
+  deadlines_and_futures: ('DEADLINE_EXCEEDED: Deadline Exceeded', False, False)
+  deadlines_and_futures: CANCELLED: Channel closed!
+  full_pool: ('first', 'DEADLINE_EXCEEDED: Deadline Exceeded')
+  full_pool: ('first', 'third', 'third')
+  full_pool: ('first', 'RESOURCE_EXHAUSTED')
+  sizes: RESOURCE_EXHAUSTED
+  sizes: ('1234512345', 'RESOURCE_EXHAUSTED')
+  sizes: ('1234512345', 'RESOURCE_EXHAUSTED')
+  refused: ('UNAVAILABLE', 'UNAVAILABLE')
+  refused: DEADLINE_EXCEEDED: Deadline Exceeded
+  refused: ('waited', None)
+  refused: FutureTimeoutError
+  backoff: UNAVAILABLE
+  backoff: UNAVAILABLE
+  backoff: new channel
+  stopping: ('finishes', True)
+  stopping: False
+  stopping: ('finishes', True, False)
+  stopping: UNAVAILABLE
+  stopping: reconnected
+  interceptors: ('12', '12')
+  interceptors: ABORTED: /S/M
+  aio_replies: ('abort', 'FAILED_PRECONDITION: not the leader')
+  aio_replies: ('code', 'NOT_FOUND: no key')
+  aio_replies: ('raise', "UNKNOWN: Unexpected <class 'KeyError'>: 1")
+  aio_replies: ('code raise', "NOT_FOUND: Unexpected <class 'KeyError'>: 1")
+  aio_replies: ['a None', 'b None']
+  aio_replies: ('OK', '2')
+  aio_replies: ('READY', True)
+  aio_replies: ('UsageError', False)
+  aio_replies: asyncio
+  aio_replies: UNAVAILABLE
+  aio_cancelling: ('entered', True, 'cancelled', True)
+  aio_cancelling: ('entered', None, 'UNAVAILABLE')
+  aio_cancelling: DEADLINE_EXCEEDED: Deadline Exceeded
+  aio_cancelling: TimeoutError
+  aio_cancelling: (None, 'CancelledError')
+  aio_interceptors: ('to /S/M', ['/S/M'])
+  end: all probes have run
+
+## The real gRPC does the same (long)
+
+  $ python=$(python_with grpc) || exit 80
+  $ native grpc_probes.py >real; tail -n 1 real
+  end: all probes have run
+  $ kit grpc_probes.py | diff real -
+
+## What newer generators of gRPC write works
+
+  $ cat >mine.py <<'END'
+  > import grpc, grpc.experimental
+  > from concurrent.futures import ThreadPoolExecutor
+  > from grpc._utilities import first_version_is_lower
+  > assert not first_version_is_lower(grpc.__version__, "2.0.0")
+  > server = grpc.server(ThreadPoolExecutor())
+  > server.add_registered_method_handlers("S", {"M": grpc.unary_unary_rpc_method_handler(lambda data, _: data * 2)})
+  > server.add_insecure_port("[::]:50051")
+  > server.start()
+  > call = grpc.insecure_channel("dns:///localhost:50051").unary_unary("/S/M", _registered_method=True)
+  > print("reply:", call(b"a"))
+  > END
+  $ kit "$PWD/mine.py"
+  reply: b'aa'
+
+## A call of gRPC that the network fails only ends its thread, and another error is a finding
+
+  $ cat >mine.py <<'END'
+  > import grpc, sys, threading
+  > server = grpc.server(__import__("concurrent.futures").futures.ThreadPoolExecutor())
+  > server.add_insecure_port("[::]:1")
+  > server.start()
+  > call = grpc.insecure_channel("localhost:" + sys.argv[1]).unary_unary("/S/M")
+  > (thread := threading.Thread(target=lambda: call(b""))).start()
+  > thread.join()
+  > print("it: goes on")
+  > END
+  $ kit "$PWD/mine.py" 2
+  it: goes on
+  $ kit "$PWD/mine.py" 1 | unwrap | pick -o 'crashed: [_A-Za-z]* in mine.py' | uniq
+  crashed: _InactiveRpcError in mine.py
+
+## A module that cannot be simulated is refused when it is used, and not when it is imported
+
+  $ uses 'import zmq.asyncio; from zmq.error import Again' 'class Own(zmq.Socket): pass' \
+  >   'try: raise KeyError(zmq.REQ)' 'except (Again, KeyError): pass' 'zmq.asyncio.Context()'
+  ZeroMQ cannot be simulated; it is used in mine.py:5 in <module>. In your file, replace the functions that send and receive by ones that use socket or xmlrpc.
+  $ uses 'import lmdb' 'lmdb.open("log")'
+  LMDB cannot be simulated; it is used in mine.py:2 in <module>. In start(), give your Raft a storage class that uses open() or sqlite3.
+  $ uses 'import grpc' 'call = grpc.insecure_channel("a:1").unary_stream("/S/M")' 'call(b"")'
+  A streaming call of gRPC cannot be simulated; it is used in mine.py:3 in <module>. In your file, replace the function that makes it by one with unary calls.
+  $ uses 'from grpc import aio' 'def f(a: aio.StreamStreamCall[int, int]): pass' 'aio.secure_channel("a:1", None)'
+  TLS cannot be simulated; it is used in mine.py:3 in <module>. Configure your Raft without it.
+  $ uses 'import grpc' 'grpc.protos("raft.proto")'
+  gRPC's protos cannot be simulated; it is used in mine.py:2 in <module>. In your file, replace the function that uses it.
+
+## A mock can still take the place of gRPC
+
+  $ printf '%s\n' 'import sys, unittest.mock' 'sys.modules["grpc"] = unittest.mock.MagicMock()' \
+  >   'import grpc' 'print("channel:", type(grpc.secure_channel("a:1")).__name__)' >mine.py
+  $ kit "$PWD/mine.py"
+  channel: MagicMock
+
+## A correct Raft on gRPC passes, and a defect in it is found (long)
+
+  $ python=$(python_with grpc_tools.protoc) || exit 80
+  $ cp ../tests/python/{raft.proto,grpc_raft.py,threaded_raft.py} .
+  $ "$python" -m grpc_tools.protoc -I. --python_out=. --grpc_python_out=. raft.proto 2>/dev/null
+  $ sed s/threaded_raft/grpc_raft/ ../tests/python/threaded.py >mine.py
+  $ run() { raftsim run "$@" --portable --node "$python mine.py" 2>&1 | pick '^FAILED|[Aa][Ss] (EXPECTED|expected)' | tail -n 1 | unnamed; }
+  $ run test/crashes test/partitions test/unsynced --rules --double-check 1
+  3 of 3 scenarios as expected
+  $ DEFECT=no_fsync run test/unsynced
+  FAILED: durable_before_acknowledged was violated
+  [1]

@@ -1,0 +1,61 @@
+"""The package grpc, for unary calls over the simulated TCP.
+
+Generated stubs and servicers run on it unchanged. A name that it lacks can be imported
+and derived from, and is refused when it is called.
+"""
+
+# flake8: noqa: F401
+
+import enum
+import importlib
+import sys
+from typing import Any
+
+from ..standins import refused_names
+from .channels import (Call, Channel, Future, FutureCancelledError, FutureTimeoutError,
+                       InterceptedChannel, ReadyFuture, UnaryUnaryMultiCallable)
+from .calling import RpcError
+from .serving import (HandlerCallDetails, RpcMethodHandler, ServicerContext,
+                      ServiceRpcHandler, handler_maker)
+from .servers import Server
+from .wire import ChannelConnectivity, StatusCode, refuse_tls
+
+__version__ = "1.76.0"
+
+insecure_channel = Channel
+intercept_channel = InterceptedChannel
+channel_ready_future = ReadyFuture
+server = Server
+method_handlers_generic_handler = ServiceRpcHandler
+unary_unary_rpc_method_handler = handler_maker("unary_unary")
+unary_stream_rpc_method_handler = handler_maker("unary_stream")
+stream_unary_rpc_method_handler = handler_maker("stream_unary")
+stream_stream_rpc_method_handler = handler_maker("stream_stream")
+secure_channel = ssl_channel_credentials = ssl_server_credentials = refuse_tls
+
+# Code catches these by their private names.
+_InactiveRpcError = _MultiThreadedRendezvous = _Rendezvous = Call
+Call.__name__ = "_InactiveRpcError"
+_channel = _server = _utilities = experimental = sys.modules[__name__]
+
+# The classes that only exist to be derived from.
+INTERFACES = {name: type(name, (), {}) for name in (
+    "ClientCallDetails GenericRpcHandler ServerInterceptor Status "
+    "UnaryUnaryClientInterceptor UnaryStreamClientInterceptor "
+    "StreamUnaryClientInterceptor StreamStreamClientInterceptor").split()}
+
+
+class Compression(enum.IntEnum):
+    NoCompression, Deflate, Gzip = range(3)
+
+
+def first_version_is_lower(version1: str, version2: str) -> bool:
+    """Generated code asks whether gRPC is older than its generator."""
+    return False
+
+
+def __getattr__(name: str) -> Any:
+    if name == "aio":  # asyncio takes long to import
+        return importlib.import_module(".aio", __name__)
+    return INTERFACES.get(name) or refused_names(
+        "gRPC's {}", "In your file, replace the function that uses it.")(name)

@@ -1,0 +1,21 @@
+"""The package grpc.aio."""
+
+# flake8: noqa: F401
+
+import sys
+
+from .. import __getattr__
+from .channels import (AioRpcError, BaseError, Channel, ClientCallDetails, Metadata,
+                       UnaryUnaryCall, UnaryUnaryMultiCallable, UsageError)
+from .servers import AbortError, Server, ServicerContext
+from ..wire import refuse_tls
+
+insecure_channel = Channel
+secure_channel = refuse_tls
+server = Server
+Call = UnaryUnaryCall
+_call = _channel = _server = sys.modules[__name__]
+
+
+def init_grpc_aio() -> None:
+    """Older versions of gRPC need this call."""

@@ -1,0 +1,255 @@
+"""The calls of a channel, and its connection, with gRPC's rules for reconnecting."""
+
+import socket
+from collections.abc import Callable
+from typing import Any
+
+from ..chance import serial_hash
+from ..refusals import refuse
+from ..scheduler import Signal, scheduler
+from . import wire
+from .wire import ChannelConnectivity as State
+from .wire import Link, StatusCode
+
+# gRPC's defaults, in milliseconds. The minimum limits the time of one attempt.
+DEFAULTS = {"grpc.initial_reconnect_backoff_ms": 1000,
+            "grpc.min_reconnect_backoff_ms": 20_000,
+            "grpc.max_reconnect_backoff_ms": 120_000,
+            "grpc.keepalive_timeout_ms": 20_000}
+BACKOFF_FACTOR = 1.6
+BACKOFF_JITTER = 0.2
+
+# Linux takes no longer time for keep-alives.
+MAX_KEEPALIVE_S = 32767
+
+NETWORK_CODES = StatusCode.UNAVAILABLE, StatusCode.DEADLINE_EXCEEDED, StatusCode.CANCELLED
+
+
+class RpcError(Exception):
+    __hash__ = serial_hash
+
+    def _describe(self, code: Any, details: str) -> str:
+        if code in NETWORK_CODES:
+            self._raftsim_counts_as = ConnectionError
+        return (f"<{type(self).__name__} of RPC that terminated with:\n"
+                f'\tstatus = {code}\n\tdetails = "{details}"\n>')
+
+
+class Exchange:
+    """One request, and what has become of it."""
+
+    code: Any = None  # None until it has ended
+    details = ""
+    response: Any = None
+    is_cancelled = False
+    initial_metadata: tuple[wire.Metadatum, ...] = ()
+    trailing_metadata: tuple[wire.Metadatum, ...] = ()
+
+    def __init__(self, method: "Method", request: Any, timeout: float | None,
+                 metadata: Any, wait_for_ready: bool | None) -> None:
+        self.method, self.connector = method, method.channel._connector
+        self.metadata, self.waits_for_ready = wire.pack(metadata), wait_for_ready
+        self.deadline = None if timeout is None else wire.now() + timeout
+        self.ended = Signal()
+        self.on_end: Callable[[], object] = lambda: None
+        self.number = 0
+        self.body = wire.convert(method.serializer, request)
+
+    def time_remaining(self) -> float | None:
+        return None if self.deadline is None else max(self.deadline - wire.now(), 0)
+
+    def request(self) -> bytes:
+        seconds = self.time_remaining()
+        return wire.frame(self.method.name, self.number, seconds and round(seconds, 6),
+                          self.metadata, body=self.body)
+
+    def take_reply(self, code: Any, details: str, body: bytes) -> None:
+        if excess := wire.excess(self.connector.options, body, is_sent=False):
+            code, details = StatusCode.RESOURCE_EXHAUSTED, excess
+        elif code is StatusCode.OK:
+            self.response = wire.convert(self.method.deserializer, body)
+            if self.response is None:
+                code, details = StatusCode.INTERNAL, "Exception deserializing response!"
+        self.end(code, details)
+
+    def end(self, code: Any, details: str) -> None:
+        if self.code is None:
+            self.code, self.details = code, details
+            self.connector.exchanges.pop(self.number, None)
+            self.ended.notify()
+            self.on_end()
+
+    def give_up(self, code: Any, details: str) -> bool:
+        """Ends it from this side. Returns False if it is too late for that."""
+        if self.code is not None:
+            return False
+        link, self.is_cancelled = self.connector.link, code is StatusCode.CANCELLED
+        self.end(code, details)
+        if link is not None and self.number:
+            link.send(wire.frame(None, self.number, None, []))
+        return True
+
+    def cancel(self) -> bool:
+        return self.give_up(StatusCode.CANCELLED, "Locally cancelled by application!")
+
+    def expire(self) -> None:
+        self.give_up(StatusCode.DEADLINE_EXCEEDED, "Deadline Exceeded")
+
+    def wait(self, seconds: float | None = None) -> bool:
+        return scheduler.wait(lambda: self.code is not None, (self.ended,), seconds)
+
+    def wait_or_expire(self) -> None:
+        if not self.wait(self.time_remaining()):
+            self.expire()
+
+
+class Connector:
+    """Its thread does not refer to the channel, which closes when it is dropped."""
+
+    def __init__(self, target: str, options: Any) -> None:
+        self.target, self.options = target, DEFAULTS | dict(options or ())
+        self.state = State.IDLE
+        self.changed = Signal()
+        self.socket: socket.socket | None = None  # while it connects
+        self.link: Link | None = None  # while it is READY
+        self.failure = ""
+        self.subscribers: list[Callable[[Any], object]] = []
+        self.exchanges: dict[int, Exchange] = {}
+        self.n_exchanges = 0
+
+    def start(self, exchange: Exchange) -> None:
+        if exchange.body is None:
+            exchange.end(StatusCode.INTERNAL, "Exception serializing request!")
+        elif excess := wire.excess(self.options, exchange.body, is_sent=True):
+            exchange.end(StatusCode.RESOURCE_EXHAUSTED, excess)
+        elif exchange.time_remaining() == 0:
+            exchange.expire()
+        elif self.state is State.TRANSIENT_FAILURE and not exchange.waits_for_ready:
+            exchange.end(StatusCode.UNAVAILABLE, self.failure)
+        else:
+            exchange.number = self.n_exchanges = self.n_exchanges + 1
+            self.exchanges[exchange.number] = exchange
+            self.leave_idle()
+            if self.link is not None:
+                self.link.send(exchange.request())
+
+    def leave_idle(self) -> None:
+        if self.state is State.IDLE:
+            if "methodConfig" in str(self.options.get("grpc.service_config")):
+                refuse("A methodConfig of gRPC", "Configure your Raft without it.")
+            self.enter(State.CONNECTING)
+            wire.background(self.run, wire.host_and_port(self.target))
+
+    def enter(self, state: Any) -> None:
+        if self.state not in (state, State.SHUTDOWN):
+            self.state = state
+            self.changed.notify()
+
+    def wait_for_change(self, state: Any, seconds: float | None = None) -> None:
+        scheduler.wait(lambda: self.state is not state, (self.changed,), seconds)
+
+    def close(self) -> None:
+        self.enter(State.SHUTDOWN)
+        for exchange in list(self.exchanges.values()):
+            exchange.end(StatusCode.CANCELLED, "Channel closed!")
+        if self.link is not None:
+            self.link.end()
+        elif self.socket is not None:
+            Link(self.socket).end()
+
+    def run(self, address: tuple[str, int]) -> None:
+        """Connects, and takes replies until the connection ends."""
+        link = self.link = self.connect(address)
+        if link is None:
+            return
+        self.enter(State.READY)
+        link.send(b"".join(exchange.request() for exchange in self.exchanges.values()))
+        for (code, number, details, initial, trailing), body in link.frames():
+            if exchange := self.exchanges.get(number):
+                exchange.initial_metadata = wire.unpack(initial)
+                exchange.trailing_metadata = wire.unpack(trailing)
+                exchange.take_reply(StatusCode[code], details, body)
+        self.link = None
+        self.enter(State.IDLE)
+        for exchange in list(self.exchanges.values()):
+            exchange.end(StatusCode.UNAVAILABLE, "Socket closed")
+
+    def connect(self, address: tuple[str, int]) -> Link | None:
+        """Tries until it succeeds, or the channel is closed."""
+        backoff_ms = pause_ms = self.options["grpc.initial_reconnect_backoff_ms"]
+        while self.state is not State.SHUTDOWN:
+            next_attempt = wire.now() + pause_ms / 1000
+            limit_ms = max(pause_ms, self.options["grpc.min_reconnect_backoff_ms"])
+            if link := self.attempt(address, limit_ms / 1000):
+                return link
+            self.enter(State.TRANSIENT_FAILURE)
+            for exchange in list(self.exchanges.values()):
+                if not exchange.waits_for_ready:
+                    exchange.end(StatusCode.UNAVAILABLE, self.failure)
+            self.wait_for_change(State.TRANSIENT_FAILURE, next_attempt - wire.now())
+            backoff_ms = min(backoff_ms * BACKOFF_FACTOR,
+                             self.options["grpc.max_reconnect_backoff_ms"])
+            pause_ms = backoff_ms * (1 + BACKOFF_JITTER * scheduler.chance.uniform(-1, 1))
+        return None
+
+    def attempt(self, address: tuple[str, int], seconds: float) -> Link | None:
+        new = self.socket = socket.socket()
+        try:
+            new.settimeout(seconds)
+            new.connect(address)
+            if self.state is not State.SHUTDOWN:
+                self.keep_alive(new)
+                return Link(new)
+        except (OSError, OverflowError) as error:
+            self.failure = f"failed to connect to all addresses; last error: {error}"
+        finally:
+            self.socket = None
+        new.close()
+        return None
+
+    def keep_alive(self, connection: socket.socket) -> None:
+        """TCP's keep-alives take the place of gRPC's pings."""
+        if "grpc.keepalive_time_ms" in self.options:
+            connection.setsockopt(socket.SOL_SOCKET, socket.SO_KEEPALIVE, 1)
+            connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_KEEPCNT, 1)
+            for option, name in ((socket.TCP_KEEPIDLE, "grpc.keepalive_time_ms"),
+                                 (socket.TCP_KEEPINTVL, "grpc.keepalive_timeout_ms")):
+                seconds = min(max(self.options[name] // 1000, 1), MAX_KEEPALIVE_S)
+                connection.setsockopt(socket.IPPROTO_TCP, option, seconds)
+
+
+class BaseChannel:
+    """What channels with threads and with asyncio share. A call keeps it alive."""
+
+    _method: type["Method"]
+
+    __hash__ = serial_hash
+
+    def __init__(self, target: str, options: Any = None, compression: Any = None,
+                 interceptors: Any = None) -> None:
+        self._connector = Connector(target, options)
+        self._interceptors = list(interceptors or ())
+
+    def __del__(self) -> None:
+        self._connector.close()
+
+    def unary_unary(self, method: str, request_serializer: Any = None,
+                    response_deserializer: Any = None, *_: Any, **__: Any) -> "Method":
+        return self._method(self, method, request_serializer, response_deserializer)
+
+    def unary_stream(self, *arguments: Any, **options: Any) -> "Streaming":
+        return Streaming()
+
+    stream_unary = stream_stream = unary_stream
+
+
+class Method:
+    """What a stub has for each of its methods."""
+
+    def __init__(self, channel: Any, name: str, serializer: Any, parser: Any) -> None:
+        self.channel, self.name = channel, name
+        self.serializer, self.deserializer = serializer, parser
+
+
+class Streaming:
+    __call__ = future = with_call = wire.refuse_streaming

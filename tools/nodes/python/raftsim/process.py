@@ -1,0 +1,52 @@
+"""The node's process, which is alone on its machine: its id, and its end."""
+
+import errno
+import os
+import sys
+from typing import Any, NoReturn
+
+from . import problems
+from .machine import error
+from .patching import replace
+from .pipe import pipe
+
+# Linux has no id as large, so /proc never shows a real process for one of these.
+FIRST_ID = 5_000_000
+PARENT_ID = 1
+
+
+class Process:
+    id = FIRST_ID
+
+    def begin(self, node: int, life: int) -> None:
+        """Some Rafts seed their timeouts with the id, or keep it in a PID file."""
+        self.id = FIRST_ID + 100 * life + node
+
+
+process = Process()
+
+
+def end(*arguments: Any) -> NoReturn:
+    """Reports a crash, with the exception that is being handled if there is one."""
+    if (handled := sys.exc_info()[1]) is not None:
+        problems.crashed(handled)
+    pipe.give_up({"crashed": "it ended or signalled a process" + problems.here()})
+
+
+def kill(pid: int, signal: int) -> None:
+    """The signal 0 only asks whether the process, or the group, exists."""
+    if abs(pid) not in (0, PARENT_ID, process.id):
+        raise error(errno.ESRCH)
+    if signal:
+        end()
+
+
+def group_of(pid: int) -> int:
+    kill(pid, 0)
+    return pid or process.id
+
+
+def install() -> None:
+    replace(os, getpid=lambda: process.id, getpgrp=lambda: process.id,
+            getppid=lambda: PARENT_ID, getpgid=group_of, getsid=group_of,
+            kill=kill, killpg=kill, _exit=end, abort=end)

@@ -1,0 +1,92 @@
+"""Stands in for the modules that do their I/O, or their waiting, in C.
+
+Each can be imported, whether it is installed or not. The kit has its own gRPC. Of the
+others, any name can be imported, derived from or caught, and only a call is refused.
+"""
+
+import abc
+import importlib
+import sys
+import types
+from collections.abc import Callable
+from importlib.machinery import ModuleSpec
+from typing import Any
+
+from .refusals import STORAGE, refuse
+
+TRANSPORT = ("In your file, replace the functions that send and receive by ones that use "
+             "socket or xmlrpc.")
+LOOP = "Use the event loop of asyncio, or threads."
+
+# The name and the advice for each module.
+MODULES = {
+    "zmq": ("ZeroMQ", TRANSPORT), "pynng": ("nng", TRANSPORT),
+    "mpi4py": ("MPI", TRANSPORT), "lmdb": ("LMDB", STORAGE),
+    "plyvel": ("LevelDB", STORAGE), "leveldb": ("LevelDB", STORAGE),
+    "rocksdb": ("RocksDB", STORAGE), "rocksdict": ("RocksDB", STORAGE),
+    "apsw": ("APSW", STORAGE),
+    "grpc_tools": ("protoc", "Generate the modules before the test."),
+}
+
+# Libraries try these and do without, so they only seem to be missing.
+HIDDEN = {
+    "uvloop": ("uvloop", LOOP), "gevent": ("gevent", LOOP),
+    "eventlet": ("eventlet", LOOP), "pycurl": ("pycurl", TRANSPORT),
+    "aiodns": ("aiodns", "Use socket.getaddrinfo()."),
+    "_gdbm": ("dbm.gnu", STORAGE), "_dbm": ("dbm.ndbm", STORAGE),
+}
+
+
+class Refused(abc.ABCMeta):
+    """The type of a name that may be a constant, a function, a class or a module."""
+
+    _refusal: tuple[str, str]
+
+    def __call__(cls, *arguments: Any, **options: Any) -> Any:
+        refuse(*cls._refusal)
+
+    def __getattr__(cls, name: str) -> Any:
+        return refused_names(*cls._refusal)(name)
+
+    def __getitem__(cls, parameters: Any) -> Any:
+        return cls
+
+
+def refused_names(what: str, advice: str) -> Callable[[str], Any]:
+    """Returns the __getattr__() of a module. `what` may have a {} for the name."""
+    def look_up(name: str) -> Any:
+        if name.startswith("__") and name != "__version__":
+            raise AttributeError(name)
+        return Refused(name, (Exception,), {"_refusal": (what.format(name), advice)})
+
+    return look_up
+
+
+class Importer:
+    """Stands first in sys.meta_path."""
+
+    def find_spec(self, name: str, *more: Any, **options: Any) -> ModuleSpec | None:
+        if name in HIDDEN:
+            raise ImportError("%s cannot be simulated. %s" % HIDDEN[name], name=name)
+        if name.partition(".")[0] not in ("grpc", *MODULES):
+            return None
+        loader: Any = self
+        return ModuleSpec(name, loader, is_package=True)
+
+    def create_module(self, spec: ModuleSpec) -> None:
+        return None
+
+    def exec_module(self, module: types.ModuleType) -> None:
+        """Code takes names from the private modules of gRPC too, so each of those has
+        all names: either those for threads, or those for asyncio."""
+        top, *inner = module.__name__.split(".")
+        if top == "grpc":
+            own = ".grpc.aio" if "aio" in inner else ".grpc"
+            sys.modules[module.__name__] = importlib.import_module(own, __package__)
+        else:
+            vars(module)["__getattr__"] = refused_names(*MODULES[top])
+
+
+def install() -> None:
+    finder: Any = Importer()
+    sys.meta_path.insert(0, finder)
