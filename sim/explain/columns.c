@@ -28,6 +28,7 @@ static void put_names(struct sim_json_writer *json)
         [REC_ARRIVED] = "arrived",       [REC_UNDER_WAY] = "under_way",
         [REC_NEVER_LEFT] = "never_left", [REC_LOST_BY_CHANCE] = "lost",
         [REC_LOST_BY_CUT] = "cut",       [REC_FOUND_DOWN] = "found_down",
+        [REC_ABSORBED] = "absorbed",
     };
     static const char *const entries[] = {
         [SIM_ENTRY_INTERNAL] = "internal",

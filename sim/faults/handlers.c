@@ -153,6 +153,7 @@ static void mend_disk(struct sim_injector *injector, uint32_t node)
 {
     const struct sim_machine *machine = &injector->cluster->machines[node];
     mix_disk(injector, node);
+    sim_cluster_retire(injector->cluster, node);
     if (machine->node == NULL && machine->stopped &&
         !sim_disk_is_full(machine->disk) &&
         injector__holder(injector, SIM_ACTION_CRASH, node) == NULL) {

@@ -9,7 +9,10 @@
  *   - keep its own data on the simulated disk. Its WRITEs then only show what
  *     is in its memory. They count as stored at once and are never reported;
  *     WRITTEN reports a sync. A new life shows what it has recovered, and that
- *     is held against what the node had promised (sim/check/recovery.c).
+ *     is held against what the node had promised (sim/check/recovery.c);
+ *   - make system calls of its machine's kernel. A step that begins while the
+ *     kernel has news is there to tell them. If the node ends after its disk has
+ *     let a call fail, its step gives SIM_NODE_STOPPED.
  */
 #ifndef SIM_PROGRAM_H
 #define SIM_PROGRAM_H
@@ -71,6 +74,7 @@ struct sim_program_start {
     const struct sim_node_options *usual; /* /raft without its exceptions */
     uint64_t snapshot_every, snapshot_keep;
     const struct sim_image *image;
+    struct sim_kernel *kernel;   /* sim/world/kernel.h; NULL: it has none */
     const struct sim_data *data; /* its own, by key */
     size_t n_data;
     struct sim_logs logs;
@@ -82,6 +86,7 @@ struct sim_program_start {
 /* Why a step was SIM_NODE_REFUSED, as far as that tells failures apart. */
 struct sim_program_end {
     char crash[SIM_CAUSE_SIZE]; /* "KeyError at raft.py:120"; or empty */
+    bool has_ended;             /* it has crashed, or its process has ended */
     bool is_silent;             /* it did not answer in time */
 };
 
@@ -90,6 +95,9 @@ struct sim_program {
     bool hides_vote; /* it is concluded from messages, where they can be read */
     bool hides_log;  /* what it applies stands in for it */
     bool hides_messages;  /* all of them are SIM_MESSAGE_OTHER */
+    bool makes_calls;
+    bool has_scratch_files; /* these two: see struct sim_kernel_world */
+    uint32_t segment_size;
     bool takes_initial;   /* it can be started from /initial */
     uint64_t timeouts_us; /* its own shortest and longest together; 0: none */
 

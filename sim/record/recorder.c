@@ -386,6 +386,9 @@ uint32_t sim_recorder_send(struct sim_recorder *rec, uint32_t node, uint32_t to,
 void sim_recorder_leaves(struct sim_recorder *rec, uint32_t number)
 {
     struct rec_message *sent = &rec->messages[number];
+    if (sent->left_us != SIM_NEVER) { /* it is sent again */
+        return;
+    }
     sent->left_us = rec->time_us;
     sent->left_step = rec->step;
     sent->left = (uint32_t)rec->n_records;

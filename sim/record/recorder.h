@@ -103,6 +103,7 @@ enum rec_fate {
     REC_LOST_BY_CHANCE, /* the link dropped it */
     REC_LOST_BY_CUT,    /* nothing passes there */
     REC_FOUND_DOWN,     /* its receiver was down */
+    REC_ABSORBED,       /* its receiver's kernel had no use for it */
 };
 
 struct rec_message {

@@ -78,6 +78,7 @@ static enum sim_ballot ballot_of_loss(const struct rec_message *sent)
         return SIM_BALLOT_DOWN;
     case REC_NEVER_LEFT:
         return SIM_BALLOT_DISK;
+    case REC_ABSORBED:
     case REC_ARRIVED:
     case REC_UNDER_WAY:
         break;
@@ -174,6 +175,7 @@ static enum sim_ballot ballot_of_lost_answer(const struct rec_message *answer)
     case REC_NEVER_LEFT: /* its sender went down before */
         return SIM_BALLOT_DOWN;
     case REC_FOUND_DOWN:
+    case REC_ABSORBED:
     case REC_ARRIVED:
     case REC_UNDER_WAY:
         break;

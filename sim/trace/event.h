@@ -24,6 +24,7 @@ enum sim_world_event_kind {
     SIM_WORLD_WRITE_FAILED,      /* number: of the write */
     SIM_WORLD_DOWN_BY_WRITE,     /* that took it down */
     SIM_WORLD_WRITES_LOST,       /* term, number: the last index that is left */
+    SIM_WORLD_FILES,             /* words: what has happened to its files */
     SIM_WORLD_CORRUPTION_SPARED, /* too few intact disks would be left */
     SIM_WORLD_NOTHING_TO_CORRUPT,
     SIM_WORLD_TORN_RECORD,   /* number: its index */

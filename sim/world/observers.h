@@ -71,6 +71,7 @@ enum observed_fate {
     OBSERVED_LOST, /* as it left */
     OBSERVED_LOST_IN_FLIGHT,
     OBSERVED_FOUND_DOWN,
+    OBSERVED_ABSORBED, /* a kernel took it, and had no news */
     OBSERVED_DOUBLED,
     OBSERVED_HELD,
     OBSERVED_RELEASED,

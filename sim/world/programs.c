@@ -57,9 +57,13 @@ bool cluster__begin_program(struct sim_cluster *cluster, uint32_t node,
         .snapshot_every = cluster->scenario->snapshots.every,
         .snapshot_keep = cluster->scenario->snapshots.keep,
         .image = image,
+        .kernel = machine->kernel,
         .logs = {read_log, cluster, node},
         .applies = &cluster->counts.applies};
     struct sim_image found;
+    if (machine->kernel != NULL) {
+        cluster__tell_day(cluster, node);
+    }
     if (machine->store != NULL) {
         start.data = sim_store_read(machine->store, &start.n_data);
     }
@@ -80,7 +84,7 @@ void cluster__note_program_end(struct sim_cluster *cluster, uint32_t node)
 
 /* --- data of its own ------------------------------------------------------ */
 
-static bool loses_unsynced(const struct sim_cluster *cluster)
+bool cluster__loses_unsynced(const struct sim_cluster *cluster)
 {
     enum sim_storage storage = cluster->type->program->storage;
     return storage == SIM_STORAGE_SYNCED ||
@@ -96,7 +100,8 @@ void cluster__take_data(struct sim_cluster *cluster,
         cluster->type->program->changes(machine->node);
     uint64_t completes_us;
     sim_store_change(machine->store, &changes);
-    if (!loses_unsynced(cluster) || seen->input->kind == SIM_INPUT_START) {
+    if (!cluster__loses_unsynced(cluster) ||
+        seen->input->kind == SIM_INPUT_START) {
         sim_store_sync(machine->store, UINT64_MAX);
     }
     if (changes.sync > 0 && sim_disk_sync(machine->disk, cluster->now_us,
@@ -111,14 +116,25 @@ void cluster__take_data(struct sim_cluster *cluster,
     }
 }
 
-void cluster__walk_syncs(struct sim_cluster *cluster, uint32_t node)
+bool cluster__walk_syncs(struct sim_cluster *cluster, uint32_t node,
+                         bool has_failed)
 {
+    bool has_store = false;
     struct sim_machine *machine = &cluster->machines[node];
     struct sim_disk_write write;
     while (sim_disk_next_durable(machine->disk, &write)) {
+        bool is_of_store =
+            !cluster__end_kernel_sync(cluster, node, write.id, has_failed);
+        has_store = has_store || is_of_store;
+        if (has_failed) {
+            continue;
+        }
         cluster->counts.writes++;
-        machine->durable_write_id = write.id;
-        sim_store_sync(machine->store, write.id);
+        if (is_of_store) {
+            machine->durable_write_id = write.id;
+            sim_store_sync(machine->store, write.id);
+        }
         cluster__note_stored(cluster, node, machine->tip);
     }
+    return has_store;
 }

@@ -223,6 +223,7 @@ void rig_step(struct rig *rig)
     case SIM_QUEUE_DISK:
     case SIM_QUEUE_REQUEST:
     case SIM_QUEUE_HOST:
+    case SIM_QUEUE_KERNEL:
     case SIM_QUEUE_COMPACT:
         sim_cluster_handle(rig->cluster, &event);
         break;

@@ -5,6 +5,7 @@ command_sources += files(
   'node.c',
   'program.c',
   'program_answer.c',
+  'program_calls.c',
   'program_child.c',
   'program_declare.c',
   'program_input.c',

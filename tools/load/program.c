@@ -41,8 +41,7 @@ static void ask(struct program_node *node, const struct sim_input *input)
     char *answer;
     node->child.quiet = !shows_errors;
     node->has_failed = (input->kind == SIM_INPUT_START && !start_child(node)) ||
-                       !program_child_ask(&node->child, node->line.text,
-                                          node->line.size, &answer) ||
+                       !program__converse(node, &answer) ||
                        !program__take_answer(node, input, answer);
 }
 
@@ -84,6 +83,7 @@ static bool begin(struct sim_node *base, const struct sim_program_start *start,
     bool is_lent = node->program->traits.storage == SIM_STORAGE_LENT;
     node->first_members = *start->first_members;
     node->logs = start->logs;
+    node->kernel = start->kernel;
     node->applies = start->applies;
     node->speed = speed_of(node->program, start->usual);
     node->hard_state = start->image->hard_state;
@@ -117,6 +117,7 @@ static void destroy(struct sim_node *base)
     sim_json_writer_clear(&node->line);
     free(node->requests);
     free(node->changes);
+    free(node->call_bytes);
     free(node);
 }
 
@@ -175,7 +176,9 @@ static enum sim_node_status step(struct sim_node *base,
     }
     node->has_started = false;
     if (node->has_failed) {
-        return SIM_NODE_REFUSED;
+        bool is_excused = node->child.end.has_ended && node->kernel != NULL &&
+                          sim_kernel_has_failed(node->kernel);
+        return is_excused ? SIM_NODE_STOPPED : SIM_NODE_REFUSED;
     }
     program__end_step(node, outputs);
     return SIM_NODE_OK;
@@ -289,6 +292,17 @@ static struct sim_node_options usual_options(uint32_t id, uint32_t n_nodes)
                                      .max_entries_per_message = 64};
 }
 
+/* Returns the started kernel of one of `*kernels`, for a start outside a run.
+ */
+static struct sim_kernel *lone_kernel(const struct sim_node_options *options,
+                                      struct sim_kernels **kernels)
+{
+    *kernels = sim_kernels_new(options->n_nodes, NULL);
+    struct sim_kernel *kernel = sim_kernel_of(*kernels, options->id);
+    sim_kernel_start(kernel, 0);
+    return kernel;
+}
+
 /* Asks with a "start" that any program can answer. A program that fails here
  * declares nothing, and program_check_start() says what is wrong with it. */
 static bool ask_declaration(struct program *program)
@@ -301,14 +315,18 @@ static bool ask_declaration(struct program *program)
                                           .kept = &program->errors,
                                           .hints = true}};
     char *answer;
+    struct sim_kernels *kernels;
+    node.kernel = lone_kernel(&node.options, &kernels);
     program__put_start(&node, NULL);
     bool answers =
         program_child_start(&node.child, (char *const *)program->words.argv) &&
-        program_child_ask(&node.child, node.line.text, node.line.size, &answer);
+        program__converse(&node, &answer);
     bool good = !answers || program__take_declaration(program, answer);
     program->is_silent = node.child.end.is_silent;
     program_child_end(&node.child);
     sim_json_writer_clear(&node.line);
+    free(node.call_bytes);
+    sim_kernels_free(kernels);
     return good;
 }
 
@@ -381,11 +399,15 @@ static bool try_start(uint32_t id, uint32_t n_nodes, struct sim_text *errors,
         usual_options(id < n_nodes ? id : n_nodes, n_nodes);
     const struct sim_configuration members = sim_configuration_of(n_nodes);
     const struct sim_image empty = {.first_index = 1};
-    const struct sim_program_start start = {.life = 1,
-                                            .first_members = &members,
-                                            .usual = &options,
-                                            .image = &empty,
-                                            .logs = {.read = read_no_log}};
+    struct sim_kernels *kernels = NULL;
+    const struct sim_program_start start = {
+        .life = 1,
+        .kernel =
+            latest->traits.makes_calls ? lone_kernel(&options, &kernels) : NULL,
+        .first_members = &members,
+        .usual = &options,
+        .image = &empty,
+        .logs = {.read = read_no_log}};
     struct sim_node *base = create(&options, &empty);
     struct program_node *node = (struct program_node *)base;
     struct sim_image found;
@@ -399,6 +421,7 @@ static bool try_start(uint32_t id, uint32_t n_nodes, struct sim_text *errors,
     latest->is_silent = node->child.end.is_silent;
     program_child_end(&node->child); /* so that no run depends on this life */
     destroy(base);
+    sim_kernels_free(kernels);
     return answers;
 }
 

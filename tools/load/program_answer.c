@@ -202,13 +202,15 @@ static void settle(struct program_node *node, enum sim_role *role,
 {
     if (state->term > node->hard_state.term) {
         node->settled_by = node->last_sync;
+        node->settled_by_ticket = node->n_tickets;
         node->old_vote = node->shown_vote;
         node->has_led = node->role == SIM_LEADER;
     }
     node->shown_vote = state->vote;
     node->has_led = node->has_led && *role == SIM_LEADER;
     node->old_vote = state->vote == node->old_vote ? state->vote : SIM_NONE;
-    if (node->settled_by <= node->last_synced) {
+    if (node->settled_by <= node->last_synced &&
+        node->settled_by_ticket <= node->n_tickets_done) {
         return;
     }
     *role = node->has_led ? SIM_FOLLOWER : *role;

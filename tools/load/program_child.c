@@ -203,6 +203,7 @@ static bool fail_by_end(struct program_child *child)
         sim_text_put(&how, "was killed by ");
         child_add_signal(&how, end->code);
     }
+    child->end.has_ended = ended;
     end_line(child);
     if (child->states_error) {
         note_crash(child, child->last_line, child->place);
@@ -221,6 +222,7 @@ bool program_child_give_up(struct program_child *child)
 
 void program_child_crashed(struct program_child *child, const char *crash)
 {
+    child->end.has_ended = true;
     note_crash(child, crash, "");
     pass_on_errors(child);
     program_child_fail(child, "crashed: %s", crash);

@@ -2,16 +2,28 @@
 #include "sim/base/memory.h"
 #include "tools/load/program_internal.h"
 
-/* Writes a time as the program's clock shows it. */
-static void put_time(struct program_node *node, const char *name, uint64_t us)
+/* Writes a time as the program's clock shows it, and returns that. */
+static uint64_t put_time(struct program_node *node, const char *name,
+                         uint64_t us)
 {
     uint64_t whole = us / PROGRAM_SPEED;
-    sim_json_put_number(&node->line, name,
-                        whole > UINT64_MAX / 2 / node->speed
-                            ? UINT64_MAX / 2
-                            : whole * node->speed + us % PROGRAM_SPEED *
-                                                        node->speed /
-                                                        PROGRAM_SPEED);
+    us = whole > UINT64_MAX / 2 / node->speed
+             ? UINT64_MAX / 2
+             : whole * node->speed +
+                   us % PROGRAM_SPEED * node->speed / PROGRAM_SPEED;
+    sim_json_put_number(&node->line, name, us);
+    return us;
+}
+
+/* Writes the time, and the time of day if the program does not know that. */
+static void put_now(struct program_node *node, uint64_t us)
+{
+    node->now_us = put_time(node, "now_us", us);
+    if (node->program->traits.makes_calls &&
+        node->day_us != sim_kernel_day_us(node->kernel)) {
+        node->day_us = sim_kernel_day_us(node->kernel);
+        sim_json_put_number(&node->line, "day_us", node->day_us);
+    }
 }
 
 static void put_set(struct sim_json_writer *line, const char *name,
@@ -157,7 +169,7 @@ void program__put_start(struct program_node *node,
     if (start != NULL && node->program->declares) {
         put_declared(node, start);
     }
-    put_time(node, "now_us", start != NULL ? start->now_us : 0);
+    put_now(node, start != NULL ? start->now_us : 0);
     close_input(line);
 }
 
@@ -222,11 +234,18 @@ void program__put_input(struct program_node *node,
     if (input->kind == SIM_INPUT_START) {
         return; /* program__put_start() has written it */
     }
+    if (node->kernel != NULL && sim_kernel_has_news(node->kernel)) {
+        open_input(&node->line, "ready");
+        put_now(node, input->now_us);
+        program__put_news(node);
+        close_input(&node->line);
+        return;
+    }
     open_input(&node->line, input->kind == SIM_INPUT_PROPOSAL ? "command"
                             : input->kind == SIM_INPUT_WRITTEN
                                 ? "synced"
                                 : sim_input_name(input->kind));
-    put_time(node, "now_us", input->now_us);
+    put_now(node, input->now_us);
     put_keys(node, input);
     put_id(node, input);
     close_input(&node->line);

@@ -4,6 +4,7 @@
  *   program_declare.c  what a program says of itself
  *   program_input.c    the lines that it gets
  *   program_answer.c   the lines that it prints
+ *   program_calls.c    of those: its system calls
  *   program_log.c      of those: its log, its snapshots, what it applies
  *   program_repeats.c  which repetitions of a command it is spared
  *   program_values.c   numbers, words, entries, members, messages
@@ -15,6 +16,7 @@
 #include "sim/base/json.h"
 #include "sim/base/json_write.h"
 #include "sim/node/program.h"
+#include "sim/world/kernel.h"
 #include "tools/load/program.h"
 #include "tools/load/program_child.h"
 
@@ -108,6 +110,14 @@ struct program_node {
     struct program_request *requests;
     size_t n_requests, requests_capacity;
     struct program_repeats repeats;
+
+    struct sim_kernel *kernel; /* NULL: it makes no calls */
+    uint64_t now_us;     /* of the current input, by the program's clock */
+    uint64_t day_us;     /* as it was told last */
+    uint8_t *call_bytes; /* the strings of the current call */
+    size_t call_bytes_capacity;
+    uint64_t n_tickets, n_tickets_done;
+    uint64_t settled_by_ticket; /* as `settled_by`, for the syncs of files */
 
     struct sim_data
         *changes; /* those of this step; the answers own their bytes */
@@ -215,6 +225,15 @@ void program__put_start(struct program_node *node,
                         const struct sim_program_start *start);
 void program__put_input(struct program_node *node,
                         const struct sim_input *input);
+
+/* --- program_calls.c ------------------------------------------------------ */
+
+/* Sends `node->line`, serves the calls that follow, and gives the answer.
+ * Returns false after a failure, with the reason in `node->child.problem`. */
+bool program__converse(struct program_node *node, char **answer);
+
+/* Adds the news of the node's kernel to `node->line`. */
+void program__put_news(struct program_node *node);
 
 /* --- program_answer.c ----------------------------------------------------- */
 

@@ -437,6 +437,11 @@ void program__describe(const uint8_t *bytes, size_t size, char *text)
     const char *label = NULL;
     const char *own = NULL;
     char keys[SIM_DESCRIPTION_SIZE];
+    struct sim_text line = sim_text_in(text, SIM_DESCRIPTION_SIZE);
+    if (sim_kernel_is_packet(bytes, size)) {
+        sim_kernel_describe(&line, bytes, size);
+        return;
+    }
     if (sim_json_open_foreign(&json, (const char *)bytes, size)) {
         program__message(&json, sim_json_top(&json), &message);
         label = program__text(&json, "label");
@@ -444,7 +449,6 @@ void program__describe(const uint8_t *bytes, size_t size, char *text)
     }
     describe_keys(message, size, keys);
     bool has_keys = own == NULL || message.kind != SIM_MESSAGE_OTHER;
-    struct sim_text line = sim_text_in(text, SIM_DESCRIPTION_SIZE);
     sim_text_add(&line, "%s%s%s%s%s", label != NULL ? label : "",
                  label != NULL ? ", " : "", has_keys ? keys : "",
                  has_keys && own != NULL ? ", " : "", own != NULL ? own : "");

@@ -181,6 +181,7 @@ const FATES = {
   lost: "lost",
   cut: "lost: the link is cut",
   found_down: "lost: the receiver is down",
+  absorbed: "brought nothing new: it was overtaken, or the connection was closed",
   never_left: "never left: the sender crashed first",
   under_way: "under way when the run ended",
 };

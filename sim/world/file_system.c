@@ -1,0 +1,357 @@
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/memory.h"
+#include "sim/world/file_system_internal.h"
+
+/* Beyond one of these, the older half of the changes is written back. That
+ * bounds the cost of a sync, and the memory of a program that never syncs. */
+#define MAX_WAITING 1024u
+#define MAX_WAITING_BYTES (4u << 20)
+
+/* --- inodes --------------------------------------------------------------- */
+
+static struct sim_inode *new_inode(struct sim_fs *fs, bool is_folder)
+{
+    struct sim_inode *inode = sim_calloc(1, sizeof *inode);
+    fs->inodes = sim_grow(fs->inodes, &fs->inodes_capacity, fs->n_inodes + 1,
+                          sizeof(struct sim_inode *));
+    fs->inodes[fs->n_inodes++] = inode;
+    inode->number = (uint32_t)fs->n_inodes;
+    inode->is_folder = is_folder;
+    return inode;
+}
+
+static void clear(struct sim_fs_content *content)
+{
+    for (size_t i = 0; i < content->n_names; i++) {
+        free(content->names[i].text);
+    }
+    free(content->names);
+    free(content->bytes);
+    *content = (struct sim_fs_content){0};
+}
+
+struct sim_fs *sim_fs_new(void)
+{
+    struct sim_fs *fs = sim_calloc(1, sizeof *fs);
+    struct sim_inode *root = new_inode(fs, true);
+    root->parent = root;
+    root->n_links = root->n_holds = 1;
+    return fs;
+}
+
+void sim_fs_free(struct sim_fs *fs)
+{
+    if (fs == NULL) {
+        return;
+    }
+    for (size_t i = 0; i < fs->n_changes; i++) {
+        free(fs->changes[i].bytes);
+    }
+    for (size_t i = 0; i < fs->n_inodes; i++) {
+        clear(&fs->inodes[i]->live);
+        clear(&fs->inodes[i]->durable);
+        free(fs->inodes[i]->label);
+        free(fs->inodes[i]);
+    }
+    free(fs->changes);
+    free(fs->inodes);
+    free(fs);
+}
+
+struct sim_inode *sim_fs_root(const struct sim_fs *fs)
+{
+    return fs->inodes[0];
+}
+
+void sim_fs_hold(struct sim_inode *inode)
+{
+    if (inode != NULL) {
+        inode->n_holds++;
+    }
+}
+
+void sim_fs_release(struct sim_inode *inode)
+{
+    if (inode != NULL && --inode->n_holds == 0 && !inode->is_folder) {
+        clear(&inode->live);
+        clear(&inode->durable);
+    }
+}
+
+/* --- contents ------------------------------------------------------------- */
+
+/* Returns the position at which the name is, or has to be inserted. */
+static size_t place_of(const struct sim_fs_content *content, const char *name)
+{
+    size_t low = 0;
+    size_t high = content->n_names;
+    while (low < high) {
+        size_t middle = low + (high - low) / 2;
+        if (strcmp(content->names[middle].text, name) < 0) {
+            low = middle + 1;
+        } else {
+            high = middle;
+        }
+    }
+    return low;
+}
+
+struct sim_inode *fs__look_up(const struct sim_fs_content *content,
+                              const char *name)
+{
+    size_t at = place_of(content, name);
+    return at < content->n_names && strcmp(content->names[at].text, name) == 0
+               ? content->names[at].inode
+               : NULL;
+}
+
+struct sim_inode *sim_fs_look_up(const struct sim_inode *folder,
+                                 const char *name)
+{
+    return fs__look_up(&folder->live, name);
+}
+
+void fs__set_name(struct sim_inode *folder, bool is_live, const char *name,
+                  struct sim_inode *inode)
+{
+    struct sim_fs_content *content = is_live ? &folder->live : &folder->durable;
+    struct sim_inode *old = fs__look_up(content, name);
+    size_t place = place_of(content, name);
+    content->names = sim_grow(content->names, &content->names_capacity,
+                              content->n_names + 1, sizeof *content->names);
+    struct sim_fs_name *at = &content->names[place];
+    if (old == NULL && inode != NULL) {
+        memmove(at + 1, at, (content->n_names++ - place) * sizeof *at);
+        *at = (struct sim_fs_name){sim_strdup(name), inode};
+    } else if (old != NULL && inode == NULL) {
+        free(at->text);
+        memmove(at, at + 1, (--content->n_names - place) * sizeof *at);
+    } else if (old != NULL) {
+        at->inode = inode;
+    }
+    if (is_live && inode != NULL) {
+        inode->n_links++;
+        inode->parent = folder;
+    }
+    if (is_live && old != NULL) {
+        old->n_links--;
+    }
+    sim_fs_hold(inode);
+    sim_fs_release(old);
+}
+
+void fs__resize(struct sim_fs_content *content, size_t size)
+{
+    if (size > content->size) {
+        content->bytes = sim_grow(content->bytes, &content->capacity, size, 1);
+        memset(content->bytes + content->size, 0, size - content->size);
+    }
+    content->size = size;
+}
+
+void fs__apply(const struct fs_change *change, bool is_live)
+{
+    struct sim_inode *inode = change->inode;
+    if (change->kind == FS_SYNC) {
+        return;
+    }
+    struct sim_fs_content *content = is_live ? &inode->live : &inode->durable;
+    if (change->kind == FS_NAME) {
+        fs__set_name(inode, is_live, (const char *)change->bytes,
+                     change->target);
+    } else if (change->kind == FS_RESIZE) {
+        fs__resize(content, change->offset);
+    } else if (change->size > 0) {
+        if (change->offset + change->size > content->size) {
+            fs__resize(content, change->offset + change->size);
+        }
+        memcpy(content->bytes + change->offset, change->bytes, change->size);
+    }
+}
+
+/* --- changes -------------------------------------------------------------- */
+
+static void make(struct sim_fs *fs, struct fs_change change, const void *bytes)
+{
+    if (bytes != NULL) {
+        change.bytes = memcpy(sim_calloc(change.size, 1), bytes, change.size);
+    }
+    change.moment = fs->moment++;
+    sim_fs_hold(change.inode);
+    sim_fs_hold(change.target);
+    fs__apply(&change, true);
+    fs->changes = sim_grow(fs->changes, &fs->changes_capacity,
+                           fs->n_changes + 1, sizeof *fs->changes);
+    fs->changes[fs->n_changes++] = change;
+    fs->n_bytes += change.size;
+}
+
+static void make_name(struct sim_fs *fs, struct sim_inode *folder,
+                      const char *name, struct sim_inode *inode, bool is_joined)
+{
+    make(fs,
+         (struct fs_change){.kind = FS_NAME,
+                            .is_joined = is_joined,
+                            .inode = folder,
+                            .target = inode,
+                            .size = strlen(name) + 1},
+         name);
+}
+
+void sim_fs_link(struct sim_fs *fs, struct sim_inode *folder, const char *name,
+                 struct sim_inode *inode)
+{
+    make_name(fs, folder, name, inode, false);
+}
+
+struct sim_inode *sim_fs_create(struct sim_fs *fs, struct sim_inode *folder,
+                                const char *name, bool is_folder)
+{
+    struct sim_inode *inode = new_inode(fs, is_folder);
+    sim_fs_link(fs, folder, name, inode);
+    return inode;
+}
+
+void sim_fs_rename(struct sim_fs *fs, struct sim_inode *from, const char *name,
+                   struct sim_inode *to, const char *new_name)
+{
+    make_name(fs, to, new_name, sim_fs_look_up(from, name), true);
+    make_name(fs, from, name, NULL, false);
+}
+
+void sim_fs_write(struct sim_fs *fs, struct sim_inode *file, size_t offset,
+                  const uint8_t *bytes, size_t size)
+{
+    make(fs,
+         (struct fs_change){
+             .kind = FS_WRITE, .inode = file, .offset = offset, .size = size},
+         bytes);
+}
+
+void sim_fs_resize(struct sim_fs *fs, struct sim_inode *file, size_t size)
+{
+    make(fs,
+         (struct fs_change){.kind = FS_RESIZE, .inode = file, .offset = size},
+         NULL);
+}
+
+void fs__drop_chosen(struct sim_fs *fs)
+{
+    size_t n_left = 0;
+    for (size_t i = 0; i < fs->n_changes; i++) {
+        struct fs_change *change = &fs->changes[i];
+        if (!change->is_chosen) {
+            fs->changes[n_left++] = *change;
+            continue;
+        }
+        fs->n_bytes -= change->size;
+        sim_fs_release(change->inode);
+        sim_fs_release(change->target);
+        free(change->bytes);
+    }
+    fs->n_changes = n_left;
+}
+
+void fs__make_chosen_durable(struct sim_fs *fs)
+{
+    for (size_t i = 0; i < fs->n_changes; i++) {
+        if (fs->changes[i].is_chosen) {
+            fs__apply(&fs->changes[i], false);
+        }
+    }
+    fs__drop_chosen(fs);
+}
+
+/* --- syncs ---------------------------------------------------------------- */
+
+uint64_t sim_fs_moment(const struct sim_fs *fs)
+{
+    return fs->moment;
+}
+
+/* Marks the folders that share a rename with a marked one. Returns whether
+ * there was a new one. */
+static bool mark_partners(const struct sim_fs *fs, size_t count)
+{
+    bool has_marked = false;
+    for (size_t i = 0; i + 1 < count; i++) {
+        struct sim_inode *one = fs->changes[i].inode;
+        struct sim_inode *other = fs->changes[i + 1].inode;
+        if (fs->changes[i].is_joined && one->is_marked != other->is_marked) {
+            one->is_marked = other->is_marked = has_marked = true;
+        }
+    }
+    return has_marked;
+}
+
+/* Makes the inode's changes before the moment durable, and drops the syncs that
+ * it covers. */
+static void write_back(struct sim_fs *fs, struct sim_inode *inode,
+                       uint64_t moment)
+{
+    size_t count = 0;
+    for (; count < fs->n_changes && fs->changes[count].moment < moment;
+         count++) {
+        struct sim_inode *changed = fs->changes[count].inode;
+        if (changed != NULL) {
+            changed->is_marked = inode == NULL || changed == inode;
+        }
+    }
+    while (inode != NULL && inode->is_folder && mark_partners(fs, count)) {
+    }
+    for (size_t i = 0; i < count; i++) {
+        struct fs_change *change = &fs->changes[i];
+        change->is_chosen = change->inode == NULL || change->inode->is_marked;
+    }
+    fs__make_chosen_durable(fs);
+}
+
+void sim_fs_settle(struct sim_fs *fs)
+{
+    size_t i = fs->n_changes;
+    while (i > 0 && fs->changes[i - 1].moment >= fs->settled) {
+        i--;
+    }
+    fs->settled = fs->moment;
+    while (i < fs->n_changes) {
+        struct fs_change change = fs->changes[i];
+        size_t n_after = fs->n_changes - i - 1;
+        if (change.kind == FS_SYNC) {
+            write_back(fs, change.inode, change.moment + 1);
+        }
+        i = fs->n_changes - n_after;
+    }
+    while (fs->n_changes > MAX_WAITING || fs->n_bytes > MAX_WAITING_BYTES) {
+        const struct fs_change *last = &fs->changes[fs->n_changes / 2];
+        write_back(fs, NULL, last->moment + 1 + last->is_joined);
+    }
+}
+
+void sim_fs_sync(struct sim_fs *fs, struct sim_inode *inode, uint64_t moment)
+{
+    sim_fs_settle(fs);
+    write_back(fs, inode, moment);
+}
+
+void sim_fs_sync_at_once(struct sim_fs *fs, struct sim_inode *inode)
+{
+    make(fs, (struct fs_change){.kind = FS_SYNC, .inode = inode}, NULL);
+}
+
+void sim_fs_fail_sync(struct sim_fs *fs, struct sim_inode *inode,
+                      uint64_t moment)
+{
+    sim_fs_settle(fs);
+    for (size_t i = 0; i < fs->n_changes; i++) {
+        struct fs_change *change = &fs->changes[i];
+        change->is_chosen = change->kind == FS_WRITE &&
+                            change->moment < moment &&
+                            (inode == NULL || change->inode == inode);
+        if (change->is_chosen) {
+            change->inode->is_stale = true;
+        }
+    }
+    fs__drop_chosen(fs);
+}

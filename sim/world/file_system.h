@@ -1,0 +1,126 @@
+/* The files of one machine: what its process sees, what is durable, and the
+ * changes between the two.
+ *
+ * Each change is made to the live state at once, and waits in a list. The sync
+ * of a file makes that file's changes durable, and the sync of a folder the
+ * changes of its names (fsync(2)). A rename is atomic. Once very many changes
+ * wait, the oldest become durable by themselves, as by the kernel's write-back.
+ *
+ * What a power failure leaves of the waiting changes (enum sim_unfinished):
+ *   lost, kept  none, all;
+ *   random      a prefix;
+ *   torn        a prefix for each file, which ends within a write, and a prefix
+ *               of the changes of names. A write that replaces bytes, or lies
+ *               in the first sector, ends at a sector's boundary;
+ *   any order   each sector, each file's size and each name as it was at a
+ *               moment of its own. So a file may have zeros in place of data.
+ */
+#ifndef SIM_FILE_SYSTEM_H
+#define SIM_FILE_SYSTEM_H
+
+#include "sim/base/text.h"
+#include "sim/random/prng.h"
+#include "sim/scenario/actions.h"
+
+#define SIM_FS_SECTOR_SIZE 512u
+
+struct sim_inode;
+
+struct sim_fs_name {
+    char *text;
+    struct sim_inode *inode;
+};
+
+/* The bytes of a file, or the sorted names of a folder. */
+struct sim_fs_content {
+    uint8_t *bytes;
+    size_t size, capacity;
+    struct sim_fs_name *names;
+    size_t n_names, names_capacity;
+};
+
+/* A file or a folder. It is valid as long as its file system, but its content
+ * only while it has a name or is held. */
+struct sim_inode {
+    uint32_t number; /* from 1 */
+    bool is_folder;
+    uint32_t n_links;         /* its live names */
+    struct sim_inode *parent; /* of a folder */
+    uint64_t modified_us;     /* the time of day, which the caller sets */
+    char *label;              /* its name in reports */
+    struct sim_fs_content live;
+
+    /* Only the file system uses these: */
+    struct sim_fs_content durable;
+    uint32_t n_holds; /* names, waiting changes and descriptors */
+    bool is_stale;    /* `live` has what neither `durable` nor a change has */
+    bool is_marked;
+    uint32_t n_waiting, n_seen; /* its changes, during a power failure */
+};
+
+struct sim_fs;
+
+/* Returns a file system with an empty root. */
+struct sim_fs *sim_fs_new(void);
+void sim_fs_free(struct sim_fs *fs); /* may be NULL */
+
+struct sim_inode *sim_fs_root(const struct sim_fs *fs);
+
+/* Returns what has this name in a folder, or NULL. */
+struct sim_inode *sim_fs_look_up(const struct sim_inode *folder,
+                                 const char *name);
+
+/* Keep an inode's content for a descriptor, and let it go. */
+void sim_fs_hold(struct sim_inode *inode);
+void sim_fs_release(struct sim_inode *inode);
+
+/* --- changes; the caller has checked that they make sense ----------------- */
+
+/* Returns a new, empty inode with that name. */
+struct sim_inode *sim_fs_create(struct sim_fs *fs, struct sim_inode *folder,
+                                const char *name, bool is_folder);
+
+/* Gives the name to an inode, or removes it for NULL. */
+void sim_fs_link(struct sim_fs *fs, struct sim_inode *folder, const char *name,
+                 struct sim_inode *inode);
+void sim_fs_rename(struct sim_fs *fs, struct sim_inode *from, const char *name,
+                   struct sim_inode *to, const char *new_name);
+void sim_fs_write(struct sim_fs *fs, struct sim_inode *file, size_t offset,
+                  const uint8_t *bytes, size_t size);
+void sim_fs_resize(struct sim_fs *fs, struct sim_inode *file, size_t size);
+
+/* --- syncs; an inode of NULL stands for all ------------------------------- */
+
+/* Returns the number of changes so far, which names what a sync covers. */
+uint64_t sim_fs_moment(const struct sim_fs *fs);
+
+/* Makes the inode's changes before that moment durable. */
+void sim_fs_sync(struct sim_fs *fs, struct sim_inode *inode, uint64_t moment);
+
+/* Does the same for all its changes, as a change that can be taken back. */
+void sim_fs_sync_at_once(struct sim_fs *fs, struct sim_inode *inode);
+
+/* Lets a sync fail. Like Linux, it never tries those writes again. They can be
+ * read until the process ends. Changes of names and sizes go on waiting. */
+void sim_fs_fail_sync(struct sim_fs *fs, struct sim_inode *inode,
+                      uint64_t moment);
+
+/* --- crashes; `told` gets the words for a report, if there are any -------- */
+
+/* Says that the changes so far have certainly been made. */
+void sim_fs_settle(struct sim_fs *fs);
+
+/* Takes back the changes since then, from one on that `prng` picks, or all for
+ * NULL: the process has ended before it made them. Returns whether there was
+ * one to take back. sim_fs_restart() has to follow. */
+bool sim_fs_take_back(struct sim_fs *fs, struct sim_prng *prng,
+                      struct sim_text *told);
+
+/* Lets the power fail. sim_fs_restart() has to follow. */
+void sim_fs_lose_power(struct sim_fs *fs, enum sim_unfinished unfinished,
+                       struct sim_prng *prng, struct sim_text *told);
+
+/* Makes the live state what the next process finds. */
+void sim_fs_restart(struct sim_fs *fs);
+
+#endif

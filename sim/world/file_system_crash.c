@@ -1,0 +1,292 @@
+/* What the end of a process, or of the power, leaves of a file system. */
+#include <string.h>
+
+#include "sim/world/file_system_internal.h"
+
+/* A report names at most so many losses. */
+#define MAX_TOLD 3u
+
+static const char *label_of(const struct sim_inode *inode)
+{
+    return inode == NULL          ? "all files"
+           : inode->label != NULL ? inode->label
+                                  : ".";
+}
+
+/* --- between two calls ---------------------------------------------------- */
+
+static void add_change(struct sim_text *text, const struct sim_fs *fs, size_t i)
+{
+    bool is_second_half = i > 0 && fs->changes[i - 1].is_joined;
+    const struct fs_change *change = &fs->changes[i - is_second_half];
+    const char *name = (const char *)change->bytes;
+    if (change->is_joined) {
+        sim_text_add(text, "renamed %s to %s", (const char *)change[1].bytes,
+                     name);
+    } else if (change->kind == FS_NAME) {
+        sim_text_add(text, "%s %s",
+                     change->target != NULL ? "created" : "removed", name);
+    } else {
+        sim_text_add(text, "%s %s",
+                     change->kind == FS_WRITE  ? "wrote to"
+                     : change->kind == FS_SYNC ? "synced"
+                                               : "truncated",
+                     label_of(change->inode));
+    }
+}
+
+bool sim_fs_take_back(struct sim_fs *fs, struct sim_prng *prng,
+                      struct sim_text *told)
+{
+    size_t first = fs->n_changes;
+    while (first > 0 && fs->changes[first - 1].moment >= fs->settled) {
+        first--;
+    }
+    size_t cut = first;
+    if (prng != NULL && first < fs->n_changes) {
+        cut += (size_t)sim_prng_below(prng, fs->n_changes - first + 1);
+        cut += cut > first && fs->changes[cut - 1].is_joined;
+    }
+    bool takes_back = cut < fs->n_changes;
+    if (takes_back && cut > first) {
+        sim_text_put(told, "after it ");
+        add_change(told, fs, cut - 1);
+        sim_text_put(told, ", and before it ");
+        add_change(told, fs, cut);
+    }
+    for (size_t i = cut; i < fs->n_changes; i++) {
+        fs->changes[i].is_chosen = true;
+        if (fs->changes[i].inode != NULL) {
+            fs->changes[i].inode->is_stale = true;
+        }
+    }
+    fs__drop_chosen(fs);
+    sim_fs_settle(fs);
+    return takes_back;
+}
+
+/* --- a power failure ------------------------------------------------------ */
+
+/* What decides the fate of each part of each inode. */
+struct outage {
+    uint64_t salt;
+    size_t n_kept; /* a prefix of all changes */
+};
+
+/* The parts of an inode beside its sectors. */
+#define PART_SIZE UINT64_MAX
+#define PART_TEAR (UINT64_MAX - 1)
+
+/* Returns a number below `bound`, which is always the same for one part. */
+static uint64_t fate(const struct outage *outage, const struct sim_inode *inode,
+                     uint64_t part, uint64_t bound)
+{
+    struct sim_prng prng =
+        sim_prng_stream(outage->salt, SIM_STREAM_CRASH, inode->number, part);
+    return sim_prng_below(&prng, bound);
+}
+
+/* Returns whether a part was written after the inode's current change. */
+static bool is_written(const struct outage *outage,
+                       const struct sim_inode *inode, uint64_t part)
+{
+    return inode->n_seen < fate(outage, inode, part, inode->n_waiting + 1);
+}
+
+static void tear(const struct outage *outage, struct fs_change change)
+{
+    const struct sim_inode *file = change.inode;
+    uint64_t last = fate(outage, file, PART_SIZE, file->n_waiting);
+    if (file->n_seen == last && change.kind == FS_WRITE) {
+        size_t end =
+            change.offset + (size_t)fate(outage, file, PART_TEAR, change.size);
+        if (end < file->durable.size || end < SIM_FS_SECTOR_SIZE) {
+            end -= end % SIM_FS_SECTOR_SIZE;
+        }
+        change.size = end > change.offset ? end - change.offset : 0;
+    }
+    if (file->n_seen <= last) {
+        fs__apply(&change, false);
+    }
+}
+
+/* Sectors are not written once a truncation is lost, because they would be new
+ * blocks. The file is then marked. */
+static void scatter(const struct outage *outage, const struct fs_change *change)
+{
+    struct sim_inode *file = change->inode;
+    struct sim_fs_content *content = &file->durable;
+    size_t end = change->offset + change->size;
+    bool has_size = is_written(outage, file, PART_SIZE);
+    file->is_marked =
+        file->is_marked || (change->kind == FS_RESIZE && !has_size);
+    if (file->is_marked) {
+        return;
+    }
+    if (has_size && (change->kind == FS_RESIZE || end > content->size)) {
+        fs__resize(content, end);
+    }
+    end = end < content->size ? end : content->size;
+    for (size_t at = change->offset; at < end;) {
+        size_t sector = at / SIM_FS_SECTOR_SIZE;
+        size_t next = (sector + 1) * SIM_FS_SECTOR_SIZE;
+        next = next < end ? next : end;
+        if (is_written(outage, file, sector)) {
+            memcpy(content->bytes + at, change->bytes + (at - change->offset),
+                   next - at);
+        }
+        at = next;
+    }
+}
+
+/* Returns whether an earlier change of the same name is lost. */
+static bool follows_loss(const struct sim_fs *fs, size_t at)
+{
+    const struct fs_change *change = &fs->changes[at];
+    for (size_t i = 0; i < at; i++) {
+        const struct fs_change *other = &fs->changes[i];
+        if (!other->is_chosen && other->inode == change->inode &&
+            strcmp((const char *)other->bytes, (const char *)change->bytes) ==
+                0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool keeps_name(const struct sim_fs *fs, const struct outage *outage,
+                       size_t at)
+{
+    const struct fs_change *change = &fs->changes[at];
+    if (at > 0 && change[-1].is_joined) {
+        return change[-1].is_chosen;
+    }
+    return fate(outage, change->inode, at, 2) == 0 && !follows_loss(fs, at) &&
+           !(change->is_joined && follows_loss(fs, at + 1));
+}
+
+static void add_loss(struct sim_text *told, uint32_t *count, const char *what,
+                     const char *name)
+{
+    if (++*count <= MAX_TOLD) {
+        sim_text_add(told, "%s%s %s", *count > 1 ? ", " : "", what, name);
+    } else if (*count == MAX_TOLD + 1) {
+        sim_text_put(told, " and more");
+    }
+}
+
+static void add_lost_names(struct sim_text *told, uint32_t *count,
+                           const struct sim_inode *folder)
+{
+    for (size_t i = 0; i < folder->live.n_names; i++) {
+        const struct sim_fs_name *name = &folder->live.names[i];
+        if (fs__look_up(&folder->durable, name->text) != name->inode) {
+            add_loss(told, count, "the folder's entry for", name->text);
+        }
+    }
+    for (size_t i = 0; i < folder->durable.n_names; i++) {
+        const char *name = folder->durable.names[i].text;
+        if (sim_fs_look_up(folder, name) == NULL) {
+            add_loss(told, count, "the removal of", name);
+        }
+    }
+}
+
+static void add_losses(struct sim_text *told, const struct sim_fs *fs)
+{
+    uint32_t count = 0;
+    for (size_t i = 0; i < fs->n_inodes; i++) {
+        const struct sim_inode *inode = fs->inodes[i];
+        const struct sim_fs_content *live = &inode->live;
+        if (!inode->is_stale || inode->n_links == 0) {
+            continue;
+        }
+        if (inode->is_folder) {
+            add_lost_names(told, &count, inode);
+        } else if (live->size != inode->durable.size ||
+                   (live->size > 0 && memcmp(live->bytes, inode->durable.bytes,
+                                             live->size) != 0)) {
+            add_loss(told, &count, "data in", label_of(inode));
+        }
+    }
+}
+
+void sim_fs_lose_power(struct sim_fs *fs, enum sim_unfinished unfinished,
+                       struct sim_prng *prng, struct sim_text *told)
+{
+    sim_fs_restart(fs);
+    struct outage outage = {
+        .n_kept = unfinished == SIM_UNFINISHED_KEPT ? fs->n_changes : 0};
+    if (fs->n_changes > 0 && unfinished != SIM_UNFINISHED_KEPT &&
+        unfinished != SIM_UNFINISHED_LOST) {
+        outage.salt = sim_prng_below(prng, UINT32_MAX);
+        outage.n_kept = (size_t)sim_prng_below(prng, fs->n_changes + 1);
+        outage.n_kept +=
+            outage.n_kept > 0 && fs->changes[outage.n_kept - 1].is_joined;
+    }
+    for (size_t i = 0; i < fs->n_changes; i++) {
+        struct sim_inode *inode = fs->changes[i].inode;
+        inode->n_waiting = inode->is_stale ? inode->n_waiting + 1 : 1;
+        inode->n_seen = 0;
+        inode->is_stale = true;
+        inode->is_marked = false;
+    }
+    bool is_scattered = unfinished == SIM_UNFINISHED_ANY_ORDER;
+    for (size_t i = 0; i < fs->n_changes; i++) {
+        struct fs_change *change = &fs->changes[i];
+        if (change->kind == FS_NAME && is_scattered) {
+            change->is_chosen = keeps_name(fs, &outage, i);
+        } else if (change->kind != FS_NAME && is_scattered) {
+            scatter(&outage, change);
+        } else if (change->kind != FS_NAME &&
+                   unfinished == SIM_UNFINISHED_TORN) {
+            tear(&outage, *change);
+        } else {
+            change->is_chosen = i < outage.n_kept;
+        }
+        change->inode->n_seen++;
+    }
+    fs__make_chosen_durable(fs);
+    add_losses(told, fs);
+    for (size_t i = 0; i < fs->n_changes; i++) {
+        fs->changes[i].is_chosen = true;
+    }
+    fs__drop_chosen(fs);
+}
+
+/* --- the next process ----------------------------------------------------- */
+
+static void copy_durable(struct sim_inode *inode)
+{
+    const struct sim_fs_content *durable = &inode->durable;
+    struct sim_fs_content *live = &inode->live;
+    while (live->n_names > 0) {
+        fs__set_name(inode, true, live->names[live->n_names - 1].text, NULL);
+    }
+    for (size_t i = 0; i < durable->n_names; i++) {
+        fs__set_name(inode, true, durable->names[i].text,
+                     durable->names[i].inode);
+    }
+    fs__resize(live, durable->size);
+    if (durable->size > 0) {
+        memcpy(live->bytes, durable->bytes, durable->size);
+    }
+}
+
+void sim_fs_restart(struct sim_fs *fs)
+{
+    sim_fs_settle(fs);
+    for (size_t i = 0; i < fs->n_inodes; i++) {
+        if (fs->inodes[i]->is_stale) {
+            copy_durable(fs->inodes[i]);
+        }
+    }
+    for (size_t i = 0; i < fs->n_changes; i++) {
+        if (fs->changes[i].inode->is_stale) {
+            fs__apply(&fs->changes[i], true);
+        }
+    }
+    for (size_t i = 0; i < fs->n_inodes; i++) {
+        fs->inodes[i]->is_stale = false;
+    }
+}

@@ -1,0 +1,167 @@
+/* The kernels of a run's machines: the descriptors, files, sockets and pipes of
+ * programs that make system calls. Linux is their model, and they use its
+ * numbers for errors, flags and events, as on x86-64.
+ *
+ * No call blocks. A socket that is not ready gives EAGAIN, and a call that
+ * waits for the disk gives a ticket. What changes later is collected as news,
+ * for which the caller wakes the program.
+ *
+ * A stream's packet says how far its sender has written, and so stands for all
+ * earlier ones too. A packet that is lost is sent again after a while. There
+ * are no packets that only acknowledge.
+ *
+ * A crash that comes at the very moment of a step may fall between two of its
+ * calls, unless the step has had an effect that others have seen. The later
+ * changes of files are then taken back, and the step's packets never arrive.
+ *
+ * The kernels know nothing of the cluster but struct sim_kernel_world.
+ */
+#ifndef SIM_KERNEL_H
+#define SIM_KERNEL_H
+
+#include "sim/base/text.h"
+#include "sim/random/prng.h"
+#include "sim/scenario/actions.h"
+
+struct sim_kernels; /* those of all machines */
+struct sim_kernel;
+
+/* --- calls ---------------------------------------------------------------- */
+
+#define SIM_CALL_MAX_ARGUMENTS 4u
+
+/* A number or, if `bytes` is not NULL, a string. */
+struct sim_call_value {
+    int64_t number;
+    const uint8_t *bytes;
+    size_t size;
+};
+
+struct sim_call_type {
+    const char *name;
+    /* A letter for each argument: s for a string, n for any number, and for a
+     * descriptor d (any), f (a file or folder) or k (a socket). */
+    const char *arguments;
+    int64_t (*make)(struct sim_kernel *kernel,
+                    const struct sim_call_value *arguments);
+};
+
+/* What a call gives. The values are valid until the kernel is used again. */
+struct sim_call_result {
+    int64_t result; /* negative: minus the number of an error */
+    const struct sim_call_value *values;
+    size_t n_values;
+};
+
+/* Returns the call of this name, or NULL. */
+const struct sim_call_type *sim_call_type_named(const char *name, size_t size);
+
+/* Returns the call at this position, or NULL after the last. */
+const struct sim_call_type *sim_call_type_at(size_t position);
+
+/* Makes a call whose arguments have the right types, at the time `now_us` of
+ * the program's clock. */
+struct sim_call_result sim_kernel_call(struct sim_kernel *kernel,
+                                       const struct sim_call_type *type,
+                                       const struct sim_call_value *arguments,
+                                       uint64_t now_us);
+
+/* Give the next piece of news, and return false if there is none: a descriptor
+ * with its events of poll(), and a ticket with its result. */
+bool sim_kernel_next_ready(struct sim_kernel *kernel, int64_t *descriptor,
+                           int64_t *events);
+bool sim_kernel_next_done(struct sim_kernel *kernel, int64_t *ticket,
+                          int64_t *result);
+
+bool sim_kernel_has_news(const struct sim_kernel *kernel);
+
+/* Returns by how much the time of day is ahead of the program's clock. */
+uint64_t sim_kernel_day_us(const struct sim_kernel *kernel);
+
+/* Returns whether the disk has let a call fail in this life. */
+bool sim_kernel_has_failed(const struct sim_kernel *kernel);
+
+/* --- the world around them ------------------------------------------------ */
+
+/* A packet for another machine. */
+struct sim_kernel_packet {
+    uint32_t from, to;
+    const uint8_t *bytes;
+    size_t size;
+    bool is_new;     /* it has data that the current step has written */
+    bool is_again;   /* it repeats data of the packet for which post() has */
+    uint32_t number; /* returned this */
+};
+
+/* Times are virtual. */
+struct sim_kernel_world {
+    void *context;
+    uint64_t retry_us;      /* after which a lost packet is first sent again */
+    uint64_t second_us;     /* a second of the programs' clocks */
+    uint32_t segment_size;  /* a read may end after any multiple; 0: 1448 */
+    bool has_scratch_files; /* each life begins without files */
+
+    uint64_t (*now_us)(void *context);
+    /* Sends a packet, and returns any number for it. Later, the packet is given
+     * to sim_kernels_deliver() or sim_kernels_lose(). */
+    uint32_t (*post)(void *context, const struct sim_kernel_packet *packet);
+    /* Returns whether packets can pass between two machines, in both ways. */
+    bool (*is_linked)(void *context, uint32_t one, uint32_t other);
+    /* Asks for a call of sim_kernels_ring() at that time. */
+    void (*set_alarm)(void *context, uint32_t node, uint64_t at_us,
+                      uint64_t alarm);
+    /* Asks for a call of sim_kernel_end_sync() when the disk has worked. */
+    void (*begin_sync)(void *context, uint32_t node, uint64_t ticket);
+    bool (*is_disk_full)(void *context, uint32_t node);
+    /* Tells what has happened to a node's files. */
+    void (*report)(void *context, uint32_t node, const char *words);
+};
+
+/* Returns `n` machines without power. With a `world` of NULL, each is alone:
+ * its packets vanish, and its disk takes no time. */
+struct sim_kernels *sim_kernels_new(uint32_t n,
+                                    const struct sim_kernel_world *world);
+void sim_kernels_free(struct sim_kernels *kernels); /* may be NULL */
+
+struct sim_kernel *sim_kernel_of(struct sim_kernels *kernels, uint32_t node);
+
+/* Starts a process and its first step, in which syncs take no time. The seed
+ * decides where its reads end, and the order of its folders. */
+void sim_kernel_start(struct sim_kernel *kernel, uint64_t seed);
+
+/* Begins a later step. */
+void sim_kernel_begin_step(struct sim_kernel *kernel);
+
+/* Says by how much faults have moved the time of day, in the program's time. */
+void sim_kernel_move_day(struct sim_kernel *kernel, int64_t moved_us);
+
+/* Sends what the step has written. If the step `is_seen` in another way, a
+ * crash cannot take it back. Returns whether anything was sent. */
+bool sim_kernel_end_step(struct sim_kernel *kernel, bool is_seen);
+
+/* Ends the process. If that is during a step, nothing of the step remains.
+ * Otherwise SIM_UNFINISHED_KEPT takes nothing back. If it has
+ * `lost_power`, the machine is silent until its next start. */
+void sim_kernel_stop(struct sim_kernel *kernel, bool lost_power,
+                     enum sim_unfinished unfinished, struct sim_prng *prng);
+
+bool sim_kernel_has_power(const struct sim_kernel *kernel);
+
+/* Returns whether these bytes are a packet of a kernel. */
+bool sim_kernel_is_packet(const uint8_t *bytes, size_t size);
+
+/* Appends words for a packet, with the beginning of its data. */
+void sim_kernel_describe(struct sim_text *text, const uint8_t *bytes,
+                         size_t size);
+
+/* Take a packet that has arrived at a machine with power, or is lost. */
+void sim_kernels_deliver(struct sim_kernels *kernels, uint32_t from,
+                         uint32_t to, const uint8_t *bytes, size_t size);
+void sim_kernels_lose(struct sim_kernels *kernels, const uint8_t *bytes);
+
+void sim_kernels_ring(struct sim_kernels *kernels, uint64_t alarm);
+
+/* Ends the oldest sync that was begun, with or without an error. */
+void sim_kernel_end_sync(struct sim_kernel *kernel, bool has_failed);
+
+#endif

@@ -1,0 +1,324 @@
+/* The inside of the kernels:
+ *
+ *   kernel.c          descriptors, the table of calls, lives and steps
+ *   kernel_files.c    the calls on files and folders (file_system.h)
+ *   kernel_sockets.c  the calls on sockets and pipes
+ *   kernel_packets.c  what happens between the two ends of a stream; datagrams
+ */
+#ifndef SIM_KERNEL_INTERNAL_H
+#define SIM_KERNEL_INTERNAL_H
+
+#include "sim/world/file_system.h"
+#include "sim/world/kernel.h"
+
+/* Linux's numbers, which the system that raftsim runs on need not have. */
+enum linux_error {
+    LINUX_EPERM = 1,
+    LINUX_ENOENT = 2,
+    LINUX_EIO = 5,
+    LINUX_EBADF = 9,
+    LINUX_EAGAIN = 11,
+    LINUX_EBUSY = 16,
+    LINUX_EEXIST = 17,
+    LINUX_ENOTDIR = 20,
+    LINUX_EISDIR = 21,
+    LINUX_EINVAL = 22,
+    LINUX_EFBIG = 27,
+    LINUX_ENOSPC = 28,
+    LINUX_ESPIPE = 29,
+    LINUX_EPIPE = 32,
+    LINUX_ENAMETOOLONG = 36,
+    LINUX_ENOTEMPTY = 39,
+    LINUX_ENOTSOCK = 88,
+    LINUX_EDESTADDRREQ = 89,
+    LINUX_EMSGSIZE = 90,
+    LINUX_ESOCKTNOSUPPORT = 94,
+    LINUX_EOPNOTSUPP = 95,
+    LINUX_EADDRINUSE = 98,
+    LINUX_ECONNABORTED = 103,
+    LINUX_ECONNRESET = 104,
+    LINUX_EISCONN = 106,
+    LINUX_ENOTCONN = 107,
+    LINUX_ETIMEDOUT = 110,
+    LINUX_ECONNREFUSED = 111,
+    LINUX_EALREADY = 114,
+    LINUX_EINPROGRESS = 115,
+};
+
+/* An option of a socket is its level times this, plus its name. */
+#define OPTION_LEVEL 1000
+
+enum linux_option {
+    LINUX_SO_REUSEADDR = 1002,
+    LINUX_SO_TYPE = 1003,
+    LINUX_SO_ERROR = 1004,
+    LINUX_SO_SNDBUF = 1007,
+    LINUX_SO_RCVBUF = 1008,
+    LINUX_SO_KEEPALIVE = 1009,
+    LINUX_SO_LINGER = 1013,
+    LINUX_SO_REUSEPORT = 1015,
+    LINUX_SO_ACCEPTCONN = 1030,
+    LINUX_TCP_KEEPIDLE = 6004,
+    LINUX_TCP_KEEPINTVL = 6005,
+    LINUX_TCP_KEEPCNT = 6006,
+};
+
+/* --- streams -------------------------------------------------------------- */
+
+enum end_state {
+    END_UNBORN,     /* the request to connect has not reached a listener */
+    END_CONNECTING, /* it waits for the listener's answer */
+    END_ACCEPTING,  /* it has answered, and waits for the first packet */
+    END_OPEN,
+    END_GONE, /* it was reset, has timed out, or has lost its power */
+};
+
+/* One end of a stream, with the bytes that it writes. */
+struct stream_end {
+    struct stream_end *peer;
+    uint32_t number; /* twice that of its stream, plus 1 for the listener's */
+    uint32_t node, port;
+    uint32_t life; /* of its machine */
+    enum end_state state;
+    struct open_file *file; /* NULL: closed */
+    bool is_local;          /* a pair or a pipe, which has no ports */
+
+    /* Offsets in its bytes, of which it keeps those from `first` on: */
+    uint64_t first, read, arrived, sent, written;
+    uint8_t *bytes;
+    size_t capacity;
+    bool is_shut;         /* no more is written */
+    bool has_ended;       /* that has arrived */
+    bool is_full;         /* it waits to hear that the peer has read */
+    bool lingers;         /* it was closed first, and so keeps its port */
+    uint64_t posted;      /* the highest value that `sent` has had */
+    uint32_t last_posted; /* see struct sim_kernel_packet */
+
+    bool is_abandoned; /* its reset brings no data */
+    bool owes_packet;
+    bool awaits_retry;
+    uint32_t n_retries, n_probes; /* since the peer was last reached */
+    uint64_t lost_since_us, heard_us, closed_us;
+    uint64_t keepalive_us; /* its next alarm */
+};
+
+struct datagram {
+    struct datagram *next;
+    uint32_t node, port; /* its sender */
+    size_t size;
+    uint8_t bytes[];
+};
+
+/* --- descriptors ---------------------------------------------------------- */
+
+enum open_kind {
+    OPEN_INODE,
+    OPEN_NULL,
+    OPEN_RANDOM,
+    OPEN_STREAM, /* this one and those after it have events */
+    OPEN_DATAGRAMS,
+    OPEN_PIPE,
+};
+
+struct socket_option {
+    int64_t name, value;
+};
+
+/* What one or more descriptors refer to. */
+struct open_file {
+    enum open_kind kind;
+    struct sim_kernel *kernel;
+    uint32_t n_descriptors;
+    int64_t descriptor; /* the first that it had */
+    int64_t flags;      /* of open() */
+
+    struct sim_inode *inode;
+    size_t offset;
+    int64_t lock; /* of flock() */
+
+    uint32_t port;                 /* 0: it has none yet */
+    uint32_t peer_node, peer_port; /* of datagrams */
+    struct open_file *twin;        /* of a pair of datagram sockets */
+    struct stream_end *end;
+    bool is_connect_pending; /* connect() has not reported the outcome */
+    bool reads_nothing, writes_nothing; /* after shutdown() */
+    int64_t error;                      /* for the next call */
+    bool listens;
+    size_t backlog;
+    struct open_file **waiting; /* connections that are not accepted yet */
+    size_t n_waiting, waiting_capacity;
+    struct datagram *datagrams, *last_datagram;
+    size_t n_queued_bytes;
+    struct socket_option *options;
+    size_t n_options, options_capacity;
+    int64_t events; /* as they were last noticed */
+};
+
+struct kernel_sync {
+    int64_t ticket;
+    int64_t result; /* of its call; the error once it has failed */
+    struct sim_inode *inode;
+    uint64_t moment;
+};
+
+/* A growing list of numbers. */
+struct kernel_numbers {
+    int64_t *items;
+    size_t count, capacity;
+};
+
+struct sim_kernel {
+    struct sim_kernels *all;
+    uint32_t node;
+    uint32_t life;
+    bool has_power, is_starting, is_in_step, has_failed;
+    struct sim_prng prng;
+    uint64_t salt;       /* for the order of folders */
+    uint64_t day_us;     /* the time of day, less the program's clock */
+    uint64_t skipped_us; /* by the start of this life */
+    uint64_t call_us;    /* the time of day of the current call */
+    int64_t moved_us;
+
+    struct open_file **files; /* by descriptor */
+    size_t n_files, files_capacity;
+    size_t first_free; /* no descriptor below it is free */
+    uint32_t n_ports;  /* free ones that were given out */
+
+    struct sim_fs *fs;
+    struct kernel_sync *syncs; /* the first `n_done` have ended */
+    size_t n_syncs, n_done, syncs_capacity;
+    int64_t last_ticket;
+
+    struct kernel_numbers ready;             /* descriptors with news */
+    struct kernel_numbers owing;             /* ends that owe a packet */
+    struct datagram *leaving, *last_leaving; /* packets of this step */
+    uint32_t step;                           /* counts across its lives */
+    uint64_t step_us;
+    struct kernel_numbers void_steps; /* their packets never arrive */
+
+    struct sim_call_value *values; /* of the current call */
+    size_t n_values, values_capacity;
+};
+
+struct sim_kernels {
+    struct sim_kernel_world world;
+    bool is_alone;
+    uint32_t n;
+    struct sim_kernel *of;    /* [1] to [n] */
+    struct stream_end **ends; /* by number; each pair is one block */
+    size_t n_ends, ends_capacity;
+    uint8_t *buffer; /* for a packet, or the data of a call */
+    size_t buffer_capacity;
+};
+
+/* The signature of every call. */
+typedef int64_t kernel_call(struct sim_kernel *kernel,
+                            const struct sim_call_value *arguments);
+
+/* --- kernel.c ------------------------------------------------------------- */
+
+void kernel__add_number(struct kernel_numbers *numbers, int64_t number);
+uint64_t kernel__now_us(const struct sim_kernels *all);
+
+/* Returns the buffer of the kernels, with room for so many bytes. */
+uint8_t *kernel__buffer(struct sim_kernels *all, size_t size);
+
+/* Returns what the descriptor refers to, or NULL. */
+struct open_file *kernel__file(const struct sim_kernel *kernel,
+                               int64_t descriptor);
+
+/* Returns an open file without a descriptor. */
+struct open_file *kernel__new_file(struct sim_kernel *kernel,
+                                   enum open_kind kind);
+
+/* Closes and frees an open file that has no descriptor. */
+void kernel__free_file(struct open_file *file);
+
+/* Returns a new descriptor for the file. */
+int64_t kernel__add_descriptor(struct open_file *file);
+
+/* Adds the file, which may be NULL, to the news if its events have changed or
+ * if something `is_new` in it. */
+void kernel__notice(struct open_file *file, bool is_new);
+
+/* Reports words that may contain any name of a file, and frees them. */
+void kernel__report(const struct sim_kernel *kernel, char *words);
+
+/* Add a value to the result of the current call. */
+void kernel__give_number(struct sim_kernel *kernel, int64_t number);
+void kernel__give_bytes(struct sim_kernel *kernel, const void *bytes,
+                        size_t size);
+
+/* --- kernel_files.c ------------------------------------------------------- */
+
+kernel_call files__open, files__pread, files__pwrite, files__seek,
+    files__truncate, files__allocate, files__fsync, files__sync, files__stat,
+    files__list, files__mkdir, files__unlink, files__rmdir, files__rename,
+    files__link, files__flock, files__space, files__provide;
+
+/* Gives the kernel a new file system with the folders that always exist. */
+void files__format(struct sim_kernel *kernel);
+
+int64_t files__read(struct open_file *file, int64_t size);
+int64_t files__write(struct open_file *file, const struct sim_call_value *data);
+
+/* --- kernel_sockets.c ----------------------------------------------------- */
+
+kernel_call sockets__socket, sockets__pair, sockets__pipe, sockets__bind,
+    sockets__listen, sockets__accept, sockets__connect, sockets__send,
+    sockets__recv, sockets__shutdown, sockets__names, sockets__setsockopt,
+    sockets__getsockopt, sockets__unread;
+
+int64_t sockets__read(struct open_file *file, int64_t size, bool peeks);
+int64_t sockets__write(struct open_file *file,
+                       const struct sim_call_value *data, uint32_t node,
+                       uint32_t port);
+int64_t sockets__events(const struct open_file *file);
+int64_t sockets__option(const struct open_file *file, enum linux_option name);
+void sockets__close(struct open_file *file);
+
+/* Returns whether at least half of the end's buffer is free. */
+bool sockets__has_room(const struct stream_end *end);
+
+/* Returns the socket that gets what arrives at a port from there, or NULL. */
+struct open_file *sockets__at_port(const struct sim_kernel *kernel,
+                                   enum open_kind kind, uint32_t port,
+                                   uint32_t from_node, uint32_t from_port);
+
+/* Lets a connection wait at its listener. */
+void sockets__queue(struct open_file *listener, struct stream_end *end);
+
+/* Lets a datagram wait at a socket, if there is room. */
+void sockets__take_datagram(struct open_file *file, uint32_t node,
+                            uint32_t port, const uint8_t *bytes, size_t size);
+
+/* --- kernel_packets.c ----------------------------------------------------- */
+
+/* Returns the connecting end of a new stream. */
+struct stream_end *packets__new_stream(struct sim_kernel *kernel, uint32_t port,
+                                       uint32_t peer_node, uint32_t peer_port);
+
+/* Lets the end send a packet with the next packets__flush(). */
+void packets__owe(struct sim_kernel *kernel, struct stream_end *end);
+
+/* Ends a connection at this end, and tells the peer. */
+void packets__reset(struct sim_kernel *kernel, struct stream_end *end);
+
+/* Ends all connections of the machine, without the data that their peers still
+ * lack. They are reset at once, unless it `is_silent`. */
+void packets__abandon(struct sim_kernel *kernel, bool is_silent);
+
+/* Starts the end's keep-alives, if its socket wants them. */
+void packets__keep_alive(struct sim_kernel *kernel, struct stream_end *end);
+
+void packets__send_datagram(struct open_file *file, uint32_t node,
+                            uint32_t port, const struct sim_call_value *data);
+
+/* Sends the packets that stay within the machine or, if it is the end of a step
+ * or no step at all, each one. Returns whether one has left. */
+bool packets__flush(struct sim_kernel *kernel, bool is_within_step);
+
+/* Forgets the datagrams of the current step. */
+void packets__drop_leaving(struct sim_kernel *kernel);
+
+#endif

@@ -1,0 +1,192 @@
+/* The kernels (kernel.h) in the cluster: their packets, alarms and syncs, and
+ * the steps that their news cause. */
+#include "sim/world/cluster_internal.h"
+
+/* The id of a sync on the disk is its ticket plus this. */
+#define KERNEL_SYNC (UINT64_C(1) << 63)
+
+/* Linux repeats a packet after 200 ms, which is about this share of the usual
+ * election timeouts of real servers. */
+#define RETRIES_PER_TIMEOUT 8u
+
+#define SECOND_US UINT64_C(1000000)
+
+/* --- what kernels ask of the world ---------------------------------------- */
+
+static uint64_t now_us(void *context)
+{
+    return ((const struct sim_cluster *)context)->now_us;
+}
+
+/* The recorder knows only the messages that steps make. */
+static uint32_t post(void *context, const struct sim_kernel_packet *given)
+{
+    struct sim_cluster *cluster = context;
+    struct sim_packet *packet = sim_mail_packet(
+        cluster->mail, sim_mail_put(cluster->mail, given->from, given->to,
+                                    given->bytes, given->size, 1));
+    packet->given_term = cluster->machines[given->from].view.hard_state.term;
+    packet->recorded = given->is_again ? given->number : REC_NONE;
+    if (given->is_new) {
+        observers__send(cluster, packet);
+    }
+    uint32_t number = packet->recorded;
+    cluster__post(cluster, packet, 0);
+    return number;
+}
+
+static bool is_linked(void *context, uint32_t one, uint32_t other)
+{
+    const struct sim_cluster *cluster = context;
+    return !sim_network_is_blocked(cluster->network, one, other) &&
+           !sim_network_is_blocked(cluster->network, other, one);
+}
+
+static void set_alarm(void *context, uint32_t node, uint64_t at_us,
+                      uint64_t alarm)
+{
+    sim_event_queue_push(((struct sim_cluster *)context)->queue, at_us,
+                         SIM_QUEUE_KERNEL, node, alarm);
+}
+
+static void begin_sync(void *context, uint32_t node, uint64_t ticket)
+{
+    struct sim_cluster *cluster = context;
+    uint64_t completes_us;
+    if (sim_disk_sync(cluster->machines[node].disk, cluster->now_us,
+                      KERNEL_SYNC + ticket, &completes_us)) {
+        cluster__await_batch(cluster, node, completes_us);
+    }
+}
+
+static bool is_disk_full(void *context, uint32_t node)
+{
+    return sim_disk_is_full(
+        ((struct sim_cluster *)context)->machines[node].disk);
+}
+
+static void report(void *context, uint32_t node, const char *words)
+{
+    sim_cluster_report(
+        context, &(struct sim_world_event){
+                     .kind = SIM_WORLD_FILES, .node = node, .words = words});
+}
+
+/* Returns the virtual time of a second on the clocks of the programs. */
+static uint64_t second_us(const struct sim_cluster *cluster)
+{
+    const struct sim_node_options *usual = &cluster->scenario->raft;
+    uint64_t own_us = cluster->traits.timeouts_us;
+    return own_us == 0 ? SECOND_US
+                       : 1 + SECOND_US *
+                                 (usual->election_timeout_min_us +
+                                  usual->election_timeout_max_us) /
+                                 own_us;
+}
+
+void cluster__add_kernels(struct sim_cluster *cluster)
+{
+    const struct sim_program *program = cluster->type->program;
+    if (program == NULL || !program->makes_calls) {
+        return;
+    }
+    const struct sim_kernel_world world = {
+        .context = cluster,
+        .retry_us = 1 + cluster->scenario->raft.election_timeout_min_us /
+                            RETRIES_PER_TIMEOUT,
+        .second_us = second_us(cluster),
+        .segment_size = program->segment_size,
+        .has_scratch_files = program->has_scratch_files,
+        .now_us = now_us,
+        .post = post,
+        .is_linked = is_linked,
+        .set_alarm = set_alarm,
+        .begin_sync = begin_sync,
+        .is_disk_full = is_disk_full,
+        .report = report};
+    world_of(cluster)->kernels = sim_kernels_new(cluster->n, &world);
+    for (uint32_t node = 1; node <= cluster->n; node++) {
+        cluster->machines[node].kernel =
+            sim_kernel_of(world_of(cluster)->kernels, node);
+    }
+}
+
+/* --- steps ---------------------------------------------------------------- */
+
+void cluster__tell_day(struct sim_cluster *cluster, uint32_t node)
+{
+    const struct sim_machine *machine = &cluster->machines[node];
+    int64_t second = (int64_t)second_us(cluster);
+    sim_kernel_move_day(machine->kernel,
+                        machine->day_us / second * (int64_t)SECOND_US +
+                            machine->day_us % second * (int64_t)SECOND_US /
+                                second);
+}
+
+/* A leader that wins or commits counts what is on its own disk. */
+bool cluster__end_kernel_step(struct sim_cluster *cluster,
+                              const struct sim_observation *seen)
+{
+    const struct sim_machine *machine = &cluster->machines[seen->node];
+    const struct sim_view *before = seen->before;
+    const struct sim_view *after = seen->after;
+    bool has_counted = after->role == SIM_LEADER &&
+                       (before->role != SIM_LEADER ||
+                        before->hard_state.term != after->hard_state.term ||
+                        before->commit_index != after->commit_index ||
+                        sim_observation_has(seen, SIM_OUTPUT_APPLY));
+    return sim_kernel_end_step(
+        machine->kernel,
+        has_counted || step_of(cluster)->has_replied ||
+            sim_observation_has(seen, SIM_OUTPUT_SEND) ||
+            cluster->type->program->changes(machine->node).count > 0);
+}
+
+/* --- events --------------------------------------------------------------- */
+
+bool cluster__is_of_kernel(const struct sim_cluster *cluster,
+                           const struct sim_packet *packet)
+{
+    return world_of(cluster)->kernels != NULL && packet->from != SIM_NONE &&
+           sim_kernel_is_packet(packet->bytes, packet->size);
+}
+
+bool cluster__deliver_to_kernel(struct sim_cluster *cluster,
+                                const struct sim_packet *packet)
+{
+    const struct sim_machine *machine = &cluster->machines[packet->to];
+    sim_kernels_deliver(world_of(cluster)->kernels, packet->from, packet->to,
+                        packet->bytes, packet->size);
+    return sim_kernel_has_news(machine->kernel);
+}
+
+void cluster__kernel_event(struct sim_cluster *cluster,
+                           const struct sim_event *event)
+{
+    sim_kernels_ring(world_of(cluster)->kernels, event->b);
+    if (sim_kernel_has_news(cluster->machines[event->a].kernel)) {
+        cluster__step(cluster, event->a,
+                      &(struct sim_input){.kind = SIM_INPUT_TIMER});
+    }
+}
+
+bool cluster__end_kernel_sync(struct sim_cluster *cluster, uint32_t node,
+                              uint64_t id, bool has_failed)
+{
+    if (id < KERNEL_SYNC) {
+        return false;
+    }
+    sim_kernel_end_sync(cluster->machines[node].kernel, has_failed);
+    world_of(cluster)->last_ticket = id - KERNEL_SYNC;
+    return true;
+}
+
+void cluster__report_kernel_syncs(struct sim_cluster *cluster, uint32_t node)
+{
+    const struct sim_kernel *kernel = cluster->machines[node].kernel;
+    if (kernel != NULL && sim_kernel_has_news(kernel)) {
+        struct sim_input input = {.kind = SIM_INPUT_WRITTEN};
+        input.written.write_id = world_of(cluster)->last_ticket;
+        cluster__step(cluster, node, &input);
+    }
+}
