@@ -1,0 +1,285 @@
+/* What crashes and errors of the disk leave of a kernel's files. */
+#include <criterion/criterion.h>
+#include <string.h>
+
+#include "tests/sim/world/kernel_harness.h"
+#include "tests/support/effort.h"
+
+#define SECTOR 512u
+
+static const enum sim_unfinished manners[] = {
+    SIM_UNFINISHED_LOST, SIM_UNFINISHED_RANDOM, SIM_UNFINISHED_TORN,
+    SIM_UNFINISHED_ANY_ORDER};
+
+static int open_file(struct pair *pair, const char *path, int flags)
+{
+    int64_t fd = call(pair, 1, "open", -1, path, flags);
+    cr_assert_geq(fd, 0);
+    return (int)fd;
+}
+
+static void sync_folder(struct pair *pair, const char *path)
+{
+    cr_assert_eq(sync_file(pair, open_file(pair, path, 0), false), 0);
+}
+
+/* Makes a file whose name and content are durable. */
+static int durable(struct pair *pair, const char *path, const char *text)
+{
+    int fd = open_file(pair, path, CREATE);
+    call(pair, 1, "write", fd, text);
+    sync_file(pair, fd, false);
+    sync_folder(pair, ".");
+    return fd;
+}
+
+/* Returns the file's size, and leaves its bytes in the reply. */
+static int64_t read_file(struct pair *pair, const char *path)
+{
+    int64_t fd = call(pair, 1, "open", -1, path, 0);
+    return fd < 0 ? fd : call(pair, 1, "read", (int)fd, 1000000);
+}
+
+static bool holds(struct pair *pair, const char *path, const char *text)
+{
+    return read_file(pair, path) >= 0 && gave(pair, text);
+}
+
+static void cut_power(struct pair *pair, enum sim_unfinished unfinished)
+{
+    pass(pair, 1);
+    crash(pair, 1, true, unfinished);
+    restart(pair, 1);
+}
+
+Test(kernel_files, a_sync_covers_one_file_and_not_its_name)
+{
+    struct pair *pair = pair_new(1);
+    int log = durable(pair, "log", "a");
+    int other = open_file(pair, "other", CREATE);
+    call(pair, 1, "write", log, "b");
+    call(pair, 1, "write", other, "c");
+    sync_file(pair, other, false);
+    cut_power(pair, SIM_UNFINISHED_LOST);
+    cr_expect(holds(pair, "log", "a"));
+    cr_expect_eq(read_file(pair, "other"), NO_ENTRY);
+    cr_expect_str_eq(pair->reported,
+                     "1: the power failure loses what was not synced: the "
+                     "folder's entry for other, data in log");
+    pair_free(pair);
+}
+
+Test(kernel_files, a_sync_of_the_folder_does_not_cover_the_data)
+{
+    struct pair *pair = pair_new(1);
+    durable(pair, "state", "old");
+    call(pair, 1, "write", open_file(pair, "new", CREATE), "new");
+    call(pair, 1, "rename", -1, "new", -1, "state");
+    sync_folder(pair, ".");
+    cut_power(pair, SIM_UNFINISHED_LOST);
+    cr_expect(holds(pair, "state", ""));
+    pair_free(pair);
+}
+
+Test(kernel_files, a_sync_does_not_cover_what_is_written_meanwhile)
+{
+    struct pair *pair = pair_new(1);
+    int log = durable(pair, "log", "");
+    call(pair, 1, "write", log, "a");
+    call(pair, 1, "fsync", log);
+    call(pair, 1, "write", log, "b");
+    sim_kernel_end_sync(sim_kernel_of(pair->kernels, 1), false);
+    cut_power(pair, SIM_UNFINISHED_LOST);
+    cr_expect(holds(pair, "log", "a"));
+    pair_free(pair);
+}
+
+Test(kernel_files, a_killed_process_leaves_its_writes_unsynced)
+{
+    struct pair *pair = pair_new(1);
+    call(pair, 1, "write", durable(pair, "log", "a"), "b");
+    pass(pair, 1);
+    crash(pair, 1, false, SIM_UNFINISHED_LOST);
+    restart(pair, 1);
+    cr_expect(holds(pair, "log", "ab"));
+    cut_power(pair, SIM_UNFINISHED_LOST);
+    cr_expect(holds(pair, "log", "a"));
+    pair_free(pair);
+}
+
+/* It crashes after each call of the usual recipe, also in a start, and also if
+ * the new file comes from another folder. */
+Test(kernel_files, a_file_that_is_replaced_with_care_is_old_or_new)
+{
+    for (uint64_t seed = 0; seed < effort(2560); seed++) {
+        struct pair *pair = pair_new(seed);
+        uint64_t n_calls = seed / 4 % 5;
+        bool is_start = seed / 20 % 2 == 0;
+        const char *new = seed / 40 % 2 == 0 ? "new" : "/tmp/new";
+        durable(pair, "state", "old");
+        if (is_start) {
+            cut_power(pair, SIM_UNFINISHED_LOST);
+        }
+        int fd = open_file(pair, new, TRUNCATE);
+        call(pair, 1, "write", fd, "fresh");
+        if (n_calls > 0) {
+            is_start ? call(pair, 1, "fsync", fd) : sync_file(pair, fd, false);
+        }
+        if (n_calls > 1) {
+            cr_assert_eq(call(pair, 1, "rename", -1, new, -1, "state"), 0);
+        }
+        if (n_calls > 2) {
+            fd = open_file(pair, ".", 0);
+            is_start ? call(pair, 1, "fsync", fd) : sync_file(pair, fd, false);
+        }
+        if (n_calls > 3) {
+            pass(pair, 1);
+        }
+        crash(pair, 1, true, manners[seed % 4]);
+        restart(pair, 1);
+        bool is_new = holds(pair, "state", "fresh");
+        cr_assert(is_new || (n_calls < 4 && holds(pair, "state", "old")));
+        cr_assert(!is_new || read_file(pair, new) == NO_ENTRY);
+        pair_free(pair);
+    }
+}
+
+Test(kernel_files, a_kill_falls_between_any_two_calls_of_the_last_step)
+{
+    static const char *const outcomes[] = {"old", "", "n", "new"};
+    unsigned seen = 0;
+    for (uint64_t seed = 1; seed <= 40; seed++) {
+        struct pair *pair = pair_new(seed);
+        durable(pair, "state", "old");
+        int fd = open_file(pair, "state", TRUNCATE);
+        call(pair, 1, "write", fd, "n");
+        call(pair, 1, "write", fd, "ew");
+        bool is_seen = seed % 4 == 0;
+        sim_kernel_end_step(sim_kernel_of(pair->kernels, 1), is_seen);
+        crash(pair, 1, false, SIM_UNFINISHED_RANDOM);
+        restart(pair, 1);
+        unsigned i = 0;
+        for (; !holds(pair, "state", outcomes[i]); i++) {
+            cr_assert_lt(i, 3);
+        }
+        cr_assert(i == 3 || !is_seen);
+        cr_assert(i != 1 ||
+                  strcmp(pair->reported,
+                         "1: the crash came after it truncated state, and "
+                         "before it wrote to state") == 0);
+        seen |= 1u << i;
+        pair_free(pair);
+    }
+    cr_expect_eq(seen, 15);
+}
+
+/* What a power failure has made of appended data. */
+enum { IS_WHOLE = 1, IS_TORN = 2, HAS_ZEROS = 4, IS_OVERTAKEN = 8 };
+
+static unsigned append_and_fail(uint64_t seed, enum sim_unfinished unfinished)
+{
+    uint8_t record[3 * SECTOR];
+    struct pair *pair = pair_new(seed);
+    int a = durable(pair, "a", "synced");
+    int b = durable(pair, "b", "");
+    memset(record, 'x', sizeof record);
+    write_bytes(pair, 1, a, record, sizeof record);
+    call(pair, 1, "write", b, "y");
+    cut_power(pair, unfinished);
+    bool has_b = holds(pair, "b", "y");
+    size_t size = (size_t)read_file(pair, "a") - 6;
+    const uint8_t *bytes = pair->reply.values[0].bytes;
+    cr_assert(size <= sizeof record && memcmp(bytes, "synced", 6) == 0);
+    unsigned outcome = memchr(bytes, 0, 6 + size) != NULL ? HAS_ZEROS
+                       : size == sizeof record            ? IS_WHOLE
+                       : size > 0                         ? IS_TORN
+                                                          : 0;
+    pair_free(pair);
+    return outcome | (has_b && outcome != IS_WHOLE ? IS_OVERTAKEN : 0);
+}
+
+Test(kernel_files, each_manner_of_a_power_failure_has_its_outcomes)
+{
+    static const unsigned expected[] = {0, IS_WHOLE, IS_TORN,
+                                        IS_WHOLE | HAS_ZEROS | IS_OVERTAKEN};
+    for (size_t i = 0; i < 4; i++) {
+        unsigned seen = 0;
+        for (uint64_t seed = 1; seed <= 300; seed++) {
+            seen |= append_and_fail(seed, manners[i]);
+        }
+        cr_expect_eq(seen, expected[i], "manner %zu: %u", i, seen);
+    }
+}
+
+/* Programs rely on this for a header that they overwrite in place. */
+Test(kernel_files, a_sector_is_always_as_it_was_at_some_moment)
+{
+    uint8_t bytes[4 * SECTOR];
+    unsigned n_mixed = 0;
+    for (uint64_t seed = 0; seed < effort(800); seed++) {
+        struct pair *pair = pair_new(seed);
+        int fd = durable(pair, "table", "");
+        for (int version = 1; version <= 3; version++) {
+            memset(bytes, version, sizeof bytes);
+            call(pair, 1, "seek", fd, 0, 0);
+            write_bytes(pair, 1, fd, bytes, sizeof bytes);
+            if (version == 1) {
+                sync_file(pair, fd, false);
+            }
+        }
+        cut_power(pair, manners[seed % 4]);
+        cr_assert_eq(read_file(pair, "table"), sizeof bytes);
+        const uint8_t *found = pair->reply.values[0].bytes;
+        for (size_t at = 0; at < sizeof bytes; at += SECTOR) {
+            cr_assert(found[at] >= 1 && found[at] <= 3 &&
+                      memcmp(found + at, found + at + 1, SECTOR - 1) == 0);
+            n_mixed += found[at] != found[0];
+        }
+        pair_free(pair);
+    }
+    cr_expect_gt(n_mixed, 0);
+}
+
+Test(kernel_files, a_sync_after_a_failed_one_succeeds_without_its_data)
+{
+    struct pair *pair = pair_new(1);
+    int log = durable(pair, "log", "a");
+    call(pair, 1, "write", log, "b");
+    cr_expect_eq(sync_file(pair, log, true), IO_ERROR);
+    cr_expect_str_eq(pair->reported, "1: the fsync of log fails with EIO");
+    cr_expect(sim_kernel_has_failed(sim_kernel_of(pair->kernels, 1)));
+    cr_expect_eq(sync_file(pair, log, false), 0);
+    cr_expect(holds(pair, "log", "ab"));
+    crash(pair, 1, false, SIM_UNFINISHED_KEPT);
+    restart(pair, 1);
+    cr_expect(holds(pair, "log", "a"));
+    cr_expect(!sim_kernel_has_failed(sim_kernel_of(pair->kernels, 1)));
+    pair_free(pair);
+}
+
+Test(kernel_files, a_full_disk_takes_only_what_fits_into_the_last_block)
+{
+    static const uint8_t bytes[5000];
+    struct pair *pair = pair_new(1);
+    int log = durable(pair, "log", "a");
+    pair->is_full = true;
+    cr_expect_eq(write_bytes(pair, 1, log, bytes, sizeof bytes), 4095);
+    cr_expect_eq(call(pair, 1, "write", log, "b"), NO_SPACE);
+    cr_expect_eq(call(pair, 1, "open", -1, "new", CREATE), NO_SPACE);
+    cr_expect_eq(call(pair, 1, "pwrite", log, "c", 0), 1);
+    pair_free(pair);
+}
+
+Test(kernel_files, old_changes_are_written_back_by_themselves)
+{
+    struct pair *pair = pair_new(1);
+    int log = durable(pair, "log", "");
+    for (int i = 0; i < 20000; i++) {
+        call(pair, 1, "write", log, "a");
+        pass(pair, 1);
+    }
+    cut_power(pair, SIM_UNFINISHED_LOST);
+    int64_t size = read_file(pair, "log");
+    cr_expect(size >= 20000 - 1024 && size <= 20000 - 500);
+    pair_free(pair);
+}
