@@ -10,39 +10,42 @@ from .scheduler import scheduler
 
 # Small, because asyncio adds a nanosecond to it.
 UPTIME_US = 1_000_000_000
-EPOCH_US = 1_700_000_000_000_000
 
-# Wall clocks differ, or random.seed(time.time()) would give all nodes one timeout.
-SKEW_US = 1_001_003
+# Two readings differ by this much, which is more than the error of time.time()'s float.
+# So a sleep or a timeout is also seen to end after its deadline.
+READING_US = 1
+
+# Linux's slack of timers makes sleep(0) take this long.
+YIELD_US = 50
 
 
 class WallClock:
-    node = 0
+    day_us = 1_700_000_000_000_000  # for imports, until raftsim has given the node's
 
     def read_us(self) -> int:
-        return EPOCH_US + self.node * SKEW_US + scheduler.now_us
+        return self.day_us + scheduler.now_us
 
 
 wall = WallClock()
 
 
 def monotonic_ns() -> int:
-    scheduler.poll()
+    scheduler.spend(READING_US)
     return (UPTIME_US + scheduler.now_us) * 1000
 
 
 def monotonic() -> float:
-    scheduler.poll()
+    scheduler.spend(READING_US)
     return (UPTIME_US + scheduler.now_us) / 1e6
 
 
 def time_ns() -> int:
-    scheduler.poll()
+    scheduler.spend(READING_US)
     return wall.read_us() * 1000
 
 
 def seconds() -> float:
-    scheduler.poll()
+    scheduler.spend(READING_US)
     return wall.read_us() / 1e6
 
 
@@ -59,7 +62,7 @@ def sleep(length: float) -> None:
         raise ValueError("sleep length must be non-negative")
     if length == 0:
         scheduler.offer_switch()
-        scheduler.poll()
+        scheduler.spend(YIELD_US)
     else:
         scheduler.block((), scheduler.after(length))
 

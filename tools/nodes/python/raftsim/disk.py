@@ -8,7 +8,7 @@ each path: "folder", "gone", or the changes of a file, which are [size] and
 import errno
 import os
 import stat
-from binascii import a2b_base64
+from binascii import a2b_base64, b2a_base64
 from os import access, getcwd, listdir
 from os import stat as real_stat
 from typing import Any
@@ -17,7 +17,11 @@ from . import problems
 from .clock import wall
 from .old_descriptors import error
 from .scheduler import Signal, scheduler
-from .streams import encode
+
+
+def encode(data: bytes | bytearray) -> str:
+    return b2a_base64(data, newline=False).decode()
+
 
 FOLDER, GONE = "folder", "gone"
 

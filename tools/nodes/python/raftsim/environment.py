@@ -3,9 +3,9 @@
 import os
 import sys
 
-from . import (busy, chance, clock, descriptors, files, libraries, mapping, patching,
-               polling, prints, problems, refusals, sockets, threads)
-from . import process, standins
+from . import (busy, chance, channels, clock, descriptors, files, libraries, mapping,
+               patching, polling, prints, problems, process, refusals, sockets, standins,
+               threads)
 from . import old_descriptors
 from .pipe import pipe
 
@@ -42,8 +42,8 @@ def install() -> None:
     problems.install()
     check_imports()
     check_hashes()
-    for part in (clock, chance, threads, descriptors, polling, sockets, files, mapping,
-                 process, refusals, standins):
+    for part in (clock, chance, threads, descriptors, channels, polling, sockets, files,
+                 mapping, process, refusals, standins):
         part.install()
     old_descriptors.install()
     patching.rebind()

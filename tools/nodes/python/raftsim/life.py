@@ -10,11 +10,11 @@ from typing import Any, NoReturn
 from . import busy, prints, problems
 from .addresses import addresses
 from .chance import entropy
+from .channels import traffic
 from .clock import wall
 from .declaration import declare, timeouts_us
 from .disk import disk
 from .machine import machine
-from .network import network
 from .node import Node
 from .observer import Observer
 from .patching import replace
@@ -22,8 +22,7 @@ from .pipe import Json, pipe
 from .preload import preload
 from .process import process
 from .proposals import Proposals
-from .scheduler import scheduler
-from .sockets import Socket
+from .scheduler import Signal, scheduler
 from .threads import threads
 
 # Start-up may sleep so long, and so many election timeouts more.
@@ -48,7 +47,8 @@ class Life:
     def __init__(self, kind: type[Node], start: Json) -> None:
         self.event: Json | None = None  # an input whose turn has yet to come
         self.answer: Json = {}
-        self.leaving: list[Json] = []
+        self.changed: list[Signal] = []  # by that input
+        self.starting = True  # until the first answer
         self.n_steps = self.n_quiet_steps = self.syncs = 0
         self.born_us = start["now_us"]
         me, seed = start["node"], start["seed"]
@@ -58,17 +58,18 @@ class Life:
         node.first_start = start["life"] == 1
         shortest_us, self.longest_us = timeouts_us(kind)
         self.quiet_us = min(shortest_us, self.longest_us - shortest_us) // QUIET_TICKS
-        wall.node = prints.Prints.node = me
-        threads.tolerated, Socket.segment_size = node.tolerated, node.segment_size
+        prints.Prints.node = me
+        wall.day_us = start["day_us"]
+        threads.tolerated = node.tolerated
         entropy.begin(seed)
         process.begin(me, start["life"])
-        network.begin(seed)
         addresses.begin(me, {other: node.address(other) for other in node.nodes})
         scheduler.begin(seed + 1, self.born_us, shortest_us, self.idle)
+        machine.begin()
         disk.begin(start["data"])
         self.observer = Observer(node)
         self.proposals = Proposals(self.observer)
-        network.after_write = self.after_write
+        traffic.after_write = self.after_write
 
     def run(self) -> NoReturn:
         """The main thread outlives start(), as one that waits for its threads does."""
@@ -82,7 +83,7 @@ class Life:
                 loop.run_forever()
         except BaseException as error:
             if not isinstance(error, SystemExit) or error.code:
-                if disk.starting and self.is_started_wrongly(error):
+                if self.starting and self.is_started_wrongly(error):
                     problems.raised("start()", error, problems.advice_for(error))
                 problems.crashed(error)
         while True:
@@ -113,7 +114,7 @@ class Life:
         """A Raft that works off a backlog may vote in one term and go on to the next.
         raftsim has to see each term, vote and role in which it has sent something."""
         task = scheduler.current
-        if disk.starting or task is scheduler.observer:
+        if self.starting or task is scheduler.observer:
             return
         scheduler.current = scheduler.observer
         try:
@@ -127,22 +128,21 @@ class Life:
     def take(self, event: Json) -> None:
         kind = event["input"]
         self.n_quiet_steps = self.n_quiet_steps + 1 if kind == "timer" else 0
-        if kind == "message":
-            network.deliver(event["from"], event["message"])
-        elif kind == "synced":
+        wall.day_us = event.get("day_us", wall.day_us)
+        if kind == "synced":
             disk.synced = event["sync"]
             disk.sync_done.notify()
         elif kind == "ready":
-            machine.take_events(event["ready"])
+            for signal in self.changed:
+                signal.notify()
             machine.take_results(event["done"])
         elif kind == "command" and self.observer.role == "leader":
             self.answer["accepted"] = True
             self.proposals.propose(event["command"])
         elif kind == "command":
             self.answer["rejected"] = 0
-        elif not (network.has_sent and network.has_heard):
+        elif not (traffic.has_sent and traffic.has_heard):
             self.check_peers()
-        network.expire()
         if scheduler.spinning:
             scheduler.spinning.notify()
         self.n_steps += 1
@@ -150,20 +150,16 @@ class Life:
             gc.collect(2 if self.n_steps % (25 * COLLECT_STEPS) == 0 else 0)
 
     def finish_step(self) -> None:
-        if network.touched or network.frames or network.datagrams:
-            self.leaving += network.collect()
-            if scheduler.runnable or network.touched or network.frames:
-                return
         answer = self.answer
         if scheduler.has_run:
-            state = self.state_at_start() if disk.starting else self.state()
+            state = self.state_at_start() if self.starting else self.state()
             if state is None:
                 return
-            self.observer.update(state, network.told, answer)
-            network.told.clear()
+            self.observer.update(state, traffic.told, answer)
+        if traffic.told:
+            traffic.told.clear()
+            self.n_quiet_steps = 0
         self.observer.report(answer)
-        if self.leaving:
-            answer["send"], self.leaving, self.n_quiet_steps = self.leaving, [], 0
         if disk.changes:
             answer["store"], disk.changes = disk.changes, []
         if disk.syncs > self.syncs:
@@ -172,6 +168,8 @@ class Life:
         self.answer, scheduler.has_run = {}, False
         pipe.answer(answer)
         self.event = pipe.receive()
+        # Timers come first, and the replies to their calls are newer than these events.
+        self.changed = machine.take_events(self.event.get("ready", []))
 
     def deadline_us(self) -> int:
         now_us, timer = scheduler.now_us, scheduler.next_timer()
@@ -181,7 +179,7 @@ class Life:
                 and not scheduler.unfinished and self.quiet_us > scheduler.tick_us):
             scheduler.slack_us = self.quiet_us
             deadline_us = max(deadline_us, now_us + self.quiet_us)
-        return max(min(deadline_us, network.deadline_us() or deadline_us), now_us)
+        return max(deadline_us, now_us)
 
     def state(self) -> Any:
         try:
@@ -205,10 +203,12 @@ class Life:
             error = raised
         timer = scheduler.next_timer()
         limit_us = self.born_us + START_US + START_TIMEOUTS * self.longest_us
-        if state is None or not (network.ports or self.leaving):
+        if state is None or not (traffic.ports or traffic.has_sent):
             if timer is not None and timer[0] <= limit_us:
                 scheduler.advance(timer[0])
-                scheduler.ahead_us = scheduler.now_us - self.born_us
+                skipped_us = scheduler.now_us - self.born_us - scheduler.ahead_us
+                scheduler.ahead_us += skipped_us
+                machine.call("skip", skipped_us)
                 return None
         advice = ("It is called as soon as start() blocks. If a constructor never "
                   "returns, get its object with self.find('ClassName').")
@@ -217,7 +217,7 @@ class Life:
         if state is None:
             self.observer.refuse(self.node.first_start,
                                  "state() never returned anything but None", advice)
-        disk.starting = False
+        self.starting = disk.starting = False
         return state
 
     def check_peers(self) -> None:
@@ -226,10 +226,10 @@ class Life:
         if not (self.node.peers and self.node.first_start):
             return
         own = [port for _, port in addresses.given[self.node.me]]
-        ports = [port for _, port in network.ports]
+        ports = list(dict.fromkeys(traffic.ports))
         given = f"address({self.node.me}) is {self.node.address(self.node.me)!r}"
         advice = "Define address(self, node) to return the host and port of each node."
-        if addresses.unknown and not network.has_sent and age_us > self.longest_us:
+        if addresses.unknown and not traffic.has_sent and age_us > self.longest_us:
             problems.mistake(f"node {self.node.me} reaches no other node: it has tried "
                              f"{', '.join(addresses.unknown)}, but {given}. {advice}")
         if not set(own) & set(ports) and age_us > LONELY_TIMEOUTS * self.longest_us:

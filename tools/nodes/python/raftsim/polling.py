@@ -1,34 +1,52 @@
-"""select() and poll(), and so selectors and asyncio, on simulated descriptors."""
+"""select(), poll() and epoll, and so selectors and asyncio, on simulated descriptors.
+
+They make no call, because raftsim announces each change of a descriptor. Nothing ever
+comes from a real one, such as standard input.
+"""
 
 import errno
 import select
 import selectors
-from collections.abc import Iterable
-from select import POLLERR, POLLHUP, POLLIN, POLLNVAL, POLLOUT, POLLPRI
-from typing import Any
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass
+from select import (EPOLLET, EPOLLONESHOT, POLLERR, POLLHUP, POLLIN, POLLNVAL, POLLOUT,
+                    POLLPRI)
+from typing import Any, NoReturn
 
-from .old_descriptors import FIRST, Descriptor, error, number_of, table
+from . import problems
+from .descriptors import FIRST, number_of, table
+from .machine import Readiness, error, machine
 from .patching import replace
-from .scheduler import scheduler
+from .scheduler import Signal, scheduler
+
+ALWAYS = POLLERR | POLLHUP | POLLNVAL
+USUAL = POLLIN | POLLPRI | POLLOUT
+
+
+def events_of(number: int) -> int:
+    if number < 0:
+        return POLLOUT
+    if number not in table.open:
+        return POLLNVAL
+    state = machine.readiness.get(number)
+    return POLLIN | POLLOUT if state is None else state.events
 
 
 def wait(wanted: dict[int, int], seconds: float | None) -> list[tuple[int, int]]:
-    """Nothing ever comes from a real descriptor, such as standard input."""
-    watched: list[tuple[int, int, Descriptor]] = []
+    """Takes and returns the Raft's numbers, each with events."""
     found: list[tuple[int, int]] = []
-    for number, mask in wanted.items():
-        if (descriptor := table.open.get(number)) is not None:
-            watched.append((number, mask | POLLERR | POLLHUP, descriptor))
-        elif number >= FIRST or mask & POLLOUT:
-            found.append((number, POLLNVAL if number >= FIRST else POLLOUT))
 
     def look() -> bool:
-        for number, mask, descriptor in watched:
-            if events := descriptor.events() & mask:
+        for number, mask in wanted.items():
+            if events := events_of(number - FIRST) & mask:
                 found.append((number, events))
         return bool(found)
 
-    scheduler.wait(look, [each[2].signal() for each in watched], seconds)
+    if not look() and seconds != 0:
+        numbers = [n - FIRST for n in wanted if n - FIRST in machine.readiness]
+        table.held += numbers
+        scheduler.wait(look, [machine.readiness[number] for number in numbers], seconds)
+        table.release(numbers)
     scheduler.poll()
     return found
 
@@ -37,32 +55,106 @@ class Poll:
     def __init__(self) -> None:
         self.wanted: dict[int, int] = {}
 
-    def register(self, file: Any, eventmask: int = POLLIN | POLLPRI | POLLOUT) -> None:
-        self.wanted[number_of(file)] = eventmask
+    def register(self, file: Any, eventmask: int = USUAL) -> None:
+        self.wanted[number_of(file)] = eventmask | ALWAYS
 
-    modify = register
+    def modify(self, file: Any, eventmask: int) -> None:
+        if number_of(file) not in self.wanted:
+            raise error(errno.ENOENT)
+        self.register(file, eventmask)
 
     def unregister(self, file: Any) -> None:
         del self.wanted[number_of(file)]
 
     def poll(self, timeout: float | None = None) -> list[tuple[int, int]]:
-        forever = timeout is None or timeout < 0
-        return wait(self.wanted, None if forever else (timeout or 0) / 1000)
+        return wait(dict(self.wanted),
+                    None if timeout is None or timeout < 0 else timeout / 1000)
 
 
-class Epoll(Poll):
-    """Level-triggered. Linux gives the events of epoll the numbers of poll's."""
+@dataclass
+class Interest:
+    state: Readiness
+    mask: int
+    edges: int = -1  # when it was last reported
+
+
+class Epoll:
+    """Linux gives the events of epoll the numbers of poll's."""
 
     def __init__(self, sizehint: int = -1, flags: int = 0) -> None:
-        super().__init__()
+        self.interests: dict[int, Interest] = {}  # the keys are raftsim's numbers
+        self.changed = Signal()
+        self.closed = False
+
+    def forget_closed(self) -> None:
+        if self.closed:
+            raise ValueError("I/O operation on closed epoll object")
+        for number in [number for number, interest in self.interests.items()
+                       if machine.readiness.get(number) is not interest.state]:
+            del self.interests[number]
+
+    def control(self, file: Any, is_new: bool, mask: int | None) -> None:
+        number = number_of(file) - FIRST
+        self.forget_closed()
+        if number < -FIRST:
+            raise ValueError("file descriptor cannot be a negative integer (-1)")
+        if number < 0:
+            return
+        table.get(number)
+        if number not in machine.readiness:
+            raise error(errno.EPERM)
+        if is_new == (number in self.interests):
+            raise error(errno.EEXIST if is_new else errno.ENOENT)
+        if mask is None:
+            del self.interests[number]
+        else:
+            self.interests[number] = Interest(machine.readiness[number], mask | ALWAYS)
+            self.changed.notify()
+
+    def register(self, fd: Any, eventmask: int = USUAL) -> None:
+        self.control(fd, True, eventmask)
+
+    def modify(self, fd: Any, eventmask: int) -> None:
+        self.control(fd, False, eventmask)
+
+    def unregister(self, fd: Any) -> None:
+        self.control(fd, False, None)
+
+    def __iter__(self) -> Iterator[Signal]:
+        """Gives the signals to wait for, which another thread may add to."""
+        return iter([self.changed, *[each.state for each in self.interests.values()]])
 
     def poll(self, timeout: float | None = None,
              maxevents: int = -1) -> list[tuple[int, int]]:
-        self.wanted = {n: mask for n, mask in self.wanted.items() if n in table.open}
-        return super().poll(timeout and timeout * 1000)
+        found: list[tuple[int, int]] = []
+
+        def look() -> bool:
+            for number, interest in self.interests.items():
+                state, mask = interest.state, interest.mask
+                if (state.events & mask and machine.readiness.get(number) is state
+                        and not (mask & EPOLLET and interest.edges == state.edges)):
+                    found.append((number + FIRST, state.events & mask))
+                    interest.edges = state.edges
+                    interest.mask = 0 if mask & EPOLLONESHOT else mask
+                    if len(found) == maxevents:  # the others come first the next time
+                        for reported, _ in found:
+                            self.interests[reported - FIRST] = self.interests.pop(
+                                reported - FIRST)
+                        break
+            return bool(found)
+
+        if self.closed:
+            self.forget_closed()
+        scheduler.wait(look, self, None if timeout is None or timeout < 0 else timeout)
+        scheduler.poll()
+        return found
+
+    def fileno(self) -> NoReturn:
+        problems.mistake(f"epoll.fileno() is not simulated{problems.here()}. Register "
+                         "the sockets with one selector.")
 
     def close(self) -> None:
-        self.wanted.clear()
+        self.closed = True
 
     def __enter__(self) -> "Epoll":
         return self
@@ -71,27 +163,28 @@ class Epoll(Poll):
         self.close()
 
 
-def select_files(reading: Iterable[Any], writing: Iterable[Any], _: Iterable[Any],
-                 timeout: float | None = None) -> tuple[list[Any], list[Any], list[Any]]:
-    readers = {number_of(file): file for file in reading}
-    writers = {number_of(file): file for file in writing}
-    wanted = dict.fromkeys(readers, POLLIN)
-    for number in writers:
-        wanted[number] = wanted.get(number, 0) | POLLOUT
+def select_files(reading: Iterable[Any], writing: Iterable[Any], others: Iterable[Any],
+                 timeout: float | None = None) -> tuple[list[Any], ...]:
+    masks = POLLIN | ALWAYS, POLLOUT | POLLERR | POLLNVAL, POLLNVAL
+    groups = [{number_of(file): file for file in files}
+              for files in (reading, writing, others)]
+    wanted: dict[int, int] = {}
+    for group, mask in zip(groups, masks):
+        for number in group:
+            wanted[number] = wanted.get(number, 0) | mask
     if -1 in wanted:
         raise ValueError("file descriptor cannot be a negative integer (-1)")
     if timeout is not None and timeout < 0:
         raise ValueError("timeout must be non-negative")
-    if any(number >= FIRST and number not in table.open for number in wanted):
+    if any(number >= FIRST and number - FIRST not in table.open for number in wanted):
         raise error(errno.EBADF)
     found = wait(wanted, timeout)
-    return ([readers[n] for n, events in found if events & POLLIN],
-            [writers[n] for n, events in found if events & POLLOUT], [])
+    return tuple([group[n] for n, events in found if events & mask and n in group]
+                 for group, mask in zip(groups, masks))
 
 
 def install() -> None:
     replace(select, select=select_files, poll=Poll, epoll=Epoll)
     replace(selectors.SelectSelector, _select=staticmethod(select_files))
     replace(selectors.PollSelector, _selector_cls=Poll)
-    replace(selectors, EpollSelector=selectors.PollSelector,
-            DefaultSelector=selectors.PollSelector)
+    replace(selectors.EpollSelector, _selector_cls=Epoll)

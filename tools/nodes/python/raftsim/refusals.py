@@ -56,9 +56,16 @@ def alarm(*arguments: Any) -> NoReturn:
     refuse("A timer that sends a signal", "In start(), replace it by a threading.Timer.")
 
 
+def real_descriptor(name: str) -> Any:
+    """Nothing would ever come from one."""
+    return lambda *_, **__: refuse(f"os.{name}()", "In start(), replace it by a pipe.")
+
+
 def install() -> None:
     sys.addaudithook(audit)
     replace(os, fork=child_process, forkpty=child_process, system=system)
     replace(sys.modules.get("_posixsubprocess") or __import__("_posixsubprocess"),
             fork_exec=child_process)
+    for name in "eventfd", "timerfd_create", "splice":
+        replace(os, **{name: real_descriptor(name)})
     replace(signal, alarm=alarm, setitimer=alarm, set_wakeup_fd=lambda *_, **__: -1)

@@ -2,8 +2,8 @@
 
 Each task is a real thread that waits for its baton. There is no thread for the
 scheduler: a task that blocks picks the next one, and if none can run, it calls
-`idle`, which answers raftsim and waits for the next input. Time stands still while a
-task runs.
+`idle`, which answers raftsim and waits for the next input. While a task runs, time
+passes only where it reads the clock.
 """
 
 import contextvars
@@ -58,6 +58,7 @@ class Signal(dict[Task, int]):
 class Scheduler:
     def __init__(self) -> None:
         self.now_us = 0
+        self.called_us = 0  # the time to which raftsim has advanced the clock
         self.ahead_us = 0  # ahead of raftsim's clock, by the sleeps that start-up skipped
         self.timeout_us = 0  # the Raft's shortest election timeout
         self.tick_us = 0  # shorter sleeps share a step of the simulator
@@ -80,6 +81,7 @@ class Scheduler:
     def begin(self, seed: int, now_us: int, timeout_us: int,
               idle: Callable[[], None]) -> None:
         self.now_us, self.timeout_us, self.idle = now_us, timeout_us, idle
+        self.called_us = now_us
         self.tick_us = self.slack_us = max(1, timeout_us // 30)
         self.chance.seed(seed)
         self.switch_chance = self.chance.choice(SWITCH_CHANCES)
@@ -146,6 +148,7 @@ class Scheduler:
         self.unfinished += 1
         self.hand_over(task, self.pick())
         self.unfinished -= 1
+        task.wakes -= 1  # it has not waited, and so a busy loop still counts as one
 
     def offer_switch(self) -> None:
         """Lets another task run first, if the seed says so."""
@@ -168,10 +171,19 @@ class Scheduler:
             self.block((), self.now_us + pause_us)
             self.unfinished -= 1
 
-    def poll(self) -> None:
+    def spend(self, time_us: int) -> None:
+        """Lets a little time pass while the task runs. The clock is then ahead of
+        raftsim's, which catches up when the task blocks, and after a tick at most."""
+        if self.idle is not None and self.current is not self.observer:
+            self.now_us += time_us
+            if self.now_us > self.called_us + self.tick_us:
+                self.end_step()
+            self.poll()
+
+    def poll(self, count: int = 1) -> None:
         """Counts a look at the clock, or at something that is not ready."""
         task = self.current
-        task.polls_left -= 1
+        task.polls_left -= count
         if task.polls_left < 0:
             self.spin()
             task.polls_left = POLLS_PER_TICK
@@ -197,7 +209,7 @@ class Scheduler:
     def advance(self, to_us: int) -> bool:
         """Moves the clock to the next timer, and wakes its tasks; or else, returning
         False, to `to_us`. The clock then catches up, timer by timer."""
-        timer = self.next_timer()
+        timer, self.called_us = self.next_timer(), to_us
         if timer is None or timer[0] > to_us:
             self.now_us = max(self.now_us, to_us)
             return False

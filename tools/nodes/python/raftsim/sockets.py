@@ -2,217 +2,234 @@
 
 import errno
 import os
-import re
 import socket
-from collections.abc import Callable, Iterable
-from select import POLLERR, POLLHUP, POLLIN, POLLOUT
-from socket import AF_INET, SOCK_DGRAM, SOCK_STREAM
-from typing import Any
+import struct
+from collections.abc import Iterable
+from contextlib import suppress
+from select import POLLIN, POLLOUT
+from socket import AF_INET, SOCK_DGRAM, SOCK_STREAM, SOL_SOCKET
+from typing import Any, NoReturn
 
 from . import problems
 from .addresses import Address, addresses
-from .old_descriptors import Descriptor, error, table
-from .network import Port, network
+from .chance import serial_hash
+from .channels import Channel, await_event, traffic
+from .descriptors import FIRST, scatter, set_blocking, table
+from .machine import error, machine
 from .patching import replace
-from .scheduler import Signal, scheduler
-from .streams import Stream
+from .scheduler import scheduler
 
-DATAGRAM_SIZE = 65507
-SPLIT_CHANCE = 0.25
+ANY_IP = "0.0.0.0"
+DATAGRAM_SIZE = 65536
 
-OBJECT_ADDRESS = re.compile(rb"(?<= at 0x)[0-9a-f]{6,16}(?=>)")
+# An import that binds to any port gets one from here on, which raftsim would not choose.
+EARLY_PORT = 32768
+
+# As plain numbers, because operations on the members of an enum are slow.
+PEEK, WAITALL = int(socket.MSG_PEEK), int(socket.MSG_WAITALL)
+DONTWAIT = int(socket.MSG_DONTWAIT)
+REFUSED_FLAGS = int(socket.MSG_OOB | socket.MSG_ERRQUEUE | socket.MSG_TRUNC
+                    | socket.MSG_FASTOPEN)
+
+LIMITS = {(SOL_SOCKET, socket.SO_RCVTIMEO): POLLIN,
+          (SOL_SOCKET, socket.SO_SNDTIMEO): POLLOUT}
+LINGER = SOL_SOCKET, socket.SO_LINGER
 
 
-def repeatable(data: Any) -> bytes:
-    """Replies quote errors, and those quote '<Peer object at 0x7f12a8>', which differs
-    between processes. Zeros keep the length."""
-    payload = bytes(memoryview(data))
-    if b" at 0x" in payload:
-        return OBJECT_ADDRESS.sub(lambda found: b"0" * len(found[0]), payload)
-    return payload
+def refuse(what: str, advice: str = "Configure your Raft for TCP or UDP.") -> NoReturn:
+    problems.mistake(f"{what} not simulated{problems.here()}. {advice}")
 
 
-class Socket(Descriptor):
-    segment_size = 1448  # a read may end after any multiple of it
+def check_flags(flags: int) -> int:
+    if flags and flags & REFUSED_FLAGS:
+        refuse(f"the flag {socket.MsgFlag(flags & REFUSED_FLAGS).name} is",
+               "In start(), replace that call by one without it.")
+    return int(flags)
 
+
+class Endpoint(Channel):
+    """raftsim knows nodes, and so hosts are kept here."""
+
+    ip, port = ANY_IP, 0  # the port is 0 if only raftsim knows it
+    peer: Any = None
+
+    def __init__(self, family: int, type: int) -> None:
+        super().__init__(os.O_RDWR | type & socket.SOCK_NONBLOCK)
+        self.family = socket.AddressFamily(family)
+        self.type = socket.SocketKind(type & 0xf)
+        self.structures: dict[tuple[int, int], bytes] = {}  # options other than numbers
+        if self.type not in (SOCK_STREAM, SOCK_DGRAM):
+            refuse(f"sockets of {self.type.name} are")
+
+
+class Socket:
+    """As Python's own, it waits for its timeout before a call that does not block."""
+
+    number = -1 - FIRST  # raftsim's
     _io_refs = 0  # files of makefile(), which keep it open
     _closed = False
-    stream: Stream | None = None
-    twin: Stream | None = None  # the other end of a socketpair()
-    port: Port | None = None
-    local: Address = "0.0.0.0", 0
-    peer: Address | None = None
 
     makefile = socket.socket.makefile
+    dup = socket.socket.dup
+    sendfile = getattr(socket.socket, "_sendfile_use_send")
+    _check_sendfile_params = getattr(socket.socket, "_check_sendfile_params")
     _decref_socketios = getattr(socket.socket, "_decref_socketios")
+    __enter__, __exit__ = socket.socket.__enter__, socket.socket.__exit__
+    __hash__ = serial_hash
 
     def __init__(self, family: int = -1, type: int = -1, proto: int = -1,
                  fileno: int | None = None) -> None:
-        self.number = -1
-        self.family = socket.AddressFamily(AF_INET if family == -1 else family)
-        self.type = socket.SocketKind(SOCK_STREAM if type == -1 else type & 0xf)
-        self.proto = max(proto, 0)
+        if fileno is None:
+            new = Endpoint(AF_INET if family == -1 else family,
+                           SOCK_STREAM if type == -1 else type)
+            fileno = table.add(machine.call("socket", new.type.value)[0], new)
+        elif 0 <= fileno < FIRST:
+            refuse("a socket that the process has inherited is", "Bind one in start().")
+        end = table.get(fileno - FIRST)
+        if not isinstance(end, Endpoint):
+            raise error(errno.ENOTSOCK)
+        self.end, self.number = end, fileno - FIRST
+        self.family, self.type, self.proto = end.family, end.type, max(proto, 0)
         self.timeout = socket.getdefaulttimeout()
         if type != -1 and type & socket.SOCK_NONBLOCK:
             self.timeout = 0.0
-        self.protocol = "udp" if self.type == SOCK_DGRAM else "tcp"
-        self.options: dict[tuple[int, int], Any] = {}
-        if fileno is None:
-            self.number = table.add(self, keep=False)
-        else:  # takes over, as werkzeug does with the socket that it has bound
-            old = table.get(fileno)
-            vars(self).update(vars(old), _closed=False)
-            vars(old).update(number=-1, stream=None, port=None)
-            table.open[fileno] = self
-            table.kept.pop(fileno, None)
-
-    def __hash__(self) -> int:
-        return vars(self).setdefault("hash", self.number) or 0
+        if self.timeout is not None:
+            end.flags |= os.O_NONBLOCK
 
     def __repr__(self) -> str:
-        return f"<socket fd={self.number}, laddr={self.local}, raddr={self.peer}>"
+        return f"<socket fd={self.fileno()}, raddr={self.end.peer}>"
 
     def __reduce__(self) -> Any:
         raise TypeError("cannot pickle 'socket' object")
 
-    def __getattr__(self, name: str) -> Any:
-        if name in ("sendmsg", "recvmsg", "recvmsg_into", "sendfile", "dup"):
-            problems.mistake(f"socket.{name}() is not simulated{problems.here()}. In "
-                             "start(), replace that call by send() or recv().")
-        raise AttributeError(f"'socket' object has no attribute '{name}'")
+    def opened(self) -> int:
+        """Returns raftsim's number, or raises EBADF."""
+        table.get(self.number)
+        return self.number
+
+    def ready(self, event: int, until_us: int | None = None) -> int:
+        """Does the same, after it has waited for the event if there is a timeout."""
+        if self.timeout:
+            seconds = (until_us - scheduler.now_us) / 1e6 if until_us else self.timeout
+            if not await_event(self.opened(), event, seconds):
+                self.opened()
+                raise TimeoutError("timed out")
+        return self.opened()
 
     # --- settings -------------------------------------------------------------------
 
     def fileno(self) -> int:
-        return self.number
-
-    def detach(self) -> int:
-        table.kept[self.number] = self
-        return self.number
+        return self.number + FIRST
 
     def settimeout(self, seconds: float | None) -> None:
         if seconds is not None and seconds < 0:
             raise ValueError("Timeout value out of range")
         self.timeout = None if seconds is None else float(seconds)
+        set_blocking(self.number, seconds is None)
 
     def gettimeout(self) -> float | None:
         return self.timeout
 
-    setblocking = Descriptor.os_set_blocking
-    getblocking = Descriptor.os_get_blocking
+    def setblocking(self, blocks: bool) -> None:
+        self.settimeout(None if blocks else 0.0)
+
+    def getblocking(self) -> bool:
+        return self.timeout != 0
 
     def set_inheritable(self, inheritable: bool) -> None:
         pass
 
-    def setsockopt(self, level: int, option: int, value: Any, *size: int) -> None:
-        self.options[level, option] = value
+    def get_inheritable(self) -> bool:
+        return False
 
-    def getsockopt(self, level: int, option: int, *size: int) -> Any:
-        known = {socket.SO_ERROR: self.stream.error if self.stream else 0,
-                 socket.SO_TYPE: self.type, socket.SO_SNDBUF: 212992,
-                 socket.SO_RCVBUF: 212992} if level == socket.SOL_SOCKET else {}
-        return self.options.get((level, option), known.get(option, 0))
+    def setsockopt(self, level: int, option: int, value: Any, size: int = 0) -> None:
+        number, key = self.opened(), (level, option)
+        data = struct.pack("i", value) if isinstance(value, int) else bytes(value or size)
+        if len(data) < (16 if key in LIMITS else 8 if key == LINGER else 1):
+            raise error(errno.EINVAL)
+        if key in LIMITS:
+            seconds, microseconds = struct.unpack_from("qq", data)
+            self.end.limits[LIMITS[key]] = seconds + microseconds / 1e6
+        elif key == LINGER:
+            is_on, seconds = struct.unpack_from("ii", data)
+            machine.call("setsockopt", number, level, option, seconds if is_on else -1)
+        elif len(data) == 4:
+            machine.call("setsockopt", number, level, option, *struct.unpack("i", data))
+            return
+        self.end.structures[key] = data
 
-    def getsockname(self) -> Address:
-        return self.local
+    def getsockopt(self, level: int, option: int, size: int = 0) -> Any:
+        number, key = self.opened(), (level, option)
+        if key in self.end.structures or key in LIMITS or key == LINGER:
+            data = self.end.structures.get(key, bytes(16 if key in LIMITS else 8))
+            return data[:size] if size else int.from_bytes(data[:4], "little")
+        value = machine.call("getsockopt", number, level, option)[1]
+        return struct.pack("i", value)[:size] if size else value
 
-    def getpeername(self) -> Address:
-        if self.peer is None:
+    def getsockname(self) -> Any:
+        number, end = self.opened(), self.end
+        if self.family == socket.AF_UNIX:
+            return ""
+        if not end.port and scheduler.idle is not None:
+            end.port = machine.call("names", number)[1]
+        return end.ip, end.port
+
+    def getpeername(self) -> Any:
+        if self.end.peer != "" and not machine.call("names", self.opened())[3]:
             raise error(errno.ENOTCONN)
-        return self.peer
-
-    # --- readiness ------------------------------------------------------------------
-
-    def writable(self) -> bool:
-        return self.events() & POLLOUT != 0
-
-    def events(self) -> int:
-        stream = self.stream
-        if stream is None:
-            return ((POLLIN if self.port is not None and self.port.waiting else 0)
-                    | (POLLOUT if self.protocol == "udp" else 0))
-        if stream.error:
-            return POLLIN | POLLOUT | POLLERR | POLLHUP
-        events = POLLOUT if stream.peer_number else 0
-        return events | POLLIN if stream.incoming or stream.at_end else events
-
-    def signal(self) -> Signal:
-        source = self.stream or self.port
-        return source.changed if source else Signal()
-
-    def wait(self, ready: Callable[[], bool], flags: int = 0) -> None:
-        self.check_open()
-        seconds = 0 if flags and flags & socket.MSG_DONTWAIT else self.timeout
-        if not scheduler.wait(ready, (self.signal(),), seconds):
-            raise error(errno.EAGAIN) if seconds == 0 else TimeoutError("timed out")
-
-    def check_open(self) -> None:
-        if self.number < 0:
-            raise error(errno.EBADF)
+        return self.end.peer
 
     # --- opening and closing --------------------------------------------------------
 
     def resolve(self, address: Any) -> Address:
-        self.check_open()
         if self.family not in (AF_INET, socket.AF_INET6):
-            problems.mistake(f"sockets of {self.family.name} are not simulated"
-                             f"{problems.here()}. Configure your Raft for TCP or UDP.")
-        if not isinstance(address, tuple) or not isinstance(address[1], int):
+            refuse(f"sockets of {self.family.name} are")
+        if not (isinstance(address, tuple) and len(address) > 1
+                and isinstance(address[1], int)):
             raise TypeError(f"AF_INET address must be (host, port), not {address!r}")
+        if not 0 <= address[1] <= 65535:
+            raise OverflowError("port must be 0-65535.")
         return addresses.ip(address[0]), address[1]
 
     def bind(self, address: Any) -> None:
         ip, port = self.resolve(address)
-        if (self.protocol, port) in network.ports:
-            raise error(errno.EADDRINUSE)
-        everywhere = address[0] in ("", "0.0.0.0")
-        self.local = "0.0.0.0" if everywhere else ip, port or network.free_port()
-        if self.protocol == "udp":
-            self.listen()
+        if not port and scheduler.idle is None:
+            port = EARLY_PORT + self.number
+        machine.call("bind", self.opened(), port)
+        self.end.ip, self.end.port = ANY_IP if address[0] in ("", ANY_IP) else ip, port
+        if self.type == SOCK_DGRAM:
+            traffic.ports.append(self.getsockname()[1])
 
-    def bind_if_unbound(self) -> None:
-        if not self.local[1]:
-            self.bind((addresses.ip_of(addresses.me), 0))
-
-    def listen(self, backlog: int = 0) -> None:
-        self.bind_if_unbound()
-        if self.port is None:
-            self.port = network.ports[self.protocol, self.local[1]] = Port()
-
-    def take_waiting(self, flags: int = 0) -> Any:
-        if self.port is None:
-            raise error(errno.EBADF if self.number < 0 else errno.EINVAL)
-        port = self.port
-        self.wait(lambda: bool(port.waiting) or self.port is None, flags)
-        self.check_open()
-        return port.waiting[0] if flags & socket.MSG_PEEK else port.waiting.popleft()
+    def listen(self, backlog: int = 128) -> None:
+        machine.call("listen", self.opened(), max(backlog, 0))
+        traffic.ports.append(self.getsockname()[1])
 
     def accept(self) -> tuple["Socket", Address]:
-        stream: Stream = self.take_waiting()
-        new = Socket(self.family, self.type, self.proto)
-        new.stream, new.local = stream, (addresses.ip_of(addresses.me), stream.port)
-        new.peer = addresses.ip_of(stream.node), stream.peer_port
-        return new, new.peer
+        listener = self.ready(POLLIN)
+        number, node, port = self.end.take(listener, ("accept", listener))
+        new = Endpoint(self.family, self.type)
+        new.node, new.peer = node, (addresses.ip_of(node), port)
+        new.ip, new.port = addresses.ip_of(addresses.me), self.end.port
+        new.limits, new.structures = dict(self.end.limits), dict(self.end.structures)
+        traffic.has_heard = True
+        traffic.has_sent |= node != addresses.me
+        return Socket(proto=self.proto, fileno=table.add(number, new)), new.peer
 
     def connect(self, address: Any) -> None:
-        peer = self.resolve(address)
-        self.bind_if_unbound()
-        if self.protocol == "udp":
-            self.peer = peer
-            return
-        if self.stream is None:
-            self.stream, self.peer = network.connect(self.local[1], peer), peer
-            if self.timeout == 0:
-                raise error(errno.EINPROGRESS)
-        elif self.stream.peer_number:
-            raise error(errno.EISCONN)
-        elif self.timeout == 0 and not self.stream.error:
-            raise error(errno.EALREADY)
-        stream = self.stream
-        self.wait(self.writable)
-        if stream.error:
-            self.stream = self.peer = None
-            raise error(stream.error)
+        peer, end = self.resolve(address), self.end
+        if scheduler.idle is None and self.type == SOCK_STREAM:
+            problems.too_early("connects")
+        node = traffic.route(peer)
+        result = machine.attempt("connect", self.opened(), node, peer[1])[0]
+        if result in (0, -errno.EINPROGRESS):
+            end.node, end.peer = node, peer
+            end.ip = addresses.ip_of(addresses.me) if end.ip == ANY_IP else end.ip
+        if result in (-errno.EINPROGRESS, -errno.EALREADY) and self.timeout != 0:
+            if await_event(self.ready(POLLOUT), POLLOUT, end.patience(POLLOUT, True)):
+                result = machine.attempt("connect", self.opened(), node, peer[1])[0]
+        if result < 0:
+            scheduler.poll()
+            raise error(-result)
 
     def connect_ex(self, address: Any) -> int:
         try:
@@ -224,121 +241,97 @@ class Socket(Descriptor):
         return 0
 
     def shutdown(self, how: int) -> None:
-        self.check_open()
-        stream = self.stream
-        if stream is None:
-            raise error(errno.ENOTCONN)
-        if how != socket.SHUT_WR:
-            stream.at_end = True
-            stream.changed.notify()
-        if how != socket.SHUT_RD:
-            self.end_output(stream)
+        machine.call("shutdown", self.opened(), how)
 
-    def end_output(self, stream: Stream) -> None:
-        stream.shut_down()
-        network.touch(stream)
-        if self.twin is not None:
-            self.twin.at_end = True
-            self.twin.changed.notify()
+    def detach(self) -> int:
+        number, self.number, self._closed = self.fileno(), Socket.number, True
+        return number
 
     def close(self) -> None:
         self._closed = True
-        if self._io_refs <= 0 and self.number >= 0 and self.number not in table.kept:
-            table.open.pop(self.number, None)
-            self.os_close()
+        if self._io_refs <= 0 and self.number >= 0:
+            table.close(self.detach() - FIRST)
 
-    def os_close(self) -> None:
-        self.number = -1
-        if self.stream is not None:
-            self.stream.closed = True
-            self.end_output(self.stream)
-        if self.port is not None:
-            port, self.port = self.port, None
-            network.ports.pop((self.protocol, self.local[1]), None)
-            port.changed.notify()
-            for stream in port.waiting if self.protocol == "tcp" else ():
-                stream.closed = True
-                self.end_output(stream)
-
-    __del__ = close
-
-    def __enter__(self) -> "Socket":
-        return self
-
-    def __exit__(self, *exception: object) -> None:
-        self.close()
+    def __del__(self) -> None:
+        with suppress(OSError):
+            self.close()
 
     # --- data -----------------------------------------------------------------------
 
     def send(self, data: Any, flags: int = 0) -> int:
-        if self.protocol == "udp":
-            return self.sendto(data, self.getpeername())
-        self.check_open()
-        view, stream = memoryview(data), self.stream
-        if stream is not None and not stream.peer_number:
-            self.wait(self.writable, flags)
-        if stream is None or stream.error or stream.shut:
-            raise error(errno.EPIPE)
-        if self.twin is not None:
-            self.twin.incoming += view
-            self.twin.changed.notify()
-        elif stream.peer_closed:  # as the peer's reset would, after this one
-            stream.fail(errno.EPIPE)
-        else:
-            stream.outgoing += repeatable(view)
-        network.touch(stream)
-        if self.twin is None:
-            network.after_write()
-        return view.nbytes
+        return self.end.put(self.ready(POLLOUT), bytes(memoryview(data)),
+                            waits=not check_flags(flags) & DONTWAIT)
 
     def sendall(self, data: Any, flags: int = 0) -> None:
-        self.send(data, flags)
+        rest, until_us = bytes(memoryview(data)), scheduler.after(self.timeout)
+        while rest := rest[self.send(rest, flags):]:
+            self.ready(POLLOUT, until_us)
 
     def sendto(self, data: Any, *flags_and_address: Any) -> int:
-        if self.protocol == "tcp":
-            return self.send(data)
-        address, payload = self.resolve(flags_and_address[-1]), repeatable(data)
-        if len(payload) > DATAGRAM_SIZE:
-            raise error(errno.EMSGSIZE)
-        self.bind_if_unbound()
-        network.send_datagram(self.local[1], address, payload)
-        network.after_write()
-        return len(payload)
+        *flags, address = flags_and_address
+        if self.type == SOCK_STREAM:
+            return self.send(data, *flags)
+        ip, port = self.resolve(address)
+        if not port:
+            raise error(errno.EINVAL)
+        is_group = ip.endswith(".255") or "224." <= ip < "240." and ip[3] == "."
+        traffic.has_sent |= is_group
+        payload, waits = bytes(memoryview(data)), not check_flags(sum(flags)) & DONTWAIT
+        for node in addresses.given if is_group else [traffic.route((ip, port))]:
+            size = self.end.put(self.ready(POLLOUT), payload, (node, port), waits)
+        return size
+
+    def sendmsg(self, buffers: Iterable[Any], ancdata: Iterable[Any] = (), flags: int = 0,
+                address: Any = None) -> int:
+        if list(ancdata):
+            refuse("ancillary data in sendmsg() is", "In start(), replace that call.")
+        if address is None:
+            return self.send(b"".join(buffers), flags)
+        return self.sendto(b"".join(buffers), flags, address)
+
+    def recvmsg(self, size: int, ancbufsize: int = 0,
+                flags: int = 0) -> tuple[bytes, list[Any], int, Address | None]:
+        if size < 0:
+            raise ValueError("negative buffersize in recv")
+        number, flags = self.ready(POLLIN), check_flags(flags)
+        is_stream = self.type == SOCK_STREAM
+        call = "recv", number, size if is_stream else DATAGRAM_SIZE, flags & PEEK
+        _, text, node, port = self.end.take(number, call, not flags & DONTWAIT)
+        data, sender = bytes.fromhex(text), None
+        if not data:
+            scheduler.poll()
+        if not is_stream and node and self.family != socket.AF_UNIX:
+            sender, traffic.has_heard = (addresses.ip_of(node), port), True
+            addresses.routes.setdefault(sender, node)
+        return data[:size], [], socket.MSG_TRUNC if len(data) > size else 0, sender
 
     def recv(self, size: int, flags: int = 0) -> bytes:
-        if self.protocol == "udp":
-            return self.recvfrom(size, flags)[0]
-        if self.stream is None:
-            raise error(errno.EBADF if self.number < 0 else errno.ENOTCONN)
-        stream = self.stream
-        least = size if flags and flags & socket.MSG_WAITALL else min(size, 1)
-        self.wait(lambda: len(stream.incoming) >= least or stream.at_end
-                  or stream.error != 0, flags)
-        if not stream.incoming:
-            scheduler.poll()
-            if stream.error and not stream.at_end:
-                stream.at_end = True
-                raise error(stream.error)
-        size = min(size, len(stream.incoming))
-        if size > max(least, self.segment_size):
-            if scheduler.chance.random() < SPLIT_CHANCE:
-                size = scheduler.chance.randrange(self.segment_size, size,
-                                                  self.segment_size)
-        data = bytes(stream.incoming[:size])
-        if not (flags and flags & socket.MSG_PEEK):
-            del stream.incoming[:size]
-        return data
+        if size == 0:
+            return b""
+        parts = [self.recvmsg(size, 0, flags)[0]]
+        if flags and flags & WAITALL and not flags & PEEK and self.type == SOCK_STREAM:
+            with suppress(OSError):
+                while (size := size - len(parts[-1])) and parts[-1]:
+                    parts.append(self.end.read(self.opened(), size))
+        return b"".join(parts)
 
     def recvfrom(self, size: int, flags: int = 0) -> tuple[bytes, Address | None]:
-        if self.protocol == "tcp":
+        if self.type == SOCK_STREAM:
             return self.recv(size, flags), None
-        self.bind_if_unbound()
-        data, sender = self.take_waiting(flags)
-        return data[:size], sender
+        data, _, _, sender = self.recvmsg(size, 0, flags)
+        return data, sender
+
+    def recvmsg_into(self, buffers: Iterable[Any], ancbufsize: int = 0,
+                     flags: int = 0) -> tuple[Any, ...]:
+        views = [memoryview(buffer).cast("B") for buffer in buffers]
+        data, *rest = self.recvmsg(sum(map(len, views)), ancbufsize, flags)
+        return scatter(lambda size: data, views), *rest
 
     def recvfrom_into(self, buffer: Any, nbytes: int = 0,
                       flags: int = 0) -> tuple[int, Address | None]:
         view = memoryview(buffer).cast("B")
+        if nbytes > len(view):
+            raise ValueError("buffer too small for requested bytes")
         data, sender = self.recvfrom(nbytes or len(view), flags)
         view[:len(data)] = data
         return len(data), sender
@@ -346,28 +339,18 @@ class Socket(Descriptor):
     def recv_into(self, buffer: Any, nbytes: int = 0, flags: int = 0) -> int:
         return self.recvfrom_into(buffer, nbytes, flags)[0]
 
-    os_read, os_write = recv, send
-
 
 def socketpair(family: int | None = None, type: int = SOCK_STREAM,
-               proto: int = 0) -> tuple[Socket, Socket]:
-    one, other = Socket(socket.AF_UNIX), Socket(socket.AF_UNIX)
-    for end, twin in (one, other), (other, one):
-        end.stream = twin.twin = Stream(addresses.me, 0, 0, 0)
-        end.stream.peer_number, end.peer = -1, end.local
-    return one, other
-
-
-def pipe(flags: int = 0) -> tuple[int, ...]:
-    ends = socketpair()
-    for end in ends:
-        end.setblocking(not flags & os.O_NONBLOCK)
-    return tuple(end.detach() for end in ends)
+               proto: int = 0) -> tuple[Socket, ...]:
+    ends = Endpoint(socket.AF_UNIX, type), Endpoint(socket.AF_UNIX, type)
+    ends[0].peer = ends[1].peer = ""
+    numbers = machine.call("pair", ends[0].type.value)[1:]
+    return tuple(Socket(-1, type, proto, table.add(*each)) for each in zip(numbers, ends))
 
 
 def getaddrinfo(host: Any, port: Any, family: int = 0, type: int = 0, proto: int = 0,
                 flags: int = 0) -> list[Any]:
-    ip = "0.0.0.0" if host in ("", "0.0.0.0") else addresses.ip(host)
+    ip = ANY_IP if host in ("", ANY_IP) else addresses.ip(host)
     kinds: Iterable[int] = [type] if type else [SOCK_STREAM, SOCK_DGRAM]
     return [(AF_INET, kind, 6 if kind == SOCK_STREAM else 17, "", (ip, int(port or 0)))
             for kind in kinds]
@@ -380,5 +363,4 @@ def install() -> None:
             gethostbyname_ex=lambda host: (host, [], [addresses.ip(host)]),
             gethostbyaddr=lambda host: (host, [], [addresses.ip(host)]),
             getnameinfo=lambda address, flags: (address[0], str(address[1])),
-            fromfd=lambda number, *kind: Socket(fileno=number))
-    replace(os, pipe=pipe, pipe2=pipe)
+            dup=lambda number: os.dup(number), close=lambda number: os.close(number))

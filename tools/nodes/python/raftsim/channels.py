@@ -1,0 +1,141 @@
+"""Reads and writes that wait, on sockets and pipes. raftsim's own calls never do."""
+
+import errno
+import os
+import re
+from collections.abc import Callable
+from select import POLLERR, POLLHUP, POLLIN, POLLOUT
+from typing import Any
+
+from .addresses import addresses
+from .descriptors import Description, table
+from .machine import Call, error, machine
+from .patching import replace
+from .scheduler import scheduler
+
+OBJECT_ADDRESS = re.compile(rb"(?<= at 0x)[0-9a-f]{6,16}(?=>)")
+
+# A call carries no more, because a full buffer would leave the rest to be carried again.
+CHUNK_SIZE = 262_144
+
+# A loop that sends and never blocks is a busy one. A send counts as so many polls.
+SEND_POLLS = 50
+
+
+def repeatable(data: bytes) -> bytes:
+    """Replies quote errors, and those quote '<Peer object at 0x7f12a8>', which differs
+    between processes. Zeros keep the length."""
+    if b" at 0x" in data:
+        return OBJECT_ADDRESS.sub(lambda found: b"0" * len(found[0]), data)
+    return data
+
+
+class Traffic:
+    """What the life needs to know of the Raft's use of the network."""
+
+    def __init__(self) -> None:
+        self.told: set[int] = set()  # the nodes that the Raft has written to in this step
+        self.after_write: Callable[[], None] = lambda: None
+        self.ports: list[int] = []  # at which it has listened
+        self.has_sent = False  # or connected, to another node
+        self.has_heard = False  # at a port
+
+    def route(self, address: tuple[str, int]) -> int:
+        node = addresses.node_at(address)
+        if not node or node == addresses.me and address[1] not in self.ports:
+            addresses.unknown["%s:%d" % address] = None
+        self.has_sent |= node not in (0, addresses.me)
+        return node
+
+
+traffic = Traffic()
+
+
+def retry(number: int, call: Call, needed: int, seconds: float | None) -> list[Any]:
+    """Makes the call whenever the descriptor has one of the `needed` events, or whenever
+    it changes if that is 0. Returns the first reply other than EAGAIN, or [-EAGAIN]."""
+    state, reply = machine.readiness[number], [-errno.EAGAIN]
+
+    def attempt() -> bool:
+        nonlocal reply
+        if not needed or state.events & (needed | POLLERR | POLLHUP):
+            reply = machine.attempt(*call)
+        return reply[0] != -errno.EAGAIN
+
+    table.held.append(number)
+    scheduler.wait(attempt, (state,), seconds)
+    table.release((number,))
+    return reply
+
+
+def await_event(number: int, event: int, seconds: float | None) -> bool:
+    state, mask = machine.readiness[number], event | POLLERR | POLLHUP
+    if state.events & mask:
+        return True
+    table.held.append(number)
+    has_come = scheduler.wait(lambda: state.events & mask, (state,), seconds)
+    table.release((number,))
+    return has_come
+
+
+class Channel(Description):
+    """A pipe or a socket."""
+
+    node = 0  # at the other end, if that is reached by an address
+
+    def __init__(self, flags: int) -> None:
+        super().__init__(flags)
+        self.limits: dict[int, float] = {}  # seconds that POLLIN and POLLOUT may take
+
+    def patience(self, event: int, waits: bool) -> float | None:
+        if not waits or self.flags & os.O_NONBLOCK:
+            return 0
+        return self.limits.get(event) or None
+
+    def take(self, number: int, call: Call, waits: bool = True) -> list[Any]:
+        needed = 0 if self.flags & os.O_ACCMODE == os.O_WRONLY else POLLIN
+        reply = retry(number, call, needed, self.patience(POLLIN, waits))
+        if reply[0] < 0:
+            raise error(-reply[0])
+        return reply
+
+    def put(self, number: int, data: bytes, to: tuple[int, ...] = (),
+            waits: bool = True) -> int:
+        """Sends to the peer, or `to` a node and a port. If the descriptor blocks, it
+        sends all, unless an error comes between."""
+        name, node = ("send", to[0]) if to else ("write", self.node)
+        seconds, n_sent = self.patience(POLLOUT, waits), 0
+        data = repeatable(data) if node else data
+        table.held.append(number)
+        while True:
+            chunk = data[n_sent:n_sent + CHUNK_SIZE]
+            size = retry(number, (name, number, chunk.hex(), *to), 0, seconds)[0]
+            n_sent += max(size, 0)
+            if size >= 0 and node:
+                traffic.told.add(node)
+                traffic.after_write()
+            if size < 0 or n_sent == len(data) or seconds == 0:
+                break
+        table.release((number,))
+        scheduler.poll(SEND_POLLS)
+        if size < 0 and not n_sent:
+            raise error(-size)
+        return n_sent
+
+    def read(self, number: int, size: int) -> bytes:
+        if size == 0:
+            return b""
+        return bytes.fromhex(self.take(number, ("read", number, size))[1])
+
+    def write(self, number: int, data: Any) -> int:
+        return self.put(number, bytes(memoryview(data)))
+
+
+def pipe(flags: int = 0) -> tuple[int, int]:
+    _, reading, writing = machine.call("pipe")
+    return (table.add(reading, Channel(flags | os.O_RDONLY)),
+            table.add(writing, Channel(flags | os.O_WRONLY)))
+
+
+def install() -> None:
+    replace(os, pipe=pipe, pipe2=pipe)
