@@ -40,7 +40,8 @@ The distribution's Python starts several times as fast as one behind a script of
   >     run bad.json --double-check 1 | pick -o '[a-z_]* holds$|^AS EXP.*|^FAILED.*|Error.*' |
   >     unnamed | awk '!seen[$0]++' | unwrap
   > }
-  $ all='machine clocks busy_loops chance threads tcp udp addresses http asyncio'
+  $ all='machine clocks busy_loops chance threads tcp udp full_buffers closing epoll imports
+  >   addresses http asyncio'
 
 ## The standard library works, repeats, and leaves real files alone
 

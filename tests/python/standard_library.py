@@ -27,6 +27,7 @@ import shutil
 import socket
 import socketserver
 import sqlite3
+import struct
 import sys
 import tempfile
 import threading
@@ -41,6 +42,8 @@ ECHO, DATAGRAMS, HTTP, XMLRPC, STREAMS, FLASK, RPYC = (("two", n) for n in range
 AIOHTTP, FASTAPI = ("two", 87), ("two", 88)
 MADE_BY_IMPORT = random.Random()
 PID_AT_IMPORT = os.getpid()
+socket.socket().close()
+LOOP = asyncio.new_event_loop()
 
 
 def background(function, *arguments):
@@ -136,8 +139,13 @@ def serve():
 def check_clocks():
     before, then = time.monotonic(), datetime.datetime.now()
     time.sleep(0.25)
-    assert round(time.monotonic() - before, 6) == 0.25
-    assert datetime.datetime.now() - then == datetime.timedelta(seconds=0.25)
+    assert 0.25 < time.monotonic() - before < 0.2501
+    assert 0.25 < (datetime.datetime.now() - then).total_seconds() < 0.2501
+    for wait in [time.sleep, threading.Event().wait] * 5:
+        before = time.time()
+        wait(0.015)
+        assert time.time() - before > 0.015
+    assert time.time() < time.time() and datetime.datetime.now() < datetime.datetime.now()
     assert pickle.loads(pickle.dumps(then)) == then
     assert time.strftime("%Y") == "2023" and datetime.date.today().year == 2023
 
@@ -149,6 +157,8 @@ def check_busy_loops():
         pass
     while time.time() < until:
         pass
+    turns = sum(1 for _ in iter(lambda: time.sleep(0) or time.time() > until + 0.1, True))
+    assert turns < 2000
 
 
 def check_chance():
@@ -219,6 +229,58 @@ def check_udp():
             udp.sendto(b"ping", DATAGRAMS)
         assert select.select([udp], [], [])[0] == [udp]
         assert udp.recvfrom(2) == (b"pi", (socket.gethostbyname("two"), DATAGRAMS[1]))
+
+
+def check_full_buffers():
+    one, other = socket.socketpair()
+    one.setblocking(False)
+    sent = one.send(bytes(10**6))
+    assert 0 < sent < 10**6 and raises(BlockingIOError, one.send, bytes(10**5))
+    one.settimeout(0.01)
+    assert raises(TimeoutError, one.sendall, b"x")
+    one.settimeout(None)
+    background(one.sendmsg, [bytes(10**6), b"end"])
+    assert other.recv(sent + 10**6 + 3, socket.MSG_WAITALL).endswith(b"end")
+    other.setsockopt(socket.SOL_SOCKET, socket.SO_RCVTIMEO, struct.pack("ll", 0, 10_000))
+    assert raises(BlockingIOError, other.recvmsg, 1)
+
+
+def check_closing():
+    """A socket closes with its last descriptor, and after the calls that wait for it."""
+    listener, accepted = socket.create_server(("one", 0)), []
+    address = listener.getsockname()
+    listener.dup().close()
+    socket.fromfd(listener.fileno(), listener.family, listener.type)
+    thread = background(lambda: accepted.append(listener.accept()[0]))
+    time.sleep(0.05)
+    listener.close()
+    client = socket.create_connection(address)
+    thread.join()
+    assert raises(ConnectionRefusedError, socket.create_connection, address)
+    accepted.clear()
+    assert client.recv(1) == b""
+
+
+def check_epoll():
+    (one, other), epoll = socket.socketpair(), select.epoll()
+    epoll.register(one, select.EPOLLIN | select.EPOLLET)
+    for _ in range(2):
+        other.send(b"ab")
+        assert epoll.poll(0) and one.recv(1) and not epoll.poll(0)
+    epoll.modify(one, select.EPOLLIN | select.EPOLLONESHOT)
+    assert epoll.poll(0) and not epoll.poll(0)
+    selector = selectors.DefaultSelector()
+    threading.Timer(0.01, selector.register, [one, selectors.EVENT_READ]).start()
+    assert selector.select(1)
+    one.close()
+    again = socket.socketpair()
+    again[1].send(b"the number is the same")
+    assert not selector.select(0)
+
+
+def check_imports():
+    """An import has made this loop, with its pair of sockets."""
+    assert LOOP.run_until_complete(LOOP.run_in_executor(None, pow, 2, 3)) == 8
 
 
 def check_addresses():

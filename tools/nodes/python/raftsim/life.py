@@ -1,5 +1,6 @@
 """One life of one node, from its start to its crash; and the process that forks them."""
 
+import errno
 import gc
 import inspect
 import os
@@ -93,6 +94,8 @@ class Life:
         """Tells whether start() is to blame. Another node than 1 fails where node 1 has
         started. That is the Raft's fault, unless it counts its nodes from 0."""
         node = self.node
+        if isinstance(error, OSError) and error.errno in (errno.EIO, errno.ENOSPC):
+            return False  # a fault of the disk
         return node.first_start and (
             node.me == 1 or node.me == node.nodes[-1] and isinstance(error, LookupError))
 
