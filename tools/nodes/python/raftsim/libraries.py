@@ -2,6 +2,7 @@
 
 import builtins
 import importlib.util
+import io
 import os
 import signal
 import sys
@@ -141,6 +142,20 @@ def wait_for_ever(*arguments: Any) -> Any:
     scheduler.block((), None)
 
 
+class Keyboard(io.RawIOBase):
+    """Its descriptor is made on demand, because few Rafts ask for it."""
+
+    number = 0
+    readinto = wait_for_ever
+
+    def readable(self) -> bool:
+        return True
+
+    def fileno(self) -> int:
+        self.number = self.number or os.pipe()[0]
+        return self.number
+
+
 def install() -> None:
     for name in [name for name in ADJUSTMENTS if name in sys.modules]:
         ADJUSTMENTS.pop(name)(sys.modules[name])
@@ -148,7 +163,7 @@ def install() -> None:
     sys.meta_path.insert(0, finder)
     # No key is ever pressed, and no signal comes.
     builtins.input = signal.pause = wait_for_ever
-    sys.stdin = open(os.pipe()[0])
+    sys.stdin = io.TextIOWrapper(io.BufferedReader(Keyboard()))
     # These differ between machines.
     for name in [name for name in os.environ if name.lower().endswith("_proxy")]:
         del os.environ[name]

@@ -175,7 +175,7 @@ class Socket:
         return end.ip, end.port
 
     def getpeername(self) -> Any:
-        if self.end.peer != "" and not machine.call("names", self.opened())[3]:
+        if not machine.call("names", self.opened())[3] and self.end.peer != "":
             raise error(errno.ENOTCONN)
         return self.end.peer
 
