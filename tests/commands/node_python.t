@@ -337,12 +337,6 @@ Its text does not tell causes apart.
   $ imports 'open("state", "w")'
   your Raft writes state while it is imported in mine.py:2 in <module>, but the imports at the top of your file run once for all nodes. Move that import into start().
 
-## State on the real disk is refused
-
-  $ echo '[7, null, 0, []]' | tee raft-{1,2,3}.jsonl >/dev/null
-  $ glue '' | sed 's/raft-[123]/raft-N/'
-  your Raft reads and writes raft-N.jsonl in threaded_raft.py:29 in __init__, which exists on the real disk. Each node must begin without state. Delete the file, or hide it in start(): 'if self.first_start: os.remove(...)'.
-
 ## What cannot be simulated is refused by name
 
   $ starts 'import zmq; zmq.Context()'
@@ -353,11 +347,5 @@ Its text does not tell causes apart.
   A child process cannot be simulated; it is used in mine.py:10 in start
   $ starts 'import multiprocessing; multiprocessing.Process().start()' | cut -d. -f1,2
   A child process cannot be simulated; it is used in mine.py:9 in start
-  $ starts 'import sqlite3; sqlite3.connect(":memory:"); sqlite3.Connection("db")'
-  sqlite3.Connection() on a file cannot be simulated; it is used in mine.py:9 in start. Use sqlite3.connect().
   $ starts 'import _socket; _socket.socket()'
   A real socket, as for TLS, cannot be simulated; it is used in mine.py:9 in start. Turn TLS off, and use the module socket.
-  $ starts 'import io; io.FileIO("db", "w")'
-  Writing a real file with io.FileIO cannot be simulated; it is used in mine.py:9 in start. In start(), give your Raft a storage class that uses open() or sqlite3.
-  $ test -e db
-  [1]

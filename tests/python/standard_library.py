@@ -417,7 +417,7 @@ def check_recovery():
     assert shelve.open("shelf")["vote"] == 2
     terms = sqlite3.connect("log.db").execute("select term from log")
     assert sorted(terms) == [(2,), (3,)]
-    assert glob.glob("data/**", recursive=True) == [
+    assert sorted(glob.glob("data/**", recursive=True)) == [
         "data/", "data/new", "data/new/log", "data/state"]
     assert raises(FileNotFoundError, open, "real")
 

@@ -1,192 +1,180 @@
-"""The module sqlite3, on the simulated disk. It is imported only if that one is.
+"""The module sqlite3, on the node's files. It is imported only if that one is.
 
-Each connection works on a copy in memory. One at a time may write. Its commit changes
-the simulated file atomically and syncs it, and the others then copy the file anew.
+The real SQLite runs on vfs.py. Each method waits here, outside SQLite's mutexes, for
+the disk and for the locks of other connections.
 """
 
+import errno
 import os
-import random
-import re
 import sqlite3
+import threading
 import time
 from collections.abc import Callable
-from contextlib import closing
+from contextlib import closing, suppress
+from sqlite3 import Connection as RealConnection
+from sqlite3 import Cursor as RealCursor
 from typing import Any
-from weakref import WeakKeyDictionary
 
-from .old_descriptors import table
-from .disk import File, disk
-from .files import OpenFile, os_open
-from .scheduler import Signal, scheduler
+from . import vfs
+from .refusals import refuse
+from .scheduler import scheduler
+from .threads import QuietLock
+from .vfs import layer
 
-READS = re.compile(r"\s*(select|explain|values|pragma[^=]*$)", re.IGNORECASE)
-
-# A commit stores the blocks that differ.
-BLOCK_SIZE = 512
-
-# The rest of the header has only counters, which differ between copies.
-CONTENT = slice(60, 72), slice(100, None)
-
-# The functions of SQL that may read the clock, and how many arguments precede the time.
-CLOCKS = {"date": 0, "time": 0, "datetime": 0, "julianday": 0, "unixepoch": 0,
-          "strftime": 1}
-NOW = {"current_timestamp": "datetime", "current_date": "date", "current_time": "time"}
+FIRST_RETRY_US, LONGEST_RETRY_US = 1000, 100_000
 
 
-class Access:
-    """The state that all connections to a file share."""
-
+class Disk:
     def __init__(self) -> None:
-        self.is_written = self.is_synced_now = False
-        self.changed = Signal()
+        self.lock = QuietLock()
+        self.errno: int | None = None
 
-
-_accesses: WeakKeyDictionary[File, Access] = WeakKeyDictionary()
-
-
-class Cursor(sqlite3.Cursor):
-    connection: "Connection"
-
-    def execute(self, sql: str, parameters: Any = ()) -> Any:
-        return self.connection.run(not READS.match(sql), super().execute, sql, parameters)
-
-    def executemany(self, sql: str, parameters: Any) -> Any:
-        return self.connection.run(True, super().executemany, sql, parameters)
-
-    def executescript(self, script: str) -> Any:
-        return self.connection.run(True, super().executescript, script)
-
-
-class Connection(sqlite3.Connection):
-    is_writer = False
-    copied = b""  # the file, as this connection has last seen it
-
-    def attach(self, file: File, timeout: float) -> None:
-        self.file, self.timeout = file, timeout
-        self.access = _accesses.setdefault(file, Access())
-
-    def run(self, writes: bool, method: Callable[..., Any], *arguments: Any) -> Any:
-        access = self.access
-        if not self.is_writer:
-            if scheduler.current is not scheduler.observer and not scheduler.wait(
-                    lambda: not (access.is_written if writes else access.is_synced_now),
-                    (access.changed,), self.timeout):
-                raise sqlite3.OperationalError("database is locked")
-            self.copy_file(writes)
-            if writes:
-                self.is_writer = access.is_written = True
-        try:
-            return method(*arguments)
-        finally:
-            if self.is_writer and not self.in_transaction:
-                self.store()
-
-    def copy_file(self, writes: bool) -> None:
-        if self.copied == self.file.data:
+    def catch_up(self) -> None:
+        """Makes SQLite's calls. After an error, SQLite has gone on as if there had been
+        none, so no later call is made, and no later statement succeeds."""
+        if scheduler.current in (scheduler.observer, self.lock.owner):
             return
-        data = bytes(self.file.data)
-        with closing(sqlite3.Connection(":memory:")) as source:
-            source.deserialize(data)
-            try:
-                source.backup(self)
-                self.copied = data
-            except sqlite3.OperationalError:  # a cursor still reads the old copy
-                if writes:
-                    raise sqlite3.OperationalError("database is locked") from None
+        if layer.calls:
+            with self.lock:
+                while layer.calls and self.errno is None:
+                    try:
+                        layer.calls[0]()
+                        layer.calls.popleft()
+                    except OSError as error:
+                        self.errno = error.errno
+        if not layer.calls:
+            layer.forget_closed()
 
-    def setting(self, name: str) -> Any:
-        cursor = sqlite3.Cursor(self)
-        cursor.row_factory = None
-        return cursor.execute(f"pragma {name}").fetchone()[0]
-
-    def store(self) -> None:
-        old, new = self.copied, self.serialize() if self.setting("page_count") else b""
-        if any(old[part] != new[part] for part in CONTENT):
-            first = len(disk.changes)
-            for at in range(0, len(new), BLOCK_SIZE):
-                if old[at:at + BLOCK_SIZE] != new[at:at + BLOCK_SIZE]:
-                    self.file.change(at, new[at:at + BLOCK_SIZE])
-            if len(new) < len(old):
-                self.file.change(len(new))
-            if len(disk.changes) > first:
-                disk.changes[first:] = [disk.changes[first:]]
-            self.copied = new
-            if self.setting("synchronous"):
-                self.access.is_synced_now = True
-                disk.sync()
-        self.let_others_write()
-
-    def let_others_write(self) -> None:
-        if self.is_writer:
-            self.is_writer = self.access.is_written = self.access.is_synced_now = False
-            self.access.changed.notify()
-
-    __del__ = let_others_write
-
-    def cursor(self, factory: Any = Cursor) -> Any:
-        if not issubclass(factory, Cursor):
-            factory = type(factory.__name__, (factory, Cursor), {})
-        return super().cursor(factory)
-
-    def execute(self, sql: str, parameters: Any = ()) -> Any:
-        return self.cursor().execute(sql, parameters)
-
-    def executemany(self, sql: str, parameters: Any) -> Any:
-        return self.cursor().executemany(sql, parameters)
-
-    def executescript(self, script: str) -> Any:
-        return self.cursor().executescript(script)
-
-    def commit(self) -> None:
-        self.run(False, super().commit)
-
-    def rollback(self) -> None:
-        self.run(False, super().rollback)
-
-    def __exit__(self, *exception: Any) -> Any:
-        return self.run(False, super().__exit__, *exception)
-
-    def close(self) -> None:
-        super().close()
-        self.let_others_write()
+    def check(self) -> None:
+        if self.errno is not None and scheduler.current is not scheduler.observer:
+            is_full = self.errno == errno.ENOSPC
+            error = sqlite3.OperationalError(
+                "database or disk is full" if is_full else "disk I/O error")
+            error.sqlite_errorname = "SQLITE_FULL" if is_full else "SQLITE_IOERR"
+            error.sqlite_errorcode = getattr(sqlite3, error.sqlite_errorname)
+            raise error
 
 
-def on_node_clock(name: str) -> Callable[..., Any]:
-    def call(*given: Any) -> Any:
-        now = time.time() / 86400 + 2440587.5  # as a Julian day
-        values = [now if str(value).lower() == "now" else value for value in given]
-        values += [now] * (len(values) == CLOCKS[name])
-        with closing(sqlite3.Connection(":memory:")) as plain:
-            marks = ",".join("?" * len(values))
-            return plain.execute(f"select {name}({marks})", values).fetchone()[0]
+disk = Disk()
+
+
+def own_thread() -> int | None:
+    """Returns None in state() and propose(), whose threads the Raft has not chosen."""
+    target = getattr(threading.current_thread(), "_target", None)
+    is_kit = str(getattr(target, "__module__", "")).startswith(f"{__package__}.")
+    return None if is_kit else scheduler.current.number or None
+
+
+def run(connection: "Connection", name: str, method: Callable[[], Any]) -> Any:
+    maker = connection.raftsim_thread
+    if maker not in (None, scheduler.current.number) and own_thread():
+        raise sqlite3.ProgrammingError(
+            "SQLite objects created in a thread can only be used in that same thread. "
+            f"The object was created in thread id {maker} and this is thread id "
+            f"{own_thread()}.")
+    waited_us = 0
+    while True:
+        layer.slept_us, n_calls = 0, len(layer.calls)
+        try:
+            return method()
+        except sqlite3.OperationalError as error:
+            left_us = layer.slept_us - waited_us
+            if (getattr(error, "sqlite_errorcode", 0) & 0xFF != sqlite3.SQLITE_BUSY
+                    or left_us <= 0 or scheduler.current is scheduler.observer
+                    or name == "executescript" and len(layer.calls) > n_calls):
+                raise
+        finally:
+            if layer.calls or name == "close":
+                disk.catch_up()
+            if name not in ("close", "rollback"):
+                disk.check()
+        retry_us = min(max(waited_us, FIRST_RETRY_US), LONGEST_RETRY_US, left_us)
+        time.sleep(retry_us / 1e6)
+        waited_us += retry_us
+
+
+def waiting(base: type, name: str) -> Callable[..., Any]:
+    method = getattr(base, name)
+
+    def call(self: Any, *arguments: Any, **options: Any) -> Any:
+        if name == "executemany" and len(arguments) == 2:  # it may have to be repeated
+            arguments = arguments[0], list(arguments[1])
+        connection = self.connection if base is RealCursor else self
+        return run(connection, name, lambda: method(self, *arguments, **options))
 
     return call
 
 
-def connect(database: Any, timeout: float = 5.0, detect_types: int = 0,
-            isolation_level: Any = "", check_same_thread: bool = True,
-            factory: Any = sqlite3.Connection, cached_statements: int = 128,
-            uri: bool = False, **options: Any) -> Any:
-    """Returns a connection that any thread may use, because tasks share real threads."""
-    name = os.fsdecode(database)
-    has_file = name != "" and ":memory:" not in name and "mode=memory" not in name
-    if has_file:
-        if options.get("autocommit") is False:  # its transaction would never end
-            del options["autocommit"]
-        bases = (factory, Connection) if factory is not sqlite3.Connection else ()
-        factory = type(factory.__name__, bases, {}) if bases else Connection
-    connection = factory(":memory:" if has_file else name or ":memory:", timeout,
-                         detect_types, isolation_level, False, uri=uri, **options)
-    for function in [*CLOCKS, *NOW]:
-        connection.create_function(function, -1 if function in CLOCKS else 0,
-                                   on_node_clock(NOW.get(function, function)))
-    connection.create_function("random", 0, lambda: random.getrandbits(64) - 2**63)
-    connection.create_function("randomblob", 1, os.urandom)
-    if has_file:
-        path = re.sub(r"^file:(//)?|\?.*", "", name) if uri else name
-        number = os_open(path, os.O_RDWR | os.O_CREAT)
-        opened = table.get(number)
-        assert isinstance(opened, OpenFile)
-        connection.attach(opened.file, timeout)
-        table.close(number)
-    return connection
+class Cursor(RealCursor):
+    pass
+
+
+class Connection(RealConnection):
+    raftsim_thread: int | None = None  # the only one that may use it
+
+    def __init__(self, database: Any, timeout: float = 5.0, detect_types: int = 0,
+                 isolation_level: Any = "", check_same_thread: bool = True,
+                 factory: Any = None, cached_statements: int = 128, uri: bool = False,
+                 **options: Any) -> None:
+        """Tasks share real threads, so the check of the module in C does not apply."""
+        begin = super().__init__
+        run(self, "connect", lambda: begin(
+            os.fspath(database), timeout=timeout, detect_types=detect_types, uri=uri,
+            isolation_level=isolation_level, check_same_thread=False,
+            cached_statements=cached_statements, **options))
+        self.raftsim_thread = own_thread() if check_same_thread else None
+
+    def __del__(self) -> None:
+        with suppress(sqlite3.Error):
+            super().close()
+        disk.catch_up()
+
+    def __setattr__(self, name: str, value: Any) -> None:
+        super().__setattr__(name, value)
+        if name in ("isolation_level", "autocommit"):  # which may commit
+            run(self, name, lambda: None)
+
+    def __exit__(self, kind: Any, *exception: Any) -> Any:
+        try:
+            if kind is None:
+                Connection.commit(self)
+                return
+        except sqlite3.Error:
+            Connection.rollback(self)
+            raise
+        Connection.rollback(self)
+
+    def cursor(self, factory: Any = Cursor) -> Any:
+        make = super().cursor
+        return run(self, "cursor", lambda: make(factory))
+
+    def execute(self, *arguments: Any) -> Any:
+        return Connection.cursor(self).execute(*arguments)
+
+    def executemany(self, *arguments: Any) -> Any:
+        return Connection.cursor(self).executemany(*arguments)
+
+    def executescript(self, script: str) -> Any:
+        return Connection.cursor(self).executescript(script)
+
+    def blobopen(self, *arguments: Any, **options: Any) -> Any:
+        if not (options.get("readonly") or self.in_transaction):
+            refuse("Writing a blob outside a transaction", "Execute BEGIN before it.")
+        return super().blobopen(*arguments, **options)
+
+
+def install() -> None:
+    with closing(RealConnection(":memory:")) as first:
+        vfs.install(first)
+    for name in "commit", "rollback", "close", "backup":
+        setattr(Connection, name, waiting(RealConnection, name))
+    for name in ("execute", "executemany", "executescript", "fetchone", "fetchmany",
+                 "fetchall", "__next__", "close"):
+        setattr(Cursor, name, waiting(RealCursor, name))
+
+    def connect(*arguments: Any, **options: Any) -> Any:
+        factory = arguments[5] if len(arguments) > 5 else options.get("factory")
+        return (factory or Connection)(*arguments, **options)
+
+    for module in sqlite3, sqlite3.dbapi2:
+        vars(module).update(connect=connect, Connection=Connection, Cursor=Cursor)

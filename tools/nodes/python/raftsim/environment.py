@@ -4,9 +4,8 @@ import os
 import sys
 
 from . import (busy, chance, channels, clock, descriptors, files, libraries, mapping,
-               patching, polling, prints, problems, process, refusals, sockets, standins,
-               threads)
-from . import old_descriptors
+               patching, paths, polling, prints, problems, process, refusals, sockets,
+               standins, threads)
 from .pipe import pipe
 
 
@@ -42,10 +41,9 @@ def install() -> None:
     problems.install()
     check_imports()
     check_hashes()
-    for part in (clock, chance, threads, descriptors, channels, polling, sockets, files,
-                 mapping, process, refusals, standins):
+    for part in (clock, chance, threads, descriptors, channels, polling, sockets, paths,
+                 files, mapping, process, refusals, standins):
         part.install()
-    old_descriptors.install()
     patching.rebind()
     libraries.install()
     busy.install()

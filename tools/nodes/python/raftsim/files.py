@@ -1,82 +1,94 @@
-"""open(), and the calls of os that take a path, on the simulated disk."""
+"""open(), and the calls of os and fcntl that take the descriptor of a file."""
 
 import builtins
 import errno
+import fcntl
 import io
 import os
-import stat
-from collections.abc import Callable, Iterator
-from io import open as real_open
-from os import chdir as real_chdir
-from os import lstat as real_lstat
-from os import open as real_os_open
+from collections.abc import Callable
+from contextlib import suppress
+from os import open as real_open
 from typing import Any
 
-from . import problems
-from .clock import wall
-from .old_descriptors import FIRST, Descriptor, error, table
-from .disk import FOLDER, GONE, File, disk, status
+from . import mapping
+from .descriptors import FIRST, fstat, number_of, redirect, scatter, table
+from .machine import error, machine
 from .patching import replace
+from .paths import OWN_FOLDER, Named, absolute, is_folder, paths, with_number
+from .scheduler import scheduler
 
 DEVICES = ("/dev/null", "/dev/stdout", "/dev/stderr")
 MODE_FLAGS = {"r": 0, "w": os.O_CREAT | os.O_TRUNC, "a": os.O_CREAT | os.O_APPEND,
               "x": os.O_CREAT | os.O_EXCL}
 
+# These have the same numbers on all common processors, and O_DIRECTORY does not.
+SAME_FLAGS = os.O_ACCMODE | os.O_CREAT | os.O_EXCL | os.O_TRUNC | os.O_APPEND | os.O_SYNC
 
-class OpenFile(Descriptor):
-    def __init__(self, file: File, flags: int) -> None:
-        self.file, self.flags, self.offset = file, flags, 0
-
-    def os_pread(self, size: int, offset: int) -> bytes:
-        if self.flags & os.O_WRONLY:
-            raise error(errno.EBADF)
-        return bytes(self.file.data[offset:offset + size])
-
-    def os_read(self, size: int) -> bytes:
-        data = self.os_pread(size, self.offset)
-        self.offset += len(data)
-        return data
-
-    def os_pwrite(self, data: Any, offset: int) -> int:
-        if not self.flags & (os.O_WRONLY | os.O_RDWR):
-            raise error(errno.EBADF)
-        data = bytes(memoryview(data))
-        self.file.change(offset, data)
-        if self.flags & os.O_DSYNC:
-            disk.sync()
-        return len(data)
-
-    def os_write(self, data: Any) -> int:
-        offset = len(self.file.data) if self.flags & os.O_APPEND else self.offset
-        self.offset = offset + memoryview(data).nbytes
-        return self.os_pwrite(data, offset)
-
-    def os_lseek(self, offset: int, whence: int) -> int:
-        offset += (0, self.offset, len(self.file.data))[whence]
-        if offset < 0:
-            raise error(errno.EINVAL)
-        self.offset = offset
-        return offset
-
-    def os_ftruncate(self, size: int) -> None:
-        self.file.change(size)
-
-    def os_posix_fallocate(self, offset: int, size: int) -> None:
-        self.file.change(max(offset + size, len(self.file.data)))
-
-    def os_fsync(self) -> None:
-        disk.sync()
-
-    def os_fstat(self) -> os.stat_result:
-        return self.file.status()
+READ_SIZE = 1 << 20
 
 
-class RawFile(io.RawIOBase):
-    """What io.FileIO is for a real descriptor."""
+class OpenFile(Named):
+    def write(self, number: int, data: Any) -> int:
+        size = super().write(number, data)
+        mapping.show_change(number, -1, size)
+        return size
 
-    def __init__(self, number: int, name: Any, mode: str, closefd: bool) -> None:
-        self.number, self.name, self.mode, self.closefd = number, name, mode, closefd
-        self.target: Any = table.get(number)
+
+def os_open(path: Any, flags: int, mode: int = 0o777, *, dir_fd: Any = None) -> int:
+    full = absolute(path, dir_fd)
+    if full in DEVICES:
+        return real_open(os.devnull, os.O_RDWR)
+    if flags & os.O_TMPFILE == os.O_TMPFILE:
+        number = os_open(OWN_FOLDER + "/unnamed", os.O_RDWR | os.O_CREAT)
+        os.remove(OWN_FOLDER + "/unnamed")
+        return number
+    real = paths.real(full)
+    if real and flags & os.O_CREAT and flags & os.O_EXCL:
+        raise error(errno.EEXIST, path)
+    if is_folder(real):
+        paths.provide(full)
+    elif flags & os.O_CREAT:
+        paths.check_new_file(full)
+    elif real:
+        paths.read_outside.add(full)
+        if flags & (os.O_ACCMODE | os.O_TRUNC):
+            paths.check_new_file(full)
+        return real_open(full, flags & (os.O_DIRECTORY | os.O_NOFOLLOW))
+    elif scheduler.idle is None:
+        raise error(errno.ENOENT, path)
+    sent = flags & SAME_FLAGS | (0o200000 if flags & os.O_DIRECTORY else 0)
+    number = machine.call("open", -1, paths.name(full), sent, path=path)[0]
+    table.add(number, OpenFile(flags, full))
+    if flags & os.O_TRUNC:
+        mapping.show_change(number, 0, 0)
+    return int(number) + FIRST
+
+
+class FileIO(io.RawIOBase):
+    """What io.FileIO is, for any descriptor."""
+
+    number, closefd = -1, False
+    is_at: int | None = None  # saves the calls with which new buffers ask for that
+
+    def __init__(self, file: Any, mode: str = "r", closefd: bool = True,
+                 opener: Callable[[Any, int], int] | None = None) -> None:
+        kinds = [letter for letter in mode if letter not in "b+"]
+        if len(kinds) != 1 or kinds[0] not in MODE_FLAGS:
+            raise ValueError(f"invalid mode: {mode!r}")
+        self.name, self.mode = file, kinds[0] + "b" + "+" * ("+" in mode)
+        if not isinstance(file, int):
+            if not closefd:
+                raise ValueError("Cannot use closefd=False with file name")
+            access = os.O_RDWR if "+" in mode else os.O_WRONLY * self.writable()
+            file = (opener or os_open)(file, MODE_FLAGS[kinds[0]] | access)
+        elif file >= FIRST:
+            table.get(file - FIRST)
+        self.number, self.closefd = file, closefd
+        if not self.writable() and self.seekable() and is_folder(os.fstat(file)):
+            self.closefd = file is not self.name
+            raise error(errno.EISDIR, self.name)
+        if "a" in mode and self.seekable():
+            self.seek(0, os.SEEK_END)
 
     def fileno(self) -> int:
         if self.closed:
@@ -90,244 +102,168 @@ class RawFile(io.RawIOBase):
         return "r" not in self.mode or "+" in self.mode
 
     def seekable(self) -> bool:
-        return isinstance(self.target, OpenFile)
+        if self.number >= FIRST:
+            return isinstance(table.open.get(self.number - FIRST), Named)
+        with suppress(OSError):
+            return self.tell() >= 0
+        return False
 
-    def readinto(self, buffer: Any) -> int:
-        data = self.target.os_read(len(buffer))
-        buffer[:len(data)] = data
-        return len(data)
+    def readinto(self, buffer: Any) -> int | None:
+        with suppress(BlockingIOError):
+            return os.readv(self.fileno(), [buffer])
+        return None
 
-    def write(self, data: Any) -> int:
-        return int(self.target.os_write(data))
+    def readall(self) -> bytes:
+        return b"".join(iter(lambda: os.read(self.fileno(), READ_SIZE), b""))
+
+    def write(self, data: Any) -> int | None:
+        with suppress(BlockingIOError):
+            return os.write(self.fileno(), data)
+        return None
 
     def seek(self, offset: int, whence: int = 0) -> int:
-        return int(self.target.os_lseek(offset, whence))
+        if self.is_at is not None:
+            return self.is_at
+        return os.lseek(self.fileno(), offset, whence)
 
     def truncate(self, size: int | None = None) -> int:
         size = self.tell() if size is None else size
-        self.target.os_ftruncate(size)
+        os.ftruncate(self.fileno(), size)
         return size
 
     def close(self) -> None:
-        if not self.closed and self.closefd and self.number in table.open:
-            table.close(self.number)
+        is_open = not self.closed
         super().close()
-
-
-def copy_of_real(path: str) -> File:
-    file = File(None)
-    disk.read_outside.add(path)
-    with real_open(path, "rb") as real:
-        file.data += real.read(os.fstat(real.fileno()).st_size)
-    return file
-
-
-def os_open(path: Any, flags: int, mode: int = 0o777, *, dir_fd: Any = None) -> int:
-    name = disk.absolute(path)
-    if name in DEVICES:
-        return real_os_open(os.devnull, os.O_RDWR)
-    found, writes = disk.find(name), flags & (os.O_WRONLY | os.O_RDWR)
-    if found != GONE and flags & os.O_CREAT and flags & os.O_EXCL:
-        raise error(errno.EEXIST, path)
-    if isinstance(found, File):
-        file = found
-        if flags & os.O_TRUNC and file.data:
-            file.change(0)
-    elif found == FOLDER:
-        if writes:
-            raise error(errno.EISDIR, path)
-        file = File(None)
-    elif flags & os.O_CREAT:
-        file = File(None)
-        disk.store(disk.put(name, file))
-    elif found == GONE:
-        raise error(errno.ENOENT, path)
-    else:
-        file = copy_of_real(name)
-        if writes:
-            disk.check_new_file(name)
-    return table.add(OpenFile(file, flags), keep=True)
+        if is_open and self.closefd:
+            os.close(self.number)
 
 
 def open_file(file: Any, mode: str = "r", buffering: int = -1,
               encoding: str | None = None, errors: str | None = None,
               newline: str | None = None, closefd: bool = True,
               opener: Callable[[Any, int], int] | None = None) -> Any:
-    kinds = set(mode) & set(MODE_FLAGS)
-    if len(kinds) != 1 or set(mode) - set("rwaxbt+"):
-        raise ValueError(f"invalid mode: {mode!r}")
-    kind, number = kinds.pop(), file
-    if not isinstance(file, int):
-        file = os.fspath(file)
-        name, only_reads = disk.absolute(file), kind == "r" and "+" not in mode
-        found = disk.find(name)
-        if only_reads and isinstance(found, os.stat_result):
-            disk.read_outside.add(name)
-            return real_open(name, mode, buffering, encoding, errors, newline)
-        if found == FOLDER and opener is None:
-            raise error(errno.EISDIR, file)
-        access = os.O_RDWR if "+" in mode else os.O_RDONLY if only_reads else os.O_WRONLY
-        number = (opener or os_open)(file, MODE_FLAGS[kind] | access)
-    if number < FIRST:
-        return real_open(number, mode, buffering, encoding, errors, newline, closefd)
-    raw = RawFile(number, file, kind + "b" + "+" * ("+" in mode), closefd)
-    if kind == "a":
-        raw.seek(0, os.SEEK_END)
+    if "b" in mode and ("t" in mode or encoding or errors or newline is not None):
+        raise ValueError("binary mode doesn't take an encoding, errors or newline")
+    if "b" not in mode and buffering == 0:
+        raise ValueError("can't have unbuffered text I/O")
+    file = file if isinstance(file, int) else os.fspath(file)
+    raw = FileIO(file, mode.replace("t", ""), closefd, opener)
     if buffering == 0:
         return raw
-    layer: Any = (io.BufferedRandom if "+" in mode else
-                  io.BufferedReader if kind == "r" else io.BufferedWriter)
-    buffer = layer(raw, buffering if buffering > 1 else io.DEFAULT_BUFFER_SIZE)
-    if "b" in mode:
-        return buffer
-    text = io.TextIOWrapper(buffer, encoding or "utf-8", errors, newline, buffering == 1)
-    setattr(text, "mode", mode)
-    return text
+    layers: Any = io
+    if raw.number >= FIRST and table.open[raw.number - FIRST].flags & os.O_DSYNC:
+        # Its writes block, and the buffers in C would hold a real lock meanwhile.
+        layers = __import__("_pyio")
+    layer = (layers.BufferedRandom if "+" in mode else
+             layers.BufferedReader if "r" in mode else layers.BufferedWriter)
+    is_new = opener is None and not isinstance(file, int) and "a" not in mode
+    raw.is_at = 0 if is_new or not raw.seekable() else raw.tell()
+    stream = layer(raw, buffering if buffering > 1 else io.DEFAULT_BUFFER_SIZE)
+    if "b" not in mode:
+        stream = layers.TextIOWrapper(stream, encoding or "utf-8", errors, newline,
+                                      buffering == 1)
+        stream.mode = mode
+    raw.is_at = None
+    return stream
 
 
-def existing(path: Any) -> tuple[str, File | str | os.stat_result]:
-    name = disk.absolute(path)
-    found = disk.find(name)
-    if found == GONE:
-        raise error(errno.ENOENT, path)
-    return name, found
+def pread(number: int, size: int, offset: int) -> bytes:
+    return bytes.fromhex(machine.call("pread", number, size, offset)[1])
 
 
-def stat_path(path: Any, **options: Any) -> os.stat_result:
-    if isinstance(path, int):
-        return os.fstat(path)
-    name, found = existing(path)
-    if isinstance(found, str):
-        return status(stat.S_IFDIR | 0o755, hash(name) % 2**32, 4096, wall.read_us())
-    return found.status() if isinstance(found, File) else found
+def pwrite(number: int, data: Any, offset: int) -> int:
+    size: int = machine.call("pwrite", number, memoryview(data).hex(), offset)[0]
+    mapping.show_change(number, offset, size)
+    return size
 
 
-def lstat(path: Any, **options: Any) -> os.stat_result:
-    name = disk.absolute(path)
-    return stat_path(path) if name in disk.entries else real_lstat(name)
+def pwritev(number: int, buffers: Any, offset: int, flags: int = 0) -> int:
+    size = pwrite(number, b"".join(buffers), offset)
+    if flags and flags & (os.RWF_DSYNC | os.RWF_SYNC):
+        fsync(number)
+    return size
 
 
-def access(path: Any, mode: int, **options: Any) -> bool:
-    return disk.find(disk.absolute(path)) != GONE
-
-
-def mkdir(path: Any, mode: int = 0o777, **options: Any) -> None:
-    name = disk.absolute(path)
-    if disk.find(name) != GONE:
-        raise error(errno.EEXIST, path)
-    disk.store(disk.put(name, FOLDER))
-
-
-def remove(path: Any, **options: Any) -> None:
-    name, found = existing(path)
-    if found == FOLDER:
-        raise error(errno.EISDIR, path)
-    disk.store(disk.put(name, GONE))
-
-
-def rmdir(path: Any, **options: Any) -> None:
-    name = disk.absolute(path)
-    if disk.names_in(name):
-        raise error(errno.ENOTEMPTY, path)
-    disk.store(disk.put(name, GONE))
-
-
-def move(source: str, target: str) -> list[Any]:
-    found = disk.find(source)
-    changes = disk.put(target, copy_of_real(source)
-                       if isinstance(found, os.stat_result) else found)
-    for name in disk.names_in(source) if found == FOLDER else ():
-        changes += move(os.path.join(source, name), os.path.join(target, name))
-    return changes + disk.put(source, GONE)
-
-
-def rename(src: Any, dst: Any, **options: Any) -> None:
-    (source, found), target = existing(src), disk.absolute(dst)
-    if source == target:
-        return
-    if disk.find(target) == FOLDER and (found != FOLDER or disk.names_in(target)):
-        raise error(errno.ENOTEMPTY if found == FOLDER else errno.EISDIR, dst)
-    disk.store(move(source, target))
+def resize(call: str, number: int, size: int) -> None:
+    machine.call(call, number, size)
+    mapping.show_change(number, 0, 0)
 
 
 def truncate(path: Any, length: int) -> None:
-    number = os.dup(path) if isinstance(path, int) else os_open(path, os.O_WRONLY)
-    os.ftruncate(number, length)
-    os.close(number)
+    with FileIO(path, "w", not isinstance(path, int),
+                lambda name, _: os_open(name, os.O_WRONLY)) as file:
+        file.truncate(length)
 
 
-def chdir(path: Any) -> None:
-    name, found = existing(path)
-    if found != FOLDER:
-        raise error(errno.ENOTDIR, path)
-    disk.folder = name
-    if name not in disk.entries:
-        real_chdir(name)  # for imports
+def fsync(number: int) -> None:
+    machine.call("fsync", number)
 
 
-def listdir(path: Any = ".") -> list[str]:
-    return disk.names_in(disk.absolute(path))
+def sync() -> None:
+    with suppress(OSError):
+        machine.call("sync")
 
 
-class DirEntry:
-    def __init__(self, folder: Any, name: str) -> None:
-        self.name, self.path = name, os.path.join(os.fsdecode(folder), name)
-
-    def __fspath__(self) -> str:
-        return self.path
-
-    def is_dir(self, follow_symlinks: bool = True) -> bool:
-        return os.path.isdir(self.path) and (follow_symlinks or not self.is_symlink())
-
-    def is_file(self, follow_symlinks: bool = True) -> bool:
-        return os.path.isfile(self.path) and (follow_symlinks or not self.is_symlink())
-
-    def is_symlink(self) -> bool:
-        return os.path.islink(self.path)
-
-    def is_junction(self) -> bool:
-        return False
-
-    def stat(self, follow_symlinks: bool = True) -> os.stat_result:
-        return stat_path(self.path)
+def status_of(number: int) -> os.stat_result:
+    opened, found = table.open[number], fstat(number)
+    return with_number(found, opened.path) if isinstance(opened, Named) else found
 
 
-class Scandir:
-    def __init__(self, path: Any = ".") -> None:
-        self.entries = iter([DirEntry(path, name) for name in listdir(path)])
-
-    def __iter__(self) -> Iterator[DirEntry]:
-        return self
-
-    def __next__(self) -> DirEntry:
-        return next(self.entries)
-
-    def __enter__(self) -> "Scandir":
-        return self
-
-    def close(self, *exception: object) -> None:
-        pass
-
-    __exit__ = close
+def copy_range(src: int, dst: int, count: int, offset_src: int | None = None,
+               offset_dst: int | None = None) -> int:
+    at = os.lseek(src, 0, os.SEEK_CUR) if offset_src is None else offset_src
+    data = os.pread(src, min(count, READ_SIZE), at)
+    size = os.write(dst, data) if offset_dst is None else os.pwrite(dst, data, offset_dst)
+    if offset_src is None:
+        os.lseek(src, size, os.SEEK_CUR)
+    return size
 
 
-def without_effect(path: Any, *arguments: Any, **options: Any) -> list[str]:
-    """Owners, permissions, times and attributes are not kept."""
-    stat_path(path)
-    return []
+def flock(file: Any, operation: int) -> None:
+    """A lock on a real file would be seen by the other nodes."""
+    while (number := number_of(file) - FIRST) >= 0:
+        try:
+            machine.call("flock", number, operation & ~fcntl.LOCK_NB)
+            return
+        except BlockingIOError:
+            if operation & fcntl.LOCK_NB:
+                raise
+        scheduler.block((scheduler.spinning,), None)
 
 
-def link(*arguments: Any, **options: Any) -> None:
-    problems.mistake(f"links between files are not simulated{problems.here()}. Replace "
-                     "that call in start(), with one of os.rename() or shutil.copy().")
+def lockf(file: Any, *arguments: Any) -> None:
+    """Such a lock keeps out only other processes, and there are none."""
+    os.fstat(number_of(file))
+
+
+def closerange(low: int, high: int) -> None:
+    """Spares the real descriptors, because the kit talks to raftsim through them."""
+    for number in [number for number in table.open if low <= number + FIRST < high]:
+        table.close(number)
+
+
+def no_terminal(*arguments: Any) -> None:
+    raise error(errno.ENOTTY)
 
 
 def install() -> None:
-    replace(io, open=open_file)
+    calls: dict[str, Callable[..., Any]] = {
+        "pread": pread, "pwrite": pwrite, "pwritev": pwritev, "fstat": status_of,
+        "preadv": lambda number, views, offset, flags=0: scatter(
+            lambda size: pread(number, size, offset), views),
+        "lseek": lambda number, *place: machine.call("seek", number, *place)[0],
+        "ftruncate": lambda number, size: resize("truncate", number, size),
+        "posix_fallocate": lambda number, at, size: resize("allocate", number, at + size),
+        "posix_fadvise": lambda *_: None, "device_encoding": lambda number: None,
+        "fsync": fsync, "fdatasync": fsync,
+        **dict.fromkeys(("get_terminal_size", "grantpt", "ptsname", "tcgetpgrp",
+                         "tcsetpgrp", "ttyname", "unlockpt"), no_terminal)}
+    for name, simulated in calls.items():
+        redirect(os, name, simulated)
+    replace(os, open=os_open, truncate=truncate, sync=sync, copy_file_range=copy_range,
+            sendfile=lambda out_fd, in_fd, offset, count: copy_range(in_fd, out_fd, count,
+                                                                     offset),
+            lockf=lockf, closerange=closerange)
+    replace(fcntl, flock=flock, lockf=lockf)
+    replace(io, open=open_file, FileIO=FileIO)
     replace(builtins, open=open_file)
-    replace(os, open=os_open, stat=stat_path, lstat=lstat, access=access, mkdir=mkdir,
-            remove=remove, unlink=remove, rmdir=rmdir, rename=rename, replace=rename,
-            truncate=truncate, chdir=chdir, getcwd=lambda: disk.folder, listdir=listdir,
-            scandir=Scandir, sync=disk.sync, link=link, symlink=link,
-            chmod=without_effect, chown=without_effect, utime=without_effect,
-            listxattr=without_effect)

@@ -61,12 +61,6 @@ def adjust_futures(base: Any) -> None:
     base.Future.__hash__ = base.id = serial_hash
 
 
-def adjust_shutil(shutil: Any) -> None:
-    shutil._USE_CP_SENDFILE = shutil._USE_CP_COPY_FILE_RANGE = False
-    shutil._use_fd_functions = False
-    shutil._rmtree_impl = shutil._rmtree_unsafe
-
-
 def adjust_uuid(uuid: Any) -> None:
     uuid._generate_time_safe = None
     uuid.getnode = lambda: entropy.source.getrandbits(48)
@@ -83,8 +77,10 @@ def adjust_ssl(ssl: Any) -> None:
 
 
 def adjust_sqlite(sqlite3: Any) -> None:
-    from .databases import connect
-    sqlite3.connect = sqlite3.dbapi2.connect = connect
+    if importlib.util.find_spec("_ctypes") is None:
+        refusals.refuse("sqlite3 without the module ctypes", "Use a Python that has it.")
+    from . import databases
+    databases.install()
 
 
 def adjust_resolver(resolver: Any) -> None:
@@ -97,7 +93,6 @@ ADJUSTMENTS: dict[str, Callable[[Any], None]] = {
     "logging.handlers": adjust_rotation,
     "asyncio": adjust_asyncio,
     "concurrent.futures._base": adjust_futures,
-    "shutil": adjust_shutil,
     "uuid": adjust_uuid,
     "ssl": adjust_ssl,
     "sqlite3": adjust_sqlite,
@@ -106,7 +101,6 @@ ADJUSTMENTS: dict[str, Callable[[Any], None]] = {
     "ctypes.util": lambda util: setattr(util, "find_library", lambda name: None),
     # It sends the addresses of objects.
     "rpyc.lib": lambda lib: setattr(lib, "id", serial_id),
-    "dbm": lambda dbm: setattr(dbm, "_names", ["dbm.dumb"]),
     # The reloader would start the program again in a child process.
     "werkzeug.serving": lambda serving: setattr(
         serving, "run_simple", without_reloader(serving.run_simple)),

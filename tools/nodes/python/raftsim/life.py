@@ -14,7 +14,6 @@ from .chance import entropy
 from .channels import traffic
 from .clock import wall
 from .declaration import declare, timeouts_us
-from .disk import disk
 from .machine import machine
 from .node import Node
 from .observer import Observer
@@ -50,7 +49,7 @@ class Life:
         self.answer: Json = {}
         self.changed: list[Signal] = []  # by that input
         self.starting = True  # until the first answer
-        self.n_steps = self.n_quiet_steps = self.syncs = 0
+        self.n_steps = self.n_quiet_steps = 0
         self.born_us = start["now_us"]
         me, seed = start["node"], start["seed"]
         node = self.node = kind()
@@ -67,7 +66,6 @@ class Life:
         addresses.begin(me, {other: node.address(other) for other in node.nodes})
         scheduler.begin(seed + 1, self.born_us, shortest_us, self.idle)
         machine.begin()
-        disk.begin(start["data"])
         self.observer = Observer(node)
         self.proposals = Proposals(self.observer)
         traffic.after_write = self.after_write
@@ -132,10 +130,7 @@ class Life:
         kind = event["input"]
         self.n_quiet_steps = self.n_quiet_steps + 1 if kind == "timer" else 0
         wall.day_us = event.get("day_us", wall.day_us)
-        if kind == "synced":
-            disk.synced = event["sync"]
-            disk.sync_done.notify()
-        elif kind == "ready":
+        if kind == "ready":
             for signal in self.changed:
                 signal.notify()
             machine.take_results(event["done"])
@@ -163,10 +158,8 @@ class Life:
             traffic.told.clear()
             self.n_quiet_steps = 0
         self.observer.report(answer)
-        if disk.changes:
-            answer["store"], disk.changes = disk.changes, []
-        if disk.syncs > self.syncs:
-            answer["sync"] = self.syncs = disk.syncs
+        if machine.write_back is not None and scheduler.has_run:
+            machine.write_back()
         answer["deadline_us"] = self.deadline_us() - scheduler.ahead_us
         self.answer, scheduler.has_run = {}, False
         pipe.answer(answer)
@@ -220,7 +213,7 @@ class Life:
         if state is None:
             self.observer.refuse(self.node.first_start,
                                  "state() never returned anything but None", advice)
-        self.starting = disk.starting = False
+        self.starting = False
         return state
 
     def check_peers(self) -> None:

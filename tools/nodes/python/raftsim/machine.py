@@ -2,6 +2,7 @@
 
 import errno
 import os
+from collections.abc import Callable
 from select import POLLOUT
 from typing import Any
 
@@ -13,7 +14,7 @@ Call = tuple[str | int, ...]
 
 # The calls that an import may make, with the number of descriptors that each opens.
 POSTPONABLE = {"socket": 1, "pair": 2, "pipe": 2, "close": 0, "setsockopt": 0, "bind": 0,
-               "listen": 0, "connect": 0}
+               "listen": 0, "connect": 0, "provide": 0}
 
 
 def error(number: int, *path: Any) -> OSError:
@@ -35,6 +36,7 @@ class Machine:
         self.results: dict[int, int] = {}  # for each ticket that is done
         self.done = Signal()
         self.postponed: list[Call] = []
+        self.write_back: Callable[[], None] | None = None  # while a file is mapped
 
     def begin(self) -> None:
         still_open = dict(self.readiness)
@@ -46,6 +48,8 @@ class Machine:
         """Returns the result, which is negative for an error, and the values."""
         if scheduler.idle is None:
             return self.postpone(call)
+        if self.write_back is not None:
+            self.write_back()
         reply = pipe.call(call)
         if ready := reply.pop(1):
             for signal in self.take_events(ready):

@@ -1,103 +1,160 @@
-"""The module mmap, for simulated files. A map has no buffer interface."""
+"""The module mmap, for simulated files.
 
+A map is a real one, of a copy of the file in memory. Its changes are written before
+each call and at the end of each step, because a killed process would keep them.
+"""
+
+import errno
 import mmap
+import os
+from collections.abc import Callable
 from mmap import mmap as real_mmap
+from os import close, ftruncate
+from os import open as real_open
 from typing import Any
+from weakref import WeakSet
 
-from .old_descriptors import FIRST, table
-from .disk import File, disk
-from .files import OpenFile
+from . import problems
+from .descriptors import FIRST, fstat, table
+from .machine import error, machine
 from .patching import replace
+from .paths import Named, paths
+
+real_memfd_create = getattr(os, "memfd_create", None)
 
 
-class Map:
-    def __new__(cls, fileno: int, *arguments: Any, **options: Any) -> Any:
+class Copy:
+    """What all maps of a file share."""
+
+    def __init__(self) -> None:
+        self.memory = (real_memfd_create("map") if real_memfd_create else
+                       real_open("/dev/shm", os.O_TMPFILE | os.O_RDWR))
+        self.number = -1  # raftsim's, for the file
+        self.maps: WeakSet[Map] = WeakSet()
+        self.now: Any = bytearray()
+        self.written = bytearray()
+
+    def load(self, size: int, start: int, end: int) -> None:
+        """Takes the file's size, and a part of its data."""
+        if size != len(self.written):
+            ftruncate(self.memory, size)
+            self.now = real_mmap(self.memory, size) if size else bytearray()
+            self.written[size:] = bytes(max(0, size - len(self.written)))
+        while start < min(end, size):
+            count, text = machine.call("pread", self.number, end - start, start)
+            part = slice(start, start + count)
+            self.now[part] = self.written[part] = bytes.fromhex(text)
+            start += count
+
+    def write_back(self) -> None:
+        """Makes one call, because the order of the changes is not known."""
+        if self.written == self.now:
+            return
+        with memoryview(self.now) as now:
+            start = self.first_change(now, 0, len(now))
+            end = self.first_change(now, len(now), 0)
+            while start < end:
+                size = machine.call("pwrite", self.number, now[start:end].hex(), start)[0]
+                self.written[start:start + size] = now[start:start + size]
+                start += size
+
+    def first_change(self, now: memoryview, near: int, far: int) -> int:
+        while abs(far - near) > 1:
+            middle = (near + far) // 2
+            low, high = sorted((near, middle))
+            is_same = self.written.startswith(now[low:high], low)
+            near, far = (middle, far) if is_same else (near, middle)
+        return near
+
+
+copies: dict[int, Copy] = {}  # by the file's inode
+
+
+def write_back() -> None:
+    machine.write_back = None
+    for inode, copy in list(copies.items()):
+        try:
+            copy.write_back()
+        except OSError as failure:  # Linux would send SIGBUS
+            problems.crashed(failure)
+        if all(one.closed for one in copy.maps):
+            del copies[inode]
+            machine.close(copy.number)
+            close(copy.memory)
+    machine.write_back = write_back if copies else None
+
+
+def show_change(number: int, offset: int, size: int) -> None:
+    """Lets maps see a new size, and a write. An offset of -1 is before the position."""
+    if copies and (found := fstat(number)).st_ino in copies:
+        if table.open[number].flags & os.O_APPEND:
+            offset = found.st_size - size
+        elif offset < 0:
+            offset = machine.call("seek", number, 0, os.SEEK_CUR)[0] - size
+        copies[found.st_ino].load(found.st_size, offset, offset + size)
+
+
+def in_order(name: str) -> Callable[..., Any]:
+    """Returns a method that lets a crash fall between two changes."""
+    method = getattr(real_mmap, name)
+
+    def change(self: "Map", *arguments: Any) -> Any:
+        write_back()
+        return method(self, *arguments)
+
+    return change
+
+
+class Map(real_mmap):
+    copy: Copy | None = None  # if its changes reach the file
+    offset = 0
+
+    def __new__(cls, fileno: int, length: int, flags: int = mmap.MAP_SHARED,
+                prot: int = mmap.PROT_READ | mmap.PROT_WRITE, access: int = 0,
+                offset: int = 0, **options: Any) -> "Map":
+        arguments = length, flags, prot, access, offset
+        new: Callable[..., Map] = super().__new__
         if fileno < FIRST:
-            return real_mmap(fileno, *arguments, **options)
-        return super().__new__(cls)
-
-    def __init__(self, fileno: int, length: int, flags: int = mmap.MAP_SHARED,
-                 prot: int = 0, access: int = 0, offset: int = 0) -> None:
-        descriptor = table.get(fileno)
-        assert isinstance(descriptor, OpenFile)
-        self.file = descriptor.file
-        if not self.file.data:
-            raise ValueError("cannot mmap an empty file")
-        if offset + length > len(self.file.data):
-            raise ValueError("mmap length is greater than file size")
-        if access == mmap.ACCESS_COPY or flags & mmap.MAP_PRIVATE:
-            self.file = File(None)
-            self.file.data += descriptor.file.data
-        self.offset, self.length = offset, length or len(self.file.data) - offset
-        self.position, self.closed = 0, False
-
-    def __len__(self) -> int:
-        return self.length
-
-    def __getitem__(self, index: int | slice) -> Any:
-        with memoryview(self.file.data) as view:
-            found = view[self.offset:self.offset + self.length][index]
-            return found if isinstance(found, int) else bytes(found)
-
-    def __setitem__(self, index: int | slice, value: Any) -> None:
-        places = range(self.length)[index]
-        if isinstance(places, int):
-            self.file.change(self.offset + places, bytes([value]))
-        elif len(places) != len(value) or places.step != 1:
-            raise IndexError("mmap slice assignment is wrong size")
-        else:
-            self.file.change(self.offset + places.start, bytes(value))
-
-    def read(self, size: int | None = -1) -> bytes:
-        end = self.length if size is None or size < 0 else self.position + size
-        data: bytes = self[self.position:end]
-        self.position += len(data)
-        return data
-
-    def readline(self) -> bytes:
-        end = self.find(b"\n")
-        return self.read(-1 if end < 0 else end + 1 - self.position)
-
-    def write(self, data: bytes) -> int:
-        if self.position + len(data) > self.length:
-            raise ValueError("data out of range")
-        self[self.position:self.position + len(data)] = data
-        self.position += len(data)
-        return len(data)
-
-    def find(self, part: bytes, start: int | None = None, end: int | None = None) -> int:
-        return int(self[:].find(part, self.position if start is None else start, end))
-
-    def move(self, target: int, source: int, count: int) -> None:
-        self[target:target + count] = self[source:source + count]
-
-    def seek(self, position: int, whence: int = 0) -> int:
-        position += (0, self.position, self.length)[whence]
-        if not 0 <= position <= self.length:
-            raise ValueError("seek out of range")
-        self.position = position
-        return position
-
-    def tell(self) -> int:
-        return self.position
-
-    def size(self) -> int:
-        return len(self.file.data)
-
-    def resize(self, length: int) -> None:
-        self.file.change(self.offset + length)
-        self.length = length
-
-    def flush(self, *part: int) -> None:
-        disk.sync()
-
-    def close(self, *exception: object) -> None:
-        self.closed = True
-
-    def __enter__(self) -> "Map":
+            return new(cls, fileno, *arguments, **options)
+        opened, found = table.get(fileno - FIRST), fstat(fileno - FIRST)
+        writes = (access == mmap.ACCESS_WRITE if access else
+                  flags & mmap.MAP_SHARED and prot & mmap.PROT_WRITE)
+        if not isinstance(opened, Named):
+            raise error(errno.ENODEV)
+        if opened.flags & os.O_WRONLY or writes and not opened.flags & os.O_RDWR:
+            raise error(errno.EACCES)
+        copy = copies.get(found.st_ino)
+        if copy is None:
+            copy = Copy()
+            copy.number = open_again(fileno - FIRST, opened)
+            copy.load(found.st_size, 0, found.st_size)
+            copies[found.st_ino], machine.write_back = copy, write_back
+        self = new(cls, copy.memory, *arguments, **options)
+        self.copy, self.offset = copy if writes else None, offset
+        copy.maps.add(self)
         return self
 
-    __exit__ = close
+    __setitem__, write = in_order("__setitem__"), in_order("write")
+    write_byte, move = in_order("write_byte"), in_order("move")
+
+    def resize(self, length: int) -> None:
+        write_back()
+        super().resize(length)
+        if self.copy is not None:
+            self.copy.load(self.offset + length, 0, 0)
+            machine.call("truncate", self.copy.number, self.offset + length)
+
+    def flush(self, *part: Any, **options: Any) -> None:
+        super().flush(*part, **options)
+        if self.copy is not None:
+            machine.call("fsync", self.copy.number)
+
+
+def open_again(number: int, opened: Named) -> int:
+    """Returns a descriptor whose writes neither append nor block."""
+    if opened.flags == os.O_RDWR or fstat(number).st_nlink == 0:
+        return int(machine.call("dup", number, -1)[0])
+    return int(machine.call("open", -1, paths.name(opened.path), os.O_RDWR)[0])
 
 
 def install() -> None:

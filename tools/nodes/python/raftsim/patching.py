@@ -3,13 +3,14 @@
 import functools
 import os
 import sys
+from types import SimpleNamespace
 from typing import Any
 
 LIBRARY_FOLDERS = (os.path.dirname(os.__file__) + os.sep,
                    os.path.dirname(__file__) + os.sep)
 
 # The original and its replacement, by the id of the original.
-_replaced: dict[int, tuple[object, object]] = {}
+_replaced: dict[int, tuple[object, Any]] = {}
 
 
 def replace(owner: object, **replacements: Any) -> None:
@@ -17,20 +18,28 @@ def replace(owner: object, **replacements: Any) -> None:
     for name, new in replacements.items():
         if hasattr(owner, name):
             old = getattr(owner, name)
-            if callable(old) and not isinstance(owner, type):
+            if callable(old) and old is not new and not isinstance(owner, type):
                 _replaced[id(old)] = old, new
             setattr(owner, name, new)
 
 
 def rebind() -> None:
-    """Mends each 'from time import monotonic' that has run before replace()."""
+    """Mends each 'from time import monotonic' that has run before replace(), and the
+    modules in C behind os and io. Only the importer keeps their originals."""
+    importer: Any = sys.modules["_frozen_importlib_external"]
+    importer._os = SimpleNamespace(**vars(importer._os))
+    importer._io = SimpleNamespace(**vars(importer._io))
+    importer._io.open_code = importer._io.FileIO
+    for able in os.supports_dir_fd, os.supports_fd, os.supports_follow_symlinks:
+        able.update([_replaced[id(old)][1] for old in able if id(old) in _replaced])
     for name, module in list(sys.modules.items()):
         in_python = str(getattr(module, "__file__", "")).endswith(".py")
-        if in_python and name.partition(".")[0] != __package__:
+        in_kit = name.partition(".")[0] == __package__
+        if in_python and not in_kit or name in ("posix", "_io"):
             names = vars(module)
             for key, value in list(names.items()):
-                if id(value) in _replaced:
-                    names[key] = _replaced[id(value)][1]
+                while id(value) in _replaced:  # it may have been replaced twice
+                    names[key] = value = _replaced[id(value)][1]
 
 
 @functools.cache

@@ -3,6 +3,7 @@
 import io
 import os
 import sys
+from io import FileIO
 from os import write
 from typing import Any
 
@@ -37,7 +38,7 @@ shown = Prints() if os.environ.get("RAFTSIM_PRINTS") else None
 
 
 def stream() -> Any:
-    raw: Any = shown or io.FileIO(os.devnull, "w")
+    raw: Any = shown or FileIO(os.devnull, "w")
     return io.TextIOWrapper(raw, "utf-8", "backslashreplace", write_through=bool(shown))
 
 

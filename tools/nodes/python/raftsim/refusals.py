@@ -8,33 +8,58 @@ import os
 import signal
 import sys
 import traceback
+from collections.abc import Callable
 from typing import Any, NoReturn
 
 from . import problems
-from .patching import is_library, replace
+from .patching import LIBRARY_FOLDERS, is_library, replace
 
 PROCESSES = ("Start one node in start(), and not a launcher. If the node itself uses "
              "multiprocessing, write 'multiprocessing.Process = threading.Thread' and "
              "'multiprocessing.Queue = queue.Queue' before you import it.")
 STORAGE = "In start(), give your Raft a storage class that uses open() or sqlite3."
 
+# The functions of os that have no translation, and the advice for each.
+FUNCTIONS = {
+    "symlink": "In start(), replace it by os.link() or shutil.copy().",
+    **dict.fromkeys(("mkfifo", "eventfd", "eventfd_read", "eventfd_write", "splice"),
+                    "In start(), replace it by code that uses os.pipe()."),
+    **dict.fromkeys(("chroot", "mknod", "getxattr", "setxattr", "removexattr", "statx",
+                     "openpty", "posix_openpt", "login_tty", "setns", "pidfd_open",
+                     "timerfd_create", "timerfd_gettime", "timerfd_gettime_ns",
+                     "timerfd_settime", "timerfd_settime_ns"),
+                    "In start(), replace that call."),
+}
+
+# The events of the audit hook by which the last guard knows an original function.
+CHANGES_OF_FILES = {"open", "os.chmod", "os.chown", "os.link", "os.mkdir", "os.remove",
+                    "os.removexattr", "os.rename", "os.rmdir", "os.setxattr",
+                    "os.symlink", "os.truncate", "os.utime", "sqlite3.connect"}
+WRITING_FLAGS = os.O_ACCMODE | os.O_CREAT | os.O_TRUNC
+MAY_CHANGE_FILES = LIBRARY_FOLDERS[1], "<frozen importlib"  # which caches bytecode
+
 
 def refuse(what: str, advice: str) -> NoReturn:
     problems.mistake(f"{what} cannot be simulated; it is used{problems.here()}. {advice}")
 
 
+def refusal(what: str, advice: str) -> Callable[..., NoReturn]:
+    return lambda *arguments, **options: refuse(what, advice)
+
+
 def audit(event: str, arguments: tuple[Any, ...]) -> None:
     if event in {"subprocess.Popen", "os.system", "os.exec", "os.posix_spawn"}:
         child_process()
-    elif event == "sqlite3.connect":
-        name = os.fsdecode(arguments[0])
-        if ":memory:" not in name and "mode=memory" not in name:
-            refuse("sqlite3.Connection() on a file", "Use sqlite3.connect().")
     elif event == "socket.__new__":
         refuse("A real socket, as for TLS,", "Turn TLS off, and use the module socket.")
-    elif event == "open" and isinstance(arguments[0], str) and arguments[1]:
-        if arguments[1] not in ("r", "rb") and arguments[0] != os.devnull:
-            refuse("Writing a real file with io.FileIO", STORAGE)
+    elif event in CHANGES_OF_FILES:
+        path = arguments[0]
+        if event == "open" and (isinstance(path, int) or path == os.devnull
+                                or not arguments[2] & WRITING_FLAGS):
+            return
+        if not sys._getframe(1).f_code.co_filename.startswith(MAY_CHANGE_FILES):
+            refuse(f"The original {event}(), which would change a real file,",
+                   "Call it by its public name, and import raftsim first.")
 
 
 def child_process(*arguments: Any, **options: Any) -> NoReturn:
@@ -63,6 +88,9 @@ def real_descriptor(name: str) -> Any:
 
 def install() -> None:
     sys.addaudithook(audit)
+    for name, advice in FUNCTIONS.items():
+        replace(os, **{name: refusal(f"os.{name}()", advice)})
+    replace(__import__("_posixshmem"), shm_open=refusal("Shared memory", PROCESSES))
     replace(os, fork=child_process, forkpty=child_process, system=system)
     replace(sys.modules.get("_posixsubprocess") or __import__("_posixsubprocess"),
             fork_exec=child_process)

@@ -1,0 +1,358 @@
+"""The calls of os that take a path: the node's files, laid over the real ones.
+
+A real file is seen unless the node has one of that name, or has removed it.
+"""
+
+import errno
+import functools
+import os
+import stat
+from collections.abc import Iterator
+from contextlib import suppress
+from os import chdir as real_chdir
+from os import getcwd
+from os import listdir as real_listdir
+from os import open as real_open
+from os import pathconf as real_pathconf
+from os import readlink as real_readlink
+from os import stat as real_stat
+from typing import Any
+
+from . import problems
+from .descriptors import FIRST, Description, status, table
+from .machine import error, machine
+from .patching import replace
+from .scheduler import scheduler
+
+# On the node's disk. A folder in it tells later lives that a real file was removed.
+OWN_FOLDER = "/.raftsim"
+
+
+class Paths:
+    """All paths here are absolute."""
+
+    def __init__(self) -> None:
+        self.home = self.folder = getcwd()
+        self.read_outside: set[str] = set()
+        self.read_early: set[str] = set()  # by imports, before the life
+        self.provided_early: list[str] = []
+
+    def short(self, path: str) -> str:
+        """Returns a relative path if possible, so that runs are alike in any folder."""
+        inside = os.path.join(self.home, "")
+        return "." if path == self.home else path.removeprefix(inside)
+
+    def name(self, path: str) -> str:
+        return os.fsencode(self.short(path)).hex()
+
+    def provide(self, folder: str) -> None:
+        if scheduler.idle is None:
+            self.provided_early.append(folder)
+        machine.call("provide", self.name(folder))
+
+    def simulated(self, path: str) -> os.stat_result:
+        if scheduler.idle is not None:
+            return status(*machine.call("stat", -1, self.name(path))[1:])
+        if any(f"{folder}/".startswith(f"{path}/") for folder in self.provided_early):
+            return status(stat.S_IFDIR | 0o755, 0, 4096, 0, 2)
+        raise error(errno.ENOENT)
+
+    def is_simulated(self, path: str) -> bool:
+        with suppress(OSError):
+            return bool(self.simulated(path))
+        return False
+
+    def marks(self, path: str) -> str:
+        return f"{OWN_FOLDER}/_{'' if path == self.home else self.short(path)}"
+
+    def is_hidden(self, path: str) -> bool:
+        return self.is_simulated(self.marks(path) + "/.removed")
+
+    def hide(self, path: str) -> None:
+        if really(path, follow=False):
+            self.provide(self.marks(path) + "/.removed")
+
+    def real(self, path: str, follow: bool = True) -> os.stat_result | None:
+        """Returns the status of a real file or folder, if the node sees that."""
+        if scheduler.idle is None:
+            self.read_early.add(path)
+        elif path == self.home:
+            return None
+        found = really(path, follow)
+        is_covered = found and (self.is_simulated(path) or self.is_hidden(path))
+        return None if is_covered else found
+
+    def check_new_file(self, path: str) -> None:
+        """A Raft must find in a file what it wrote there, and nothing else."""
+        if scheduler.idle is None:
+            problems.too_early(f"writes {self.short(path)}")
+        if path in self.read_outside and self.real(path):
+            problems.mistake(
+                f"your Raft reads and writes {self.short(path)}{problems.here()}, which "
+                "exists on the real disk. Each node must begin without state. Delete "
+                "the file, or hide it in start(): 'if self.first_start: os.remove(...)'.")
+        if path in self.read_early:
+            problems.too_early(f"looks for {self.short(path)}", is_now=False)
+
+
+paths = Paths()
+
+
+class Named(Description):
+    """An open file or folder, with the path at which it was opened."""
+
+    def __init__(self, flags: int, path: str) -> None:
+        super().__init__(flags)
+        self.path = path
+
+
+def really(path: str, follow: bool = True) -> os.stat_result | None:
+    try:
+        return real_stat(path, follow_symlinks=follow)
+    except OSError:
+        return None
+
+
+def is_folder(found: os.stat_result | None) -> bool:
+    return found is not None and stat.S_ISDIR(found.st_mode)
+
+
+def folder_of(number: int) -> str:
+    opened = table.get(number - FIRST) if number >= FIRST else None
+    if not isinstance(opened, Named):
+        raise error(errno.ENOTDIR)
+    return opened.path
+
+
+def absolute(path: Any, dir_fd: int | None = None) -> str:
+    name = os.fsdecode(path)
+    if not name:
+        raise error(errno.ENOENT, path)
+    if "\0" in name:
+        raise ValueError("embedded null byte")
+    if not name.startswith("/"):
+        name = f"{paths.folder if dir_fd is None else folder_of(dir_fd)}/{name}"
+    return os.path.normpath("/" + name.lstrip("/"))
+
+
+def with_number(found: os.stat_result, path: str) -> os.stat_result:
+    """Numbers a folder by its path, because it may be both real and simulated."""
+    if not is_folder(found):
+        return found
+    return status(found.st_mode, hash(paths.short(path)) % 2**32, 4096,
+                  found.st_mtime_ns // 1000, found.st_nlink)
+
+
+def stat_path(path: Any, *, dir_fd: int | None = None,
+              follow_symlinks: bool = True) -> os.stat_result:
+    if isinstance(path, int):
+        return os.fstat(path)
+    full = absolute(path, dir_fd)
+    try:
+        found = paths.real(full, follow_symlinks) or paths.simulated(full)
+    except OSError as failure:
+        raise error(failure.errno or 0, os.fspath(path)) from None
+    return with_number(found, full)
+
+
+def access(path: Any, mode: int, *, effective_ids: bool = False, **options: Any) -> bool:
+    with suppress(OSError):
+        return bool(stat_path(path, **options).st_mode & 0o111 or not mode & os.X_OK)
+    return False
+
+
+def readlink(path: Any, *, dir_fd: int | None = None) -> Any:
+    if not stat.S_ISLNK(stat_path(path, dir_fd=dir_fd, follow_symlinks=False).st_mode):
+        raise error(errno.EINVAL, path)
+    return like(path, real_readlink(absolute(path, dir_fd)))
+
+
+def like(path: Any, name: str) -> Any:
+    """Returns bytes to a caller that has given bytes."""
+    in_bytes = not isinstance(path, int) and isinstance(os.fspath(path), bytes)
+    return os.fsencode(name) if in_bytes else name
+
+
+def mkdir(path: Any, mode: int = 0o777, *, dir_fd: int | None = None) -> None:
+    full = absolute(path, dir_fd)
+    if paths.real(full) or scheduler.idle is None and paths.is_simulated(full):
+        raise error(errno.EEXIST, path)
+    if scheduler.idle is None:
+        paths.provide(full)
+    else:
+        machine.call("mkdir", -1, paths.name(full), path=path)
+
+
+def remove(path: Any, *, dir_fd: int | None = None) -> None:
+    full = absolute(path, dir_fd)
+    real = paths.real(full, follow=False)
+    if is_folder(real or really(full, follow=False) and stat_path(full)):
+        raise error(errno.EISDIR, path)
+    if not real and scheduler.idle is None:
+        raise error(errno.ENOENT, path)
+    paths.hide(full)
+    if not real:
+        machine.call("unlink", -1, paths.name(full), path=path)
+
+
+def rmdir(path: Any, *, dir_fd: int | None = None) -> None:
+    full = absolute(path, dir_fd)
+    real = paths.real(full)
+    if really(full) and listdir(full):
+        raise error(errno.ENOTEMPTY, path)
+    paths.hide(full)
+    if not real:
+        machine.call("rmdir", -1, paths.name(full), path=path)
+
+
+def adopt(path: str) -> None:
+    """Replaces what is real at a path by a durable copy on the node's disk."""
+    real = paths.real(path)
+    if is_folder(real):
+        paths.provide(path)
+    elif real:
+        with open(real_open(path, os.O_RDONLY), "rb") as file, open(path, "wb") as copy:
+            copy.write(file.read())
+            copy.flush()
+            os.fsync(copy.fileno())
+        sync_folder_of(path)
+    for name in listdir(path) if is_folder(really(path)) and os.path.isdir(path) else ():
+        adopt(f"{path}/{name}")
+    paths.hide(path)
+
+
+def sync_folder_of(path: str) -> None:
+    number = os.open(os.path.dirname(path), os.O_RDONLY)
+    try:
+        os.fsync(number)
+    finally:
+        os.close(number)
+
+
+def give_name(call: str, src: Any, dst: Any, source: str, target: str) -> None:
+    paths.check_new_file(target)
+    if really(source):
+        paths.read_outside.discard(source)
+        adopt(source)
+    if is_folder(really(target)) or call == "link" and really(target):
+        adopt(target)
+    arguments = call, -1, paths.name(source), -1, paths.name(target)
+    result = machine.attempt(*arguments)[0]
+    if result == -errno.ENOENT and paths.is_simulated(source):
+        paths.provide(os.path.dirname(target))
+        result = machine.attempt(*arguments)[0]
+    if result < 0:
+        raise error(-result, src, None, dst)
+
+
+def rename(src: Any, dst: Any, *, src_dir_fd: int | None = None,
+           dst_dir_fd: int | None = None) -> None:
+    source, target = absolute(src, src_dir_fd), absolute(dst, dst_dir_fd)
+    give_name("rename", src, dst, source, target)
+    for opened in table.open.values():
+        if isinstance(opened, Named) and f"{opened.path}/".startswith(f"{source}/"):
+            opened.path = target + opened.path.removeprefix(source)
+
+
+def link(src: Any, dst: Any, *, src_dir_fd: int | None = None,
+         dst_dir_fd: int | None = None, follow_symlinks: bool = True) -> None:
+    give_name("link", src, dst, absolute(src, src_dir_fd), absolute(dst, dst_dir_fd))
+
+
+def chdir(path: Any) -> None:
+    if not is_folder(stat_path(path)):
+        raise error(errno.ENOTDIR, path)
+    paths.folder = folder_of(path) if isinstance(path, int) else absolute(path)
+    with suppress(OSError):
+        real_chdir(paths.folder)  # for imports
+
+
+def listdir(path: Any = None) -> list[Any]:
+    path = "." if path is None else path
+    full = folder_of(path) if isinstance(path, int) else absolute(path)
+    if not is_folder(stat_path(path)):
+        raise error(errno.ENOTDIR, path)
+    names: list[str] = []
+    if scheduler.idle is not None and not paths.real(full):
+        number = machine.call("open", -1, paths.name(full), os.O_RDONLY)[0]
+        names += map(os.fsdecode, map(bytes.fromhex, machine.call("list", number)[1::3]))
+        machine.close(number)
+    with suppress(OSError):
+        real = sorted(set(real_listdir(full)) - {"__pycache__", *names})
+        if real and (full == paths.home or paths.is_simulated(paths.marks(full))):
+            real = [one for one in real if not paths.is_hidden(os.path.join(full, one))]
+        names += real
+    return [like(path, name) for name in names if full + name != OWN_FOLDER]
+
+
+class DirEntry:
+    def __init__(self, folder: Any, name: Any) -> None:
+        by_number = isinstance(folder, int)
+        self.name, self.path = name, name if by_number else os.path.join(folder, name)
+        self.full = absolute(self.path, folder if by_number else None)
+
+    def __fspath__(self) -> Any:
+        return self.path
+
+    def is_dir(self, *, follow_symlinks: bool = True) -> bool:
+        return os.path.isdir(self.full) and (follow_symlinks or not self.is_symlink())
+
+    def is_file(self, *, follow_symlinks: bool = True) -> bool:
+        return os.path.isfile(self.full) and (follow_symlinks or not self.is_symlink())
+
+    def is_symlink(self) -> bool:
+        return os.path.islink(self.full)
+
+    def is_junction(self) -> bool:
+        return False
+
+    def inode(self) -> int:
+        return os.lstat(self.full).st_ino
+
+    def stat(self, *, follow_symlinks: bool = True) -> os.stat_result:
+        return stat_path(self.full, follow_symlinks=follow_symlinks)
+
+
+class Scandir(Iterator[DirEntry]):
+    def __init__(self, path: Any = None) -> None:
+        path = "." if path is None else path
+        self.entries = iter([DirEntry(path, name) for name in listdir(path)])
+
+    def __next__(self) -> DirEntry:
+        return next(self.entries)
+
+    def __enter__(self) -> "Scandir":
+        return self
+
+    def close(self, *exception: object) -> None:
+        pass
+
+    __exit__ = close
+
+
+def statvfs(path: Any) -> os.statvfs_result:
+    stat_path(path)
+    total, free = (size // 4096 for size in machine.call("space")[1:])
+    return os.statvfs_result((4096, 4096, total, free, free, total, free, free, 0, 255))
+
+
+def pathconf(path: Any, name: Any) -> int:
+    stat_path(path)
+    return real_pathconf("/", name)
+
+
+def without_effect(path: Any, *values: Any, dir_fd: Any = None, **options: Any) -> None:
+    """Owners, permissions and given times are not kept."""
+    stat_path(path, dir_fd=dir_fd)
+
+
+def install() -> None:
+    replace(os, stat=stat_path, access=access, readlink=readlink, mkdir=mkdir,
+            lstat=functools.partial(stat_path, follow_symlinks=False),
+            remove=remove, unlink=remove, rmdir=rmdir, rename=rename, replace=rename,
+            link=link, chdir=chdir, fchdir=chdir, getcwd=lambda: paths.folder,
+            getcwdb=lambda: os.fsencode(paths.folder), listdir=listdir, scandir=Scandir,
+            DirEntry=DirEntry, statvfs=statvfs, fstatvfs=statvfs, pathconf=pathconf,
+            fpathconf=pathconf, listxattr=lambda path=".", **_: stat_path(path) and [])
+    for name in "chmod", "fchmod", "lchmod", "chown", "fchown", "lchown", "utime":
+        replace(os, **{name: without_effect})

@@ -1,0 +1,303 @@
+"""SQLite's layer of files, locks, time and chance, for the node's machine.
+
+SQLite holds real mutexes while it calls this layer, so nothing here may block. It works
+on images in memory, and notes each system call that its own layer for Unix would make.
+databases.py makes those calls, in their order, before a statement returns.
+"""
+
+import ctypes
+import os
+import time
+from collections import deque
+from collections.abc import Callable
+from contextlib import suppress
+from ctypes import POINTER, c_char_p, c_int, c_int64, c_void_p
+from typing import Any
+
+from . import problems
+from .chance import entropy
+from .paths import absolute, paths, sync_folder_of
+from .scheduler import scheduler
+
+# The numbers of sqlite3.h.
+BUSY, CANTOPEN, NOTFOUND, SHORT_READ = 5, 14, 12, 522
+OPEN_READWRITE, OPEN_CREATE, OPEN_DELETEONCLOSE, OPEN_MAIN_DB = 2, 4, 8, 0x100
+OPEN_ANY_JOURNAL = 0x800 | 0x4000 | 0x80000
+SHARED, RESERVED, PENDING, EXCLUSIVE = 1, 2, 3, 4
+SHM_UNLOCK, SHM_EXCLUSIVE = 1, 8
+POWERSAFE_OVERWRITE = 0x1000
+UNIX_EPOCH_JULIAN_MS = 210_866_760_000_000
+
+
+class Image:
+    def __init__(self, data: bytes = b"") -> None:
+        self.data = bytearray(data)
+        self.handles: list[Handle] = []
+        self.regions: list[Any] = []  # the index of its write-ahead log
+
+
+class Handle:
+    """One of SQLite's open files. A temporary one has no path."""
+
+    def __init__(self, image: Image, path: str, flags: int) -> None:
+        self.image, self.path = image, path
+        self.number: int | None = None  # from its first change on
+        self.is_changed = False
+        self.syncs_folder = bool(flags & OPEN_CREATE and flags & OPEN_ANY_JOURNAL)
+        self.level = 0
+        self.slots: dict[int, bool] | None = None  # of the index; True if exclusive
+        image.handles.append(self)
+
+    def later(self, call: Callable[..., object], *arguments: Any) -> None:
+        if not self.path:
+            return
+        if not self.is_changed:
+            self.is_changed = True
+            layer.calls.append(self.open)
+        layer.calls.append(lambda: call(self.number, *arguments))
+
+    def open(self) -> None:
+        self.number = os.open(self.path, os.O_RDWR | os.O_CREAT)
+
+    def others(self) -> list["Handle"]:
+        return [other for other in self.image.handles if other is not self]
+
+    def close(self) -> None:
+        self.image.handles.remove(self)
+        if self.is_changed:
+            self.later(os.close)
+
+    def read(self, buffer: int, size: int, offset: int) -> int:
+        data = bytes(self.image.data[offset:offset + size])
+        ctypes.memmove(buffer, data.ljust(size, b"\0"), size)
+        return SHORT_READ if len(data) < size else 0
+
+    def write(self, buffer: int, size: int, offset: int) -> None:
+        data = ctypes.string_at(buffer, size)
+        self.image.data += bytes(max(0, offset - len(self.image.data)))
+        self.image.data[offset:offset + size] = data
+        self.later(write_all, data, offset)
+
+    def truncate(self, size: int) -> None:
+        self.image.data[size:] = bytes(max(0, size - len(self.image.data)))
+        self.later(os.ftruncate, size)
+
+    def sync(self, flags: int) -> None:
+        self.later(os.fsync)
+        if self.syncs_folder:
+            self.syncs_folder = False
+            self.later(lambda _: sync_folder_of(self.path))
+
+    def file_size(self, size: Any) -> None:
+        size[0] = len(self.image.data)
+
+    def lock(self, level: int) -> int:
+        """state() cannot wait, so it may always read."""
+        highest = max((other.level for other in self.others()), default=0)
+        if level == SHARED:
+            if highest >= PENDING and scheduler.current is not scheduler.observer:
+                return BUSY
+        elif highest >= RESERVED:
+            return BUSY
+        elif level == EXCLUSIVE and highest:
+            self.level = PENDING
+            return BUSY
+        self.level = max(self.level, level)
+        return 0
+
+    def unlock(self, level: int) -> None:
+        self.level = min(self.level, level)
+
+    def is_reserved(self, result: Any) -> None:
+        result[0] = any(handle.level >= RESERVED for handle in self.image.handles)
+
+    def map_index(self, region: int, size: int, extends: int, address: Any) -> None:
+        regions, self.slots = self.image.regions, self.slots or {}
+        while extends and len(regions) <= region:
+            regions.append(ctypes.create_string_buffer(size))
+        address[0] = ctypes.addressof(regions[region]) if region < len(regions) else None
+
+    def lock_index(self, first: int, count: int, flags: int) -> int:
+        slots, exclusive = range(first, first + count), bool(flags & SHM_EXCLUSIVE)
+        self.slots = {n: kind for n, kind in (self.slots or {}).items() if n not in slots}
+        if flags & SHM_UNLOCK:
+            return 0
+        if any(slot in slots and (exclusive or kind) for other in self.others()
+               for slot, kind in (other.slots or {}).items()):
+            return BUSY
+        self.slots.update(dict.fromkeys(slots, exclusive))
+        return 0
+
+    def unmap_index(self, deletes: int) -> None:
+        self.slots = None
+        if all(handle.slots is None for handle in self.image.handles):
+            self.image.regions.clear()
+
+
+def write_all(number: int, data: bytes, offset: int) -> None:
+    while data:
+        size = os.pwrite(number, data, offset)
+        data, offset = data[size:], offset + size
+
+
+def remove(path: str) -> None:
+    with suppress(FileNotFoundError):
+        os.remove(path)
+
+
+class Layer:
+    def __init__(self) -> None:
+        # The files that are open or have calls waiting. None stands for a deleted one.
+        self.images: dict[str, Image | None] = {}
+        self.handles: dict[int, Handle] = {}  # by the address of SQLite's structure
+        self.calls: deque[Callable[[], object]] = deque()
+        self.slept_us = 0  # what SQLite would have waited for locks
+
+    def forget_closed(self) -> None:
+        self.images = {path: image for path, image in self.images.items()
+                       if image and image.handles}
+
+    def find(self, path: str, flags: int) -> Image | None:
+        """The Raft may have replaced a database that is still open. A real file is read
+        only if SQLite would not create it."""
+        image, is_main = self.images.get(path), flags & OPEN_MAIN_DB
+        if path in self.images and (self.calls or not is_main):
+            return image
+        if not (is_main and not flags & OPEN_CREATE or paths.is_simulated(path)):
+            return None
+        with open(path, "r+b" if flags & OPEN_READWRITE else "rb", 0) as file:
+            data = file.readall()
+        return image if image and image.data == data else Image(data)
+
+    def open(self, name: bytes | None, file: int, flags: int, used_flags: Any) -> int:
+        c_void_p.from_address(file).value = None
+        path = absolute_of(name) if name and not flags & OPEN_DELETEONCLOSE else ""
+        try:
+            image = self.find(path, flags) if path else Image()
+        except OSError:
+            return CANTOPEN
+        if image is None and not flags & OPEN_CREATE:
+            return CANTOPEN
+        handle = self.handles[file] = Handle(image or Image(), path, flags)
+        if image is None:
+            handle.later(lambda _: None)
+        if path:
+            self.images[path] = handle.image
+        if used_flags:
+            used_flags[0] = flags
+        c_void_p.from_address(file).value = ctypes.addressof(FILE_METHODS)
+        return 0
+
+    def exists(self, path: str) -> bool:
+        is_known = path in self.images
+        return bool(self.images[path]) if is_known else paths.is_simulated(path)
+
+    def delete(self, name: bytes, syncs_folder: int) -> None:
+        if self.exists(path := absolute_of(name)):
+            self.images[path] = None
+            self.calls.append(lambda: remove(path))
+            if syncs_folder:
+                self.calls.append(lambda: sync_folder_of(path))
+
+    def access(self, name: bytes, flags: int, result: Any) -> None:
+        result[0] = self.exists(absolute_of(name))
+
+    def full_path(self, name: bytes, size: int, buffer: int) -> int:
+        """Journals may contain it, so it is one that is alike in any real folder."""
+        path = os.fsencode(paths.short(absolute(name))) + b"\0"
+        ctypes.memmove(buffer, path, min(len(path), size))
+        return CANTOPEN if len(path) > size else 0
+
+    def randomness(self, size: int, buffer: int) -> int:
+        ctypes.memmove(buffer, entropy.source.randbytes(size), size)
+        return size
+
+    def sleep(self, length_us: int) -> int:
+        self.slept_us += length_us
+        return length_us
+
+    def time_ms(self, result: Any) -> None:
+        task = scheduler.current
+        task.polls_left += 1  # so that reading the clock does not block
+        result[0] = UNIX_EPOCH_JULIAN_MS + time.time_ns() // 10**6
+
+
+layer = Layer()
+
+
+def absolute_of(name: bytes) -> str:
+    return os.path.join(paths.home, os.fsdecode(name))
+
+
+_callbacks: list[Any] = []  # ctypes frees one that has no reference
+
+
+def callback(function: Callable[..., Any], *types: Any) -> int | None:
+    """Returns the address of a C function. Its first argument is an address."""
+    def call(*arguments: Any) -> int:
+        try:
+            return function(*arguments) or 0
+        except Exception as error:
+            problems.raised("the kit", error)
+
+    _callbacks.append(ctypes.CFUNCTYPE(c_int, c_void_p, *types)(call))
+    return ctypes.cast(_callbacks[-1], c_void_p).value
+
+
+def of_file(method: Callable[..., Any], *types: Any) -> int | None:
+    return callback(lambda file, *rest: method(layer.handles[file], *rest), *types)
+
+
+def of_layer(method: Callable[..., Any], *types: Any) -> int | None:
+    return callback(lambda _, *rest: method(*rest), *types)
+
+
+class FileMethods(ctypes.Structure):
+    """sqlite3_io_methods"""
+
+    _fields_ = [("version", c_int), ("methods", c_void_p * 16)]
+
+
+class Vfs(ctypes.Structure):
+    """The beginning of sqlite3_vfs"""
+
+    _fields_ = [("version", c_int), ("file_size", c_int), ("path_size", c_int),
+                ("next", c_void_p), ("name", c_char_p), ("data", c_void_p),
+                ("methods", c_void_p * 13)]
+
+
+FILE_METHODS = FileMethods(2, (
+    callback(lambda file: layer.handles.pop(file).close()),
+    of_file(Handle.read, c_void_p, c_int, c_int64),
+    of_file(Handle.write, c_void_p, c_int, c_int64), of_file(Handle.truncate, c_int64),
+    of_file(Handle.sync, c_int), of_file(Handle.file_size, POINTER(c_int64)),
+    of_file(Handle.lock, c_int), of_file(Handle.unlock, c_int),
+    of_file(Handle.is_reserved, POINTER(c_int)),
+    callback(lambda *_: NOTFOUND, c_int, c_void_p),  # file control
+    callback(lambda _: 4096), callback(lambda _: POWERSAFE_OVERWRITE),  # the device
+    of_file(Handle.map_index, c_int, c_int, c_int, POINTER(c_void_p)),
+    of_file(Handle.lock_index, c_int, c_int, c_int),
+    callback(lambda _: 0),  # a memory barrier
+    of_file(Handle.unmap_index, c_int)))
+
+# By their positions in sqlite3_vfs.
+VFS_METHODS = {
+    0: of_layer(layer.open, c_char_p, c_void_p, c_int, POINTER(c_int)),
+    1: of_layer(layer.delete, c_char_p, c_int),
+    2: of_layer(layer.access, c_char_p, c_int, POINTER(c_int)),
+    3: of_layer(layer.full_path, c_char_p, c_int, c_void_p),
+    8: of_layer(layer.randomness, c_int, c_void_p), 9: of_layer(layer.sleep, c_int),
+    12: of_layer(layer.time_ms, POINTER(c_int64))}
+
+
+def install(connection: object) -> None:
+    """Takes the place of SQLite's layers for Unix. A Python with a static SQLite hides
+    its functions, so they are found through a connection: its first field points to
+    SQLite's structure, whose first field points to the first layer."""
+    database = c_void_p.from_address(id(connection) + object.__basicsize__).value
+    address = c_void_p.from_address(database or 0).value
+    while address:
+        vfs = Vfs.from_address(address)
+        for position, method in VFS_METHODS.items() if b"unix" in vfs.name else ():
+            vfs.methods[position] = method
+        address = vfs.next
