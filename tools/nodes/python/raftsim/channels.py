@@ -15,8 +15,8 @@ from .scheduler import scheduler
 
 OBJECT_ADDRESS = re.compile(rb"(?<= at 0x)[0-9a-f]{6,16}(?=>)")
 
-# A call carries no more, because a full buffer would leave the rest to be carried again.
-CHUNK_SIZE = 262_144
+# No buffer takes more, and so a call need not carry more.
+CHUNK_SIZE = 640_000
 
 # A loop that sends and never blocks is a busy one. A send counts as so many polls.
 SEND_POLLS = 50
@@ -51,14 +51,14 @@ class Traffic:
 traffic = Traffic()
 
 
-def retry(number: int, call: Call, needed: int, seconds: float | None) -> list[Any]:
-    """Makes the call whenever the descriptor has one of the `needed` events, or whenever
-    it changes if that is 0. Returns the first reply other than EAGAIN, or [-EAGAIN]."""
+def retry(number: int, call: Call, event: int, seconds: float | None) -> list[Any]:
+    """Makes the call whenever the descriptor has the event. Returns the first reply
+    other than EAGAIN, or [-EAGAIN] when time is up."""
     state, reply = machine.readiness[number], [-errno.EAGAIN]
 
     def attempt() -> bool:
         nonlocal reply
-        if not needed or state.events & (needed | POLLERR | POLLHUP):
+        if state.events & (event | POLLERR | POLLHUP):
             reply = machine.attempt(*call)
         return reply[0] != -errno.EAGAIN
 
@@ -93,8 +93,7 @@ class Channel(Description):
         return self.limits.get(event) or None
 
     def take(self, number: int, call: Call, waits: bool = True) -> list[Any]:
-        needed = 0 if self.flags & os.O_ACCMODE == os.O_WRONLY else POLLIN
-        reply = retry(number, call, needed, self.patience(POLLIN, waits))
+        reply = retry(number, call, POLLIN, self.patience(POLLIN, waits))
         if reply[0] < 0:
             raise error(-reply[0])
         return reply
@@ -109,7 +108,7 @@ class Channel(Description):
         table.held.append(number)
         while True:
             chunk = data[n_sent:n_sent + CHUNK_SIZE]
-            size = retry(number, (name, number, chunk.hex(), *to), 0, seconds)[0]
+            size = retry(number, (name, number, chunk.hex(), *to), POLLOUT, seconds)[0]
             n_sent += max(size, 0)
             if size >= 0 and node:
                 traffic.told.add(node)
@@ -123,11 +122,15 @@ class Channel(Description):
         return n_sent
 
     def read(self, number: int, size: int) -> bytes:
+        if self.flags & os.O_ACCMODE == os.O_WRONLY:
+            raise error(errno.EBADF)
         if size == 0:
             return b""
         return bytes.fromhex(self.take(number, ("read", number, size))[1])
 
     def write(self, number: int, data: Any) -> int:
+        if self.flags & os.O_ACCMODE == os.O_RDONLY:
+            raise error(errno.EBADF)
         return self.put(number, bytes(memoryview(data)))
 
 
