@@ -555,6 +555,7 @@ static int64_t read_stream(struct open_file *file, size_t size, bool peeks)
             return file->error != 0 ? -take_error(file) : -LINUX_EAGAIN;
         }
     }
+    size_t wanted = size;
     size = size < unread_of(end) ? size : unread_of(end);
     size = end->is_local || peeks ? size : split(kernel, size);
     give_data(kernel,
@@ -566,7 +567,7 @@ static int64_t read_stream(struct open_file *file, size_t size, bool peeks)
     }
     /* A kit may take a short read for the end of the data, as epoll(7) allows.
      */
-    kernel__notice(file, !peeks && size > 0 && unread_of(end) > 0);
+    kernel__notice(file, !peeks && size < wanted && unread_of(end) > 0);
     return (int64_t)size;
 }
 
