@@ -46,7 +46,7 @@ The distribution's Python starts several times as fast as one behind a script of
 ## The standard library works, repeats, and leaves real files alone
 
   $ checks python3 $all
-  files holds machine holds clocks holds busy_loops holds chance holds threads holds tcp holds udp holds addresses holds http holds asyncio holds recovery holds AS EXPECTED
+  files holds machine holds clocks holds busy_loops holds chance holds threads holds tcp holds udp holds full_buffers holds closing holds epoll holds imports holds addresses holds http holds asyncio holds recovery holds AS EXPECTED
   $ cat real; ls
   kept
   bad.json
@@ -58,7 +58,7 @@ The distribution's Python starts several times as fast as one behind a script of
 
   $ python=$(PYENV_VERSION=3.13 python3.13 -c 'import sys; print(sys.executable)' 2>/dev/null) || exit 80
   $ checks "$python" $all
-  files holds machine holds clocks holds busy_loops holds chance holds threads holds tcp holds udp holds addresses holds http holds asyncio holds recovery holds AS EXPECTED
+  files holds machine holds clocks holds busy_loops holds chance holds threads holds tcp holds udp holds full_buffers holds closing holds epoll holds imports holds addresses holds http holds asyncio holds recovery holds AS EXPECTED
 
 ## Flask, requests and RPyC work (long)
 
