@@ -70,6 +70,9 @@ taken for what, in many layouts of structs, is tested without a cluster, in test
   $ raftsim explain restart.json --node './lab cleared-vote' | unwrap |
   >     pick -o 'the crash lost|could not be traced|forgets that it voted' | uniq
   forgets that it voted
+  $ raftsim run restart.json --node './lab wrong-service' 2>/dev/null | unwrap | pick -o 'unknown service: [^,]*, [^,]*"' | uniq
+  unknown service: a call names "raft.Elect", but labrpc needs "Raft.Elect"
+  [3]
   $ scenario '"nodes": 3, "workload": {"rate": "50/s"}, "snapshots": {"every": 3},
   >     "faults": [{"at": "800ms", "crash": "leader", "for": "1ms"}]' >compacted.json
   $ raftsim run compacted.json --node './lab lost-index' 2>/dev/null | unwrap | pick -o 'snapshot forgotten|Cut stands for 0'

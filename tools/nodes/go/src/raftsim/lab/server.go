@@ -18,7 +18,7 @@ type ClientEnd struct {
 
 // Call sends a request and waits for the reply. It returns false if none comes.
 func (e *ClientEnd) Call(method string, args, reply interface{}) bool {
-	return e.call(method[strings.LastIndex(method, ".")+1:], args, reply)
+	return e.call(method, args, reply)
 }
 
 // api is what the Rafts of all years of the lab have, beside Start.
@@ -61,13 +61,25 @@ func (s *server) start(id, servers int, call func(to int, method string, args, r
 	for i := range peers {
 		to := i + 1
 		peers[i] = &ClientEnd{func(method string, args, reply interface{}) bool {
-			return call(to, method, args, reply)
+			return call(to, s.methodOf(method), args, reply)
 		}}
 	}
 	made := s.create.Call([]reflect.Value{reflect.ValueOf(peers), reflect.ValueOf(id - 1), s.disk, s.applyCh})
 	s.api = made[0].Interface().(api)
 	s.raft = reflect.ValueOf(s.api)
 	close(s.made)
+}
+
+// methodOf takes the service from a name such as "Raft.RequestVote". As in labrpc, it has to
+// be the name of the Raft's type, which is known when Make has returned.
+func (s *server) methodOf(name string) string {
+	method := name[strings.LastIndex(name, ".")+1:]
+	if s.api != nil {
+		if wanted := reflect.Indirect(s.raft).Type().Name() + "." + method; name != wanted {
+			panic(fmt.Sprintf("unknown service: a call names %q, but labrpc needs %q", name, wanted))
+		}
+	}
+	return method
 }
 
 // propose calls Start.
