@@ -70,6 +70,41 @@ Two candidates ask at once, and a voter lets go of its mutex between the check a
   $ test -e /var/a/state
   [1]
 
+## System calls do what they do on Linux
+
+  $ build $rafts/odd -o odd
+  $ run idle.json --node './odd system' | pick '^system:|EXPECTED'
+  system: chdir /cwd/sub <nil> written before Run
+  system: copy <nil> written
+  system: stat 9 true <nil> true
+  system: stack map[9:true]
+  system: flock resource temporarily unavailable <nil>
+  system: list 101 <nil>
+  system: errors readlink copy: invalid argument chmod missing: no such file or directory
+  system: blocking socket true 1048576 <nil>
+  system: hosts [127.0.0.1/8] [127.0.0.1] <nil>
+  AS EXPECTED (--node './odd system')
+
+## Waits end after their deadline, and the time of day outlasts a crash
+
+  $ build $rafts/odd -o odd
+  $ run idle.json --node './odd clocks' | pick '^clock:|EXPECTED' | sort -u
+  AS EXPECTED (--node './odd clocks')
+  clock: after the last life true
+  clock: deadline ends late true
+  clock: one time of day true
+  clock: readings differ true
+  clock: sleep ends late true
+  clock: timer ends late true
+
+## A dial during the start succeeds, and connects when its peer listens
+
+  $ build $rafts/odd -o odd
+  $ run idle.json --node './odd greets' | pick '^greets:|EXPECTED'
+  greets: after the start, dial tcp 127.0.0.1:7002: connect: connection refused
+  greets: hello to 127.0.0.1:7002 <nil>
+  AS EXPECTED (--node './odd greets')
+
 ## A loop that polls lets time pass
 
   $ build $rafts/odd -o odd
@@ -151,12 +186,16 @@ One place is one cause, whatever the state in its text. That of an assertion is 
 ## What cannot be simulated is refused by name, and is no finding
 
   $ build $rafts/odd -o odd
-  $ for deed in locks waits executes maps unix dials; do refused raftsim run idle.json --node "./odd $deed"; done
+  $ for deed in locks waits executes forks maps unix links splices raw dials; do refused raftsim run idle.json --node "./odd $deed"; done
   raftsim: --node './odd locks': State is blocked. It must read the Raft's fields without taking a lock
   raftsim: --node './odd waits': the function that was given to raftsim.Run does not return. It must not wait for other nodes: start what does with 'go'
   raftsim: --node './odd executes': the program uses child processes, which raftsim cannot simulate. Call that code in the same process, or leave it out
+  raftsim: --node './odd forks': the program uses child processes, which raftsim cannot simulate. Call that code in the same process, or leave it out
   raftsim: --node './odd maps': the program uses mmap, which raftsim cannot simulate. Give the Raft a store that writes plain files, or uses Node.Store
   raftsim: --node './odd unix': the program uses Unix sockets, which raftsim cannot simulate. Use TCP or net.Pipe
+  raftsim: --node './odd links': the program uses os.Symlink (system call 266), which raftsim cannot simulate. Leave it out under the build tag raftsim
+  raftsim: --node './odd splices': the program uses syscall.Splice (system call 275), which raftsim cannot simulate. Leave it out under the build tag raftsim
+  raftsim: --node './odd raw': the program uses syscall.RawSyscall6 (system call 291), which raftsim cannot simulate. Leave it out under the build tag raftsim
   raftsim: --node './odd dials': the program connects to port 7099, which belongs to no node. Give it the addresses of Node.Address, or set Options.NodeOfPort or NodeOfHost
 
 ## An endless step is stopped (long)
@@ -341,7 +380,7 @@ Here the probe draws from the real clock, by a system call that the kit does not
   > import ("syscall"; "unsafe")
   > func init() {
   >     var t syscall.Timespec
-  >     syscall.RawSyscall6(syscall.SYS_CLOCK_GETTIME, 0, uintptr(unsafe.Pointer(&t)), 0, 0, 0, 0)
+  >     syscall.RealSyscall6(syscall.SYS_CLOCK_GETTIME, 0, uintptr(unsafe.Pointer(&t)), 0, 0, 0, 0)
   >     mix(int(t.Nsec))
   > }
   > END

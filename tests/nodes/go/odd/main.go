@@ -100,6 +100,9 @@ func noEntry(uint64) raftsim.Entry { panic("no entry") }
 
 var deeds = map[string]func(n *raftsim.Node){
 	"files":        files,
+	"clocks":       clocks,
+	"greets":       greets,
+	"system":       system,
 	"never-starts": func(*raftsim.Node) { panic("no start") },
 	"second-fails": func(n *raftsim.Node) { assert(n.ID != 2, "node 2") },
 	"no-state":     func(*raftsim.Node) { state = nil },
@@ -120,6 +123,10 @@ var deeds = map[string]func(n *raftsim.Node){
 	"executes": func(*raftsim.Node) { exec.Command("true").Run() },
 	"maps":     func(*raftsim.Node) { syscall.Mmap(0, 0, 1, 0, 0) },
 	"unix":     func(*raftsim.Node) { net.Listen("unix", "socket") },
+	"forks":    func(*raftsim.Node) { os.StartProcess("/bin/true", nil, &os.ProcAttr{}) },
+	"links":    func(*raftsim.Node) { os.Symlink("a", "b") },
+	"splices":  func(*raftsim.Node) { syscall.Splice(0, nil, 1, nil, 1, 0) },
+	"raw":      func(*raftsim.Node) { syscall.RawSyscall6(syscall.SYS_EPOLL_CREATE1, 0, 0, 0, 0, 0, 0) },
 	"dials":    func(*raftsim.Node) { net.Dial("tcp", "localhost:7099") },
 	"polls": func(*raftsim.Node) {
 		go func() {
@@ -132,7 +139,7 @@ var deeds = map[string]func(n *raftsim.Node){
 			for left := 1000; left > 0; {
 				left--
 			}
-			if time.Since(began) > 0 {
+			if time.Since(began) > 10*time.Microsecond {
 				panic("a loop was held up")
 			}
 		}

@@ -3,9 +3,13 @@
 package raft
 
 import (
+	"bytes"
 	"encoding/json"
+	"io"
+	"log"
 	"math/rand"
 	"os"
+	"path/filepath"
 	"sync"
 	"time"
 )
@@ -49,35 +53,71 @@ type Server struct {
 	heard              time.Time
 	match              map[int]int
 	news               map[int]chan bool
-
-	// VoteRace plants a defect: Vote lets go of the mutex before it votes.
-	VoteRace bool
 }
 
+// Variant plants a defect, or names another way to be right.
+var Variant string
+
+const maxEntries = 64 // in a request, which has to fit a datagram
+
+// must ends the process, because memory may now be ahead of the disk. A panic would not
+// do: net/http recovers from it.
 func must(err error) {
 	if err != nil {
-		panic(err)
+		log.Fatal(err)
 	}
 }
 
 // New starts server id, from 1, with what is in its file.
 func New(id, servers int, path string, t Transport, apply func(index int, command string)) *Server {
 	s := &Server{id: id, servers: servers, transport: t, apply: apply, log: []Entry{{}}, heard: time.Now()}
-	var err error
-	s.file, err = os.OpenFile(path, os.O_RDWR|os.O_CREATE|os.O_APPEND, 0o600)
-	must(err)
-	for records := json.NewDecoder(s.file); records.More(); {
-		var r record
-		must(records.Decode(&r))
-		s.term, s.vote, s.log = r.Term, r.Vote, append(s.log[:r.Keep], r.Entries...)
-	}
+	s.load(path)
 	go s.watch()
 	return s
 }
 
+// load cuts off a record that a crash has torn. It makes the rest durable, and the file's
+// name too, because the last process may have ended before it could.
+func (s *Server) load(path string) {
+	var err error
+	s.file, err = os.OpenFile(path, os.O_RDWR|os.O_CREATE|os.O_APPEND, 0o600)
+	must(err)
+	content, err := io.ReadAll(s.file)
+	must(err)
+	records, end := json.NewDecoder(bytes.NewReader(content)), int64(0)
+	for r := (record{}); records.Decode(&r) == nil; r, end = (record{}), records.InputOffset() {
+		s.term, s.vote, s.log = r.Term, r.Vote, append(s.log[:r.Keep], r.Entries...)
+	}
+	if Variant != "keeps-torn" {
+		must(s.file.Truncate(end))
+	}
+	must(s.file.Sync())
+	if Variant != "unsynced-name" {
+		must(syncPath(filepath.Dir(path)))
+	}
+}
+
+func syncPath(path string) error {
+	f, err := os.Open(path)
+	if err != nil {
+		return err
+	}
+	defer f.Close()
+	return f.Sync()
+}
+
 func (s *Server) save(keep int) {
 	must(json.NewEncoder(s.file).Encode(record{s.term, s.vote, keep, s.log[keep:]}))
-	must(s.file.Sync())
+	switch Variant {
+	case "wrong-file":
+		must(syncPath("."))
+	case "syncs-again":
+		for s.file.Sync() != nil {
+			time.Sleep(10 * time.Millisecond)
+		}
+	default:
+		must(s.file.Sync())
+	}
 }
 
 func (s *Server) follow(term int) {
@@ -141,7 +181,7 @@ func (s *Server) Vote(r Request, reply *Reply) error {
 	reply.OK = r.Term == s.term && (s.vote == 0 || s.vote == r.From) &&
 		(r.LogTerm > s.log[last].Term || r.LogTerm == s.log[last].Term && r.LogIndex >= last)
 	if reply.OK {
-		if s.VoteRace {
+		if Variant == "race" {
 			s.mu.Unlock()
 			s.mu.Lock()
 		}
@@ -203,7 +243,11 @@ func (s *Server) replicate(peer, term, next int, news chan bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for s.term == term {
-		request := Request{term, s.id, next - 1, s.log[next-1].Term, s.commit, append([]Entry(nil), s.log[next:]...)}
+		entries := s.log[next:]
+		if len(entries) > maxEntries {
+			entries = entries[:maxEntries]
+		}
+		request := Request{term, s.id, next - 1, s.log[next-1].Term, s.commit, append([]Entry(nil), entries...)}
 		s.mu.Unlock()
 		var reply Reply
 		err := s.transport.Call(peer, "Server.Append", request, &reply)

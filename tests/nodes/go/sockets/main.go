@@ -1,7 +1,7 @@
 //go:build raftsim
 
 // The Raft of ../raft over net/rpc, HTTP or UDP, which the first argument names.
-// With the second one "race", it has the race in Vote. With "hosts", all nodes have one port.
+// The second one is a variant of that Raft or of the transport. With "hosts", all nodes have one port.
 package main
 
 import (
@@ -16,6 +16,7 @@ import (
 	"os"
 	"raftsim"
 	"sync"
+	"syscall"
 	"time"
 
 	"example.com/rafts/raft"
@@ -50,8 +51,13 @@ type transport interface {
 
 type overRPC struct {
 	*raftsim.Node
-	mu      sync.Mutex
-	clients map[int]*rpc.Client
+	peers []peer
+}
+
+type peer struct {
+	mu     sync.Mutex
+	client *rpc.Client
+	turn   sync.Mutex
 }
 
 func (t *overRPC) serve(s *raft.Server) {
@@ -59,22 +65,46 @@ func (t *overRPC) serve(s *raft.Server) {
 	listener, err := net.Listen("tcp", address(t.Node, t.ID))
 	must(err)
 	go rpc.Accept(listener)
+	for id := 1; id <= t.Nodes && variant == "dials-first"; id++ {
+		_, err := t.connect(id)
+		must(err)
+	}
+}
+
+func (t *overRPC) connect(id int) (*rpc.Client, error) {
+	p := &t.peers[id]
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if p.client == nil {
+		connection, err := net.DialTimeout("tcp", address(t.Node, id), patience)
+		if variant == "never-refused" && errors.Is(err, syscall.ECONNREFUSED) {
+			panic(err)
+		} else if err != nil {
+			return nil, err
+		}
+		p.client = rpc.NewClient(connection)
+	}
+	return p.client, nil
 }
 
 // Call keeps a connection until it breaks, and has no timeout.
-func (t *overRPC) Call(peer int, method string, args, reply interface{}) (err error) {
-	t.mu.Lock()
-	if t.clients[peer] == nil {
-		t.clients[peer], err = rpc.Dial("tcp", address(t.Node, peer))
-		must(err)
+func (t *overRPC) Call(id int, method string, args, reply interface{}) error {
+	p := &t.peers[id]
+	if variant == "serial" { // one call at a time
+		p.turn.Lock()
+		defer p.turn.Unlock()
 	}
-	client := t.clients[peer]
-	t.mu.Unlock()
+	client, err := t.connect(id)
+	if err != nil {
+		return err
+	}
 	if err = client.Call(method, args, reply); err != nil {
 		client.Close()
-		t.mu.Lock()
-		delete(t.clients, peer)
-		t.mu.Unlock()
+		p.mu.Lock()
+		defer p.mu.Unlock()
+		if p.client == client {
+			p.client = nil
+		}
 	}
 	return err
 }
@@ -131,7 +161,7 @@ func (t *overUDP) serve(s *raft.Server) {
 	socket, err := net.ListenPacket("udp", address(t.Node, t.ID))
 	must(err)
 	go func() {
-		for b := make([]byte, 1<<22); ; {
+		for b := make([]byte, 1<<16); ; {
 			size, from, err := socket.ReadFrom(b)
 			must(err)
 			socket.WriteTo(answer(s, b[:size]), from)
@@ -148,7 +178,7 @@ func (t *overUDP) Call(peer int, method string, args, reply interface{}) error {
 	socket.Write(pack(method, args))
 	b := make([]byte, 256)
 	size, err := socket.Read(b)
-	if errors.Is(err, os.ErrDeadlineExceeded) {
+	if err != nil {
 		return err
 	}
 	return json.Unmarshal(b[:size], reply)
@@ -160,19 +190,18 @@ func main() {}
 func init() {
 	timeout := [2]time.Duration{300 * time.Millisecond, 600 * time.Millisecond}
 	options := raftsim.Options{ElectionTimeout: timeout}
-	if variant == "hosts" {
+	if raft.Variant = variant; variant == "hosts" {
 		options.NodeOfHost = nodeOfHost
 	}
 	raftsim.Run(options, func(n *raftsim.Node) raftsim.Raft {
 		t := map[string]transport{
-			"rpc":  &overRPC{Node: n, clients: map[int]*rpc.Client{}},
+			"rpc":  &overRPC{Node: n, peers: make([]peer, n.Nodes+1)},
 			"http": overHTTP{n},
 			"udp":  &overUDP{Node: n},
 		}[os.Args[1]]
 		s := raft.New(n.ID, n.Nodes, "data/raft.log", t, func(index int, command string) {
 			n.Applied(uint64(index), command)
 		})
-		s.VoteRace = variant == "race"
 		t.serve(s)
 		return raftsim.Raft{State: func() raftsim.State { return raft.State(s) }, Propose: s.Submit}
 	})

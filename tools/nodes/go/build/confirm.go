@@ -18,6 +18,9 @@ const probeSteps = 4000
 // The probe takes half a second on an idle machine.
 const probePatience = 2 * time.Minute
 
+// The replies to the probe's calls, by name. Any other call gives EPERM.
+var probeReplies = map[string]string{"pipe": "[0,[0,0,1,4],0,1]", "write": "[1,[0,1]]", "read": `[1,[0,0],"01"]`}
+
 // probe returns the answers of the program to a life. With `disturbed`, it changes
 // everything that must not matter.
 func probe(program string, seed, steps int, disturbed bool) ([]byte, error) {
@@ -42,6 +45,13 @@ func probe(program string, seed, steps int, disturbed bool) ([]byte, error) {
 	fmt.Fprintf(in, `{"input":"start","node":1,"nodes":2,"life":1,"seed":%d,"election_timeout_min_us":150000}`+"\n", seed)
 	for step := 1; step <= steps; step++ {
 		line, err := reader.ReadBytes('\n')
+		for ; err == nil && line[0] == '['; line, err = reader.ReadBytes('\n') {
+			reply, found := probeReplies[strings.Split(string(line), `"`)[1]]
+			if !found {
+				reply = "[-1,[]]"
+			}
+			fmt.Fprintln(in, reply)
+		}
 		if err != nil || !bytes.Contains(line, []byte(`"send"`)) {
 			return nil, fmt.Errorf("the probe has failed in step %d: %s", step, bytes.TrimSpace(line))
 		}

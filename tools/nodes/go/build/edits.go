@@ -1,5 +1,7 @@
 package main
 
+import "runtime"
+
 // An edit changes one place of Go's standard library. No line is added, so that
 // tracebacks match the installed source.
 type edit struct {
@@ -30,15 +32,20 @@ var edits = []edit{
 	{file: "runtime/signal_unix.go", old: "func sighandler(sig uint32, info *siginfo, ctxt unsafe.Pointer, gp *g) {",
 		new: "@ if sig == _SIGVTALRM { simTick((&sigctxt{info, ctxt}).sigpc()); return };"},
 
-	// Nothing comes from the system: its random bytes and cycles, the number of the
-	// process, and the environment, whose size would move the addresses of all objects.
+	// Nothing comes from the system: its random bytes and cycles, and the environment,
+	// whose size would move the addresses of all objects.
 	{file: "runtime/proc.go", old: "func schedinit() {", new: "@ startupRandomData = simStartup[:];", until: 21},
 	{file: "runtime/proc.go", old: "func schedinit() {", new: "@ startupRand = simStartup[:];", since: 22},
 	{file: "runtime/proc.go", old: "int64Hash(uint64(cputicks()),", new: "int64Hash(1,", until: 21},
 	{file: "runtime/vgetrandom_linux.go", old: "func vgetrandomInit() {", new: "@ return;", since: 24},
 	{file: "runtime/runtime1.go", old: "func goenvs_unix() {", new: "@ envs = []string{}; return;"},
-	{file: "os/exec.go", old: "func Getpid() int {",
-		new: "@ pid, _, _ := syscall.RawSyscall(syscall.SYS_GETPID, 0, 0, 0); return int(pid);"},
+
+	// Two readings of the clock differ, and a timer ends after its deadline.
+	{file: "time/time.go", old: "func Since(t Time) Duration {", new: "@ return Now().Sub(t);"},
+	{file: "time/time.go", old: "func Until(t Time) Duration {", new: "@ return t.Sub(Now());"},
+	{file: "time/sleep.go", old: "func when(d Duration) int64 {", new: "@ d = simWait(d);"},
+	{file: "runtime/time.go", old: "func timeSleep(ns int64) {", new: "@ ns = SimWait(ns);"},
+	{file: "runtime/netpoll.go", old: "(pd *pollDesc, d int64, mode int) {", new: "@ d = SimWait(d);"},
 
 	// Package raftsim is initialized before the program's packages, can replace
 	// main, and hears of a panic or an exit.
@@ -65,13 +72,27 @@ var edits = []edit{
 	{file: "syscall/syscall_linux.go", old: "\nfunc Syscall(", new: "\nfunc unusedSyscall("},
 	{file: "syscall/syscall_linux.go", old: "\nfunc Syscall6(", new: "\nfunc unusedSyscall6("},
 	{file: "syscall/syscall_linux.go", old: "\nfunc RawSyscall(", new: "\nfunc unusedRawSyscall("},
-	{file: "syscall/syscall_unix.go", old: "proto int) (fd [2]int, err error) {", new: "@ Syscall(SYS_SOCKETPAIR, 0, 0, 0);"},
+	{file: "syscall/syscall_linux.go", old: "\nfunc RawSyscall6(", new: "\nfunc RealSyscall6("},
+	{file: "runtime/internal/syscall/syscall_linux.go", old: "_RawSyscall6 syscall.RawSyscall6",
+		new: "_RawSyscall6 syscall.RealSyscall6", until: 22},
+	{file: "syscall/syscall_linux.go", old: "//go:linkname RawSyscall6", new: "//", since: 23},
+	{file: "syscall/syscall_linux.go", old: "\nfunc rawSyscallNoError(", new: "\nfunc unusedNoError("},
+	{file: "syscall/asm_linux_" + runtime.GOARCH + ".s", old: "TEXT ·rawSyscallNoError(", new: "TEXT ·unusedNoError("},
+	{file: "syscall/syscall_linux_amd64.go", old: "\nfunc gettimeofday(", new: "\nfunc unusedTimeOfDay("},
+	{file: "syscall/asm_linux_amd64.s", old: "TEXT ·gettimeofday(", new: "TEXT ·unusedTimeOfDay("},
+	{file: "syscall/exec_unix.go", old: "\nfunc forkExec(argv0 string, argv []string, attr *ProcAttr) (pid int, err error) {",
+		new: "@ Syscall(SYS_EXECVE, 0, 0, 0);"},
 	{file: "os/exec/exec.go", old: "func (c *Cmd) Start() error {", new: "@ syscall.Syscall(syscall.SYS_EXECVE, 0, 0, 0);"},
 	{file: "runtime/netpoll_epoll.go", old: "func netpollinit() {", new: "@ return;"},
 	{file: "runtime/netpoll.go", old: "netpollopen(fd, pd)", new: "0; simPollOpen(fd, pd)"},
 	{file: "runtime/netpoll.go", old: "netpollclose(pd.fd)", new: "simPollOpen(pd.fd, nil)"},
 	{file: "net/lookup.go", old: "func (r *Resolver) lookupIPAddr(ctx context.Context, network, host string) ([]IPAddr, error) {",
 		new: "@ return simLookup(host), nil;"},
+	{file: "net/lookup.go", old: "return r.lookupHost(ctx, host)", new: "return []string{simLookup(host)[0].String()}, nil"},
+	{file: "net/interface_linux.go", old: "func interfaceTable(ifindex int) ([]Interface, error) {",
+		new: "@ return []Interface{simLoopback}, nil;"},
+	{file: "net/interface_linux.go", old: "func interfaceAddrTable(ifi *Interface) ([]Addr, error) {",
+		new: "@ return simAddresses(), nil;"},
 }
 
 // An addition is a function of the runtime whose text depends on the version.

@@ -4,14 +4,15 @@ package main
 
 import (
 	crand "crypto/rand"
+	"errors"
 	"fmt"
-	"io"
 	"math/rand"
 	"net"
 	"os"
 	"raftsim"
 	"runtime"
 	"sync"
+	"syscall"
 	"time"
 	"unsafe"
 )
@@ -85,31 +86,26 @@ func work(id int) {
 	}
 }
 
-// system fails unless sockets and files are simulated.
-func system(n *raftsim.Node) {
-	must(os.WriteFile("probe", []byte("file"), 0o600))
-	if len(n.Keys("")) != 1 {
-		raftsim.Fail("files are not simulated")
-	}
-	listener, err := net.Listen("tcp", ":0")
-	must(err)
-	if _, port, _ := net.SplitHostPort(listener.Addr().String()); "127.0.0.1:"+port != n.Address(n.ID) {
+// system fails unless calls reach the machine, whose replies are in build/confirm.go, and
+// its events wake the poller.
+func system() {
+	if _, err := net.Listen("tcp4", ":0"); !errors.Is(err, syscall.EPERM) {
 		raftsim.Fail("sockets are not simulated")
 	}
-	client, err := net.Dial("tcp", n.Address(n.ID))
-	must(err)
-	go func() { client.Write([]byte("socket")); client.Close() }()
-	server, err := listener.Accept()
-	must(err)
-	if got, _ := io.ReadAll(server); string(got) != "socket" {
-		raftsim.Fail("a socket has delivered %q", got)
+	if _, err := os.Open("."); !errors.Is(err, syscall.EPERM) {
+		raftsim.Fail("files are not simulated")
 	}
+	from, to, err := os.Pipe()
+	must(err)
+	time.AfterFunc(time.Millisecond, func() { to.Write([]byte{1}) })
+	_, err = from.Read(make([]byte, 1))
+	must(err)
 }
 
 func main() {
 	raftsim.Run(raftsim.Options{}, func(n *raftsim.Node) raftsim.Raft {
 		mix(int(early) + os.Getpid() + runtime.NumCPU() + len(os.Environ()))
-		system(n)
+		system()
 		for id := 0; id < 8; id++ {
 			go work(id)
 		}

@@ -78,8 +78,6 @@ func (n *Node) send(p *packet) {
 func (n *Node) receive(from int, p *packet) {
 	c := &n.calls
 	switch key := [2]uint64{uint64(from), p.Call}; {
-	case p.Segments != nil || p.Datagram != nil:
-		n.kernel.network.receive(from, p)
 	case p.IsReply && p.Call/1e9 == uint64(n.Life):
 		trip := time.Duration(n.clock.now - int64(p.CalledAt)*1000)
 		if longest := longestTrip * n.ElectionMin; trip > longest {

@@ -11,11 +11,16 @@ const (
 
 	// The heap may grow by this, and by what is live, before it is collected.
 	garbageBytes = 4 << 20
+
+	// The day_us of a process that gets none, such as the one that declares.
+	usualDay = 1.6e15
 )
 
-// clock is the process's time, in nanoseconds. It stands still within a step.
+// clock is the process's time, in nanoseconds. It stands still within a step, and only the
+// program's readings of it differ: see time_now in the runtime.
 type clock struct {
-	now, wall int64
+	now, wall int64 // the time of day is their sum
+	day       int64 // the last day_us
 	timer     int64 // the runtime's next timer, when it last settled
 	alarms    []*alarm
 
@@ -28,6 +33,20 @@ type clock struct {
 type alarm struct {
 	at   int64
 	rung chan struct{}
+}
+
+// begin adds some nanoseconds, because programs take those of the time of day as random.
+func (c *clock) begin(start *input) {
+	c.wall = start.Now*1000 - boot + int64(start.Seed%1000)
+	c.setDay(usualDay)
+	c.setDay(start.Day)
+	c.set(boot)
+}
+
+func (c *clock) setDay(day int64) {
+	if day != 0 {
+		c.wall, c.day = c.wall+(day-c.day)*1000, day
+	}
 }
 
 func (c *clock) alarm(after time.Duration) *alarm {
@@ -119,8 +138,8 @@ func (c *clock) advance(now int64) {
 	c.settle()
 }
 
-// collect frees memory between steps, where it cannot change the order of
-// goroutines.
+// collect frees memory when a step begins, where it cannot change the order of goroutines,
+// and where the finalizer of a file may make a call.
 func (c *clock) collect() {
 	if now, live := heapBytes(); now > 2*live+garbageBytes {
 		runtime.GC()

@@ -1,133 +1,165 @@
 package raftsim
 
 import (
+	"fmt"
 	"math/rand"
 	"runtime"
+	"strings"
 	"syscall"
+	"time"
 	"unsafe"
 )
 
 type errno = syscall.Errno
 
-// firstDescriptor is above those that the process really has.
-const firstDescriptor = 16
-
-// kernel handles the program's system calls. Files are on the simulated disk and
-// sockets on the simulated network. Any other call that would reach the machine
-// is refused.
+// kernel translates the program's system calls to those of raftsim's machine, and
+// refuses the rest.
 type kernel struct {
+	machine
 	chance      *rand.Rand
-	descriptors []descriptor // from firstDescriptor on; nil: free
-	files       files
-	network     network
-}
-
-// A descriptor is an open file or a socket.
-type descriptor interface {
-	call(trap uintptr, a [6]uintptr) (uintptr, errno)
+	descriptors []*descriptor // nil: free
+	folder      string        // the working directory
+	hasActed    bool          // it has dialed, sent or stored in this step
 }
 
 // Package syscall does not have these numbers under one name on both processors.
-var sysStat, sysRandom, sysCopyRange = func() (uintptr, uintptr, uintptr) {
+var sysStat, sysRandom, sysCopyRange, sysSyncFS = func() (_, _, _, _ uintptr) {
 	if runtime.GOARCH == "arm64" {
-		return 79, 278, 285
+		return 79, 278, 285, 267
 	}
-	return 262, 318, 326
+	return 262, 318, 326, 306
 }()
+
+const sysPidfdOpen, sysAccess2, sysChmod2 = 434, 439, 452
 
 func (k *kernel) boot(n *Node) {
 	k.chance = rand.New(rand.NewSource(int64(n.Seed) + 2))
-	k.files.mount(n)
-	k.network.node = n
-	setKernel(k.call, k.network.resolve)
+	k.tickets, k.folder = map[int]chan int{}, firstFolder
+	if isAlone() {
+		k.standIn = newStandIn()
+	}
+	setKernel(k.call, resolve)
 }
 
-func (k *kernel) open(d descriptor) int {
-	i := 0
-	for i < len(k.descriptors) && k.descriptors[i] != nil {
-		i++
+// at converts an argument of a system call back to a pointer. The overlay keeps its target
+// alive, and gives a place on the stack, which can move, as its distance from the top.
+func at[T any](address uintptr) *T {
+	if int(address) < 0 {
+		address += stackTop()
 	}
-	if i == len(k.descriptors) {
-		k.descriptors = append(k.descriptors, nil)
-	}
-	k.descriptors[i] = d
-	return firstDescriptor + i
+	return *(**T)(unsafe.Pointer(&address))
 }
 
-func (k *kernel) descriptor(fd uintptr) descriptor {
-	if i := fd - firstDescriptor; i < uintptr(len(k.descriptors)) {
-		return k.descriptors[i]
+func memory(address, size uintptr) []byte { return unsafe.Slice(at[byte](address), size) }
+
+// libraryCall returns the function of a library by which the program makes its system call.
+func libraryCall() (name string) {
+	calls := make([]uintptr, 32)
+	frames := runtime.CallersFrames(calls[:runtime.Callers(0, calls)])
+	for more := true; more; {
+		var frame runtime.Frame
+		if frame, more = frames.Next(); !isStandard(frame.Function) && !strings.Contains(frame.Function, "golang.org/x/sys/") {
+			break
+		} else if !strings.HasPrefix(frame.Function, "runtime.") {
+			name = frame.Function[strings.LastIndex(frame.Function, "/")+1:]
+		}
 	}
-	return nil
+	return name
 }
-
-// pointer converts an argument of a system call back to a pointer. The overlay keeps its
-// target alive and unmoved.
-func pointer(address uintptr) unsafe.Pointer { return *(*unsafe.Pointer)(unsafe.Pointer(&address)) }
-
-func memory(address, size uintptr) []byte { return unsafe.Slice((*byte)(pointer(address)), size) }
 
 func refuse(what, instead string) (uintptr, errno) {
 	Fail("the program uses %s, which raftsim cannot simulate. %s", what, instead)
 	return 0, syscall.ENOSYS
 }
 
+// refuseCall names the call, and a number that tells what is asked of it.
+func refuseCall(meaning string, number uintptr) (uintptr, errno) {
+	return refuse(fmt.Sprintf("%s (%s %d)", libraryCall(), meaning, number), "Leave it out under the build tag raftsim")
+}
+
 func (k *kernel) call(trap uintptr, a [6]uintptr) (uintptr, errno) {
 	switch trap {
 	case syscall.SYS_READ, syscall.SYS_WRITE, syscall.SYS_WRITEV, syscall.SYS_CLOSE,
-		syscall.SYS_PREAD64, syscall.SYS_PWRITE64, syscall.SYS_LSEEK, syscall.SYS_FSTAT,
-		syscall.SYS_FSYNC, syscall.SYS_FDATASYNC, syscall.SYS_FTRUNCATE, syscall.SYS_GETDENTS64,
-		syscall.SYS_BIND, syscall.SYS_LISTEN, syscall.SYS_ACCEPT4, syscall.SYS_CONNECT,
-		syscall.SYS_GETSOCKNAME, syscall.SYS_GETPEERNAME, syscall.SYS_SHUTDOWN,
+		syscall.SYS_DUP, syscall.SYS_FCNTL, syscall.SYS_IOCTL:
+		return k.withDescriptor(k.callDescriptor, trap, a)
+	case syscall.SYS_PREAD64, syscall.SYS_PWRITE64, syscall.SYS_LSEEK, syscall.SYS_FSTAT, syscall.SYS_FSTATFS,
+		syscall.SYS_FSYNC, syscall.SYS_FDATASYNC, sysSyncFS, syscall.SYS_FTRUNCATE, syscall.SYS_FALLOCATE,
+		syscall.SYS_GETDENTS64, syscall.SYS_FLOCK, syscall.SYS_FCHMOD, syscall.SYS_FCHOWN,
+		syscall.SYS_FADVISE64, syscall.SYS_SYNC_FILE_RANGE:
+		return k.withDescriptor(k.callFile, trap, a)
+	case syscall.SYS_BIND, syscall.SYS_LISTEN, syscall.SYS_ACCEPT4, syscall.SYS_CONNECT, syscall.SYS_SHUTDOWN,
+		syscall.SYS_GETSOCKNAME, syscall.SYS_GETPEERNAME, syscall.SYS_SETSOCKOPT, syscall.SYS_GETSOCKOPT,
 		syscall.SYS_SENDTO, syscall.SYS_RECVFROM:
-		return k.callDescriptor(trap, a)
+		return k.withDescriptor(k.callSocket, trap, a)
 	case syscall.SYS_OPENAT, sysStat, syscall.SYS_MKDIRAT, syscall.SYS_UNLINKAT, syscall.SYS_RENAMEAT,
-		syscall.SYS_TRUNCATE, syscall.SYS_GETCWD:
-		return k.files.call(trap, a)
+		syscall.SYS_LINKAT, syscall.SYS_READLINKAT, syscall.SYS_FACCESSAT, sysAccess2,
+		syscall.SYS_FCHMODAT, sysChmod2, syscall.SYS_FCHOWNAT, syscall.SYS_UTIMENSAT:
+		return k.callPath(trap, a)
+	case syscall.SYS_TRUNCATE, syscall.SYS_STATFS, syscall.SYS_CHDIR:
+		return k.callPath(trap, [6]uintptr{atWorkingFolder, a[0], a[1]})
+	case syscall.SYS_GETCWD:
+		return uintptr(copy(memory(a[0], a[1]), k.folder+"\x00")), 0
+	case syscall.SYS_SYNC:
+		return k.ask("sync")
 	case syscall.SYS_SOCKET:
-		return k.network.socket(a[0], a[1], a[2])
-	case sysRandom:
-		k.chance.Read(memory(a[0], a[1]))
-		return a[1], 0
-	case syscall.SYS_GETPID:
-		return uintptr(2 + the.Seed%4000000), 0
-	case syscall.SYS_UNAME:
-		*(*byte)(unsafe.Pointer(&(*syscall.Utsname)(pointer(a[0])).Nodename)) = 'n'
-		return 0, 0
-	case syscall.SYS_FCNTL, syscall.SYS_FLOCK, syscall.SYS_FCHMOD, syscall.SYS_FCHMODAT, syscall.SYS_UTIMENSAT,
-		syscall.SYS_FADVISE64, syscall.SYS_SETSOCKOPT, syscall.SYS_GETSOCKOPT:
-		return 0, 0
-	case syscall.SYS_SENDFILE, sysCopyRange, syscall.SYS_FALLOCATE, syscall.SYS_IOCTL,
-		syscall.SYS_READLINKAT, syscall.SYS_GETRLIMIT, syscall.SYS_GETRUSAGE, syscall.SYS_STATFS:
-		return 0, syscall.ENOSYS // callers do without
+		return k.socket(a[0], a[1], a[2])
 	case syscall.SYS_PIPE2:
-		return 0, syscall.EMFILE // io.Copy then does without splice
+		return k.pipe(at[[2]int32](a[0]), a[1])
+	case syscall.SYS_SENDFILE, syscall.SYS_SPLICE, sysCopyRange, sysPidfdOpen:
+		if name := libraryCall(); !strings.HasPrefix(name, "syscall.") && !strings.HasPrefix(name, "unix.") {
+			return 0, syscall.EINVAL // packages io, net and os then do without
+		}
 	case syscall.SYS_EXECVE:
 		return refuse("child processes", "Call that code in the same process, or leave it out")
 	case syscall.SYS_SOCKETPAIR:
-		return refuse("Unix sockets", "Use TCP or net.Pipe")
+		return refuseUnixSockets()
 	case syscall.SYS_MMAP:
 		return refuse("mmap", "Give the Raft a store that writes plain files, or uses Node.Store")
 	}
-	Fail("the program makes system call %d, which raftsim cannot simulate", trap)
-	return 0, syscall.ENOSYS
+	return k.callProcess(trap, a)
 }
 
-func (k *kernel) callDescriptor(trap uintptr, a [6]uintptr) (uintptr, errno) {
-	d := k.descriptor(a[0])
-	switch {
-	case a[0] == 0 && trap == syscall.SYS_READ:
-		select {} // as at a terminal where nothing is typed
-	case a[0] <= 2 && trap == syscall.SYS_WRITE:
-		syscall.RawSyscall6(trap, 2, a[1], a[2], 0, 0, 0)
-		return a[2], 0
-	case d == nil:
-		return 0, syscall.EBADF
-	case trap == syscall.SYS_CLOSE:
-		k.descriptors[a[0]-firstDescriptor] = nil
-	case trap == syscall.SYS_WRITEV:
-		first := (*syscall.Iovec)(pointer(a[1]))
-		return d.call(syscall.SYS_WRITE, [6]uintptr{a[0], uintptr(unsafe.Pointer(first.Base)), uintptr(first.Len)})
+// callProcess handles the calls that need no machine. The process is the only one, belongs
+// to root, and uses no processor time.
+func (k *kernel) callProcess(trap uintptr, a [6]uintptr) (uintptr, errno) {
+	const openFiles = 1 << 20
+	switch pid := uintptr(2 + the.Seed%4000000); {
+	case trap == sysRandom:
+		k.chance.Read(memory(a[0], a[1]))
+		return a[1], 0
+	case trap == syscall.SYS_GETPID, trap == syscall.SYS_GETTID:
+		return pid, 0
+	case trap == syscall.SYS_GETPPID:
+		return 1, 0
+	case trap == syscall.SYS_UMASK:
+		return 0o022, 0
+	case trap == syscall.SYS_KILL && a[1] == 0:
+		if a[0] != pid {
+			return 0, syscall.ESRCH
+		}
+	case trap == syscall.SYS_UNAME:
+		names := at[[6][65]byte](a[0])
+		for i, name := range []string{"Linux", "n", "6.1.0"} {
+			copy(names[i][:], name+"\x00")
+		}
+	case trap == syscall.SYS_GETRLIMIT:
+		*at[syscall.Rlimit](a[1]) = syscall.Rlimit{Cur: openFiles, Max: openFiles}
+	case trap == syscall.SYS_PRLIMIT64 && a[3] != 0:
+		*at[syscall.Rlimit](a[3]) = syscall.Rlimit{Cur: openFiles, Max: openFiles}
+	case trap == syscall.SYS_GETRUSAGE:
+		*at[syscall.Rusage](a[1]) = syscall.Rusage{}
+	case trap == syscall.SYS_GETTIMEOFDAY:
+		*at[syscall.Timeval](a[0]) = syscall.NsecToTimeval(time.Now().UnixNano())
+	case trap == syscall.SYS_CLOCK_GETTIME:
+		now := time.Now().UnixNano()
+		if isTimeOfDay := a[0] == 0 || a[0] == 5; !isTimeOfDay {
+			now -= the.clock.wall
+		}
+		*at[syscall.Timespec](a[1]) = syscall.NsecToTimespec(now)
+	case trap == syscall.SYS_PRLIMIT64, trap == syscall.SYS_SETRLIMIT, trap == syscall.SYS_GETGROUPS,
+		trap == syscall.SYS_GETUID, trap == syscall.SYS_GETEUID, trap == syscall.SYS_GETGID, trap == syscall.SYS_GETEGID:
+	default:
+		return refuseCall("system call", trap)
 	}
-	return d.call(trap, a)
+	return 0, 0
 }

@@ -20,8 +20,11 @@ const (
 type input struct {
 	Input string
 	Now   int64 `json:"now_us"`
+	Day   int64 `json:"day_us"` // 0: as before
 	ID    uint64
 
+	ready    values // valid until the next call
+	done     []int
 	from     int
 	packet   *packet
 	Command  string
@@ -112,6 +115,8 @@ func (o *Options) declaration() map[string]interface{} {
 		"assumes":         append([]string{"ticks", "late_messages"}, o.Assumes...),
 		"shows":           shows,
 		"storage":         "files",
+		"calls":           o.Storage != "raftsim",
+		"scratch_files":   o.ScratchFiles,
 		"takes_initial":   o.TakesInitial,
 		"max_commands":    usualCommands,
 		"max_value_bytes": usualValueBytes,
@@ -158,19 +163,19 @@ type pipe struct {
 
 // open moves the answers out of the way of what the program prints.
 func (p *pipe) open() {
-	p.out, _, _ = syscall.RawSyscall6(syscall.SYS_DUP, 1, 0, 0, 0, 0, 0)
-	syscall.RawSyscall6(syscall.SYS_DUP3, 2, 1, 0, 0, 0, 0)
+	p.out, _, _ = syscall.RealSyscall6(syscall.SYS_DUP, 1, 0, 0, 0, 0, 0)
+	syscall.RealSyscall6(syscall.SYS_DUP3, 2, 1, 0, 0, 0, 0)
 	p.line = make([]byte, 1<<14)
 }
 
 // exit ends the process. os.Exit would count as a crash of the Raft.
-func exit(code uintptr) { syscall.RawSyscall6(syscall.SYS_EXIT_GROUP, code, 0, 0, 0, 0, 0) }
+func exit(code uintptr) { syscall.RealSyscall6(syscall.SYS_EXIT_GROUP, code, 0, 0, 0, 0, 0) }
 
 // transfer reads or writes some bytes. The process ends with raftsim's end of the
 // pipe.
 func transfer(trap, fd uintptr, b []byte) int {
 	for {
-		n, _, err := syscall.RawSyscall6(trap, fd, uintptr(unsafe.Pointer(&b[0])), uintptr(len(b)), 0, 0, 0)
+		n, _, err := syscall.RealSyscall6(trap, fd, uintptr(unsafe.Pointer(&b[0])), uintptr(len(b)), 0, 0, 0)
 		if err == 0 && n > 0 {
 			return int(n)
 		} else if err != syscall.EINTR {
@@ -179,8 +184,8 @@ func transfer(trap, fd uintptr, b []byte) int {
 	}
 }
 
-// read returns the next input. raftsim sends none before the last is answered.
-func (p *pipe) read() *input {
+// readLine returns an input or a reply. raftsim sends no line before it has got one.
+func (p *pipe) readLine() []byte {
 	size := 0
 	for size == 0 || p.line[size-1] != '\n' {
 		if size == len(p.line) {
@@ -188,8 +193,12 @@ func (p *pipe) read() *input {
 		}
 		size += transfer(syscall.SYS_READ, 0, p.line[size:])
 	}
+	return p.line[:size]
+}
+
+func (p *pipe) read() *input {
 	in := new(input)
-	if err := in.parse(p.line[:size]); err != nil {
+	if err := in.parse(p.readLine()); err != nil {
 		Fail("this program is a node for 'raftsim --node', and cannot read its input: %v", err)
 	}
 	return in

@@ -205,5 +205,6 @@ func Fail(format string, values ...interface{}) {
 }
 
 // Print writes to the real standard output, from a program that was started with
-// the argument -raftsim-alone. That runs without raftsim, on the simulated clock.
+// the argument -raftsim-alone. That runs without raftsim, on the simulated clock,
+// and with files that stay empty.
 func Print(text string) { the.step.pipe.write([]byte(text)) }

@@ -34,10 +34,15 @@ func setHooks(turn func(atLock bool, held int), panics func(value interface{}), 
 //go:linkname replaceMain
 func replaceMain(f func()) bool
 
-// wakePoller wakes the goroutines that wait for a descriptor.
+// wakePoller wakes the goroutines that wait to read or to write a descriptor.
 //
 //go:linkname wakePoller
-func wakePoller(fd int)
+func wakePoller(fd int, reads, writes bool)
+
+// stackTop returns the address at which the goroutine's stack begins, for now.
+//
+//go:linkname stackTop
+func stackTop() uintptr
 
 // heapBytes returns the size of the heap, now and after the last collection.
 //
@@ -49,8 +54,8 @@ func heapBytes() (now, live uint64)
 //go:linkname isStandard
 func isStandard(function string) bool
 
-// setKernel names what handles all system calls but those of RawSyscall6, and what
-// gives the address of a host.
+// setKernel names what handles all system calls but those of RealSyscall6, and what gives
+// the address of a host.
 //
 //go:linkname setKernel
 func setKernel(kernel func(trap uintptr, a [6]uintptr) (uintptr, syscall.Errno), resolve func(host string) [4]byte)

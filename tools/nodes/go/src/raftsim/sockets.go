@@ -6,230 +6,196 @@ import (
 	"syscall"
 )
 
-// A port that the program leaves open is this, plus the node, plus a multiple of
-// 100.
-const firstPort = 7000
+const (
+	// A listener on port 0 gets this port, plus the node, plus a multiple of 100.
+	firstPort = 7000
+
+	// From here on raftsim chooses ports, whose last two digits are the node.
+	firstFreePort = 32800
+)
 
 // Address is where a node listens, by the default of Options.NodeOfPort.
 func (n *Node) Address(id int) string { return fmt.Sprint("127.0.0.1:", firstPort+id) }
 
-// network has the node's sockets. The port in an address tells the node, unless
+// An endpoint is an address as raftsim has it. The port tells the node, unless
 // Options.NodeOfHost knows the host.
-type network struct {
-	node  *Node
-	bound map[binding]*socket
-	tcp
-}
-
-type binding struct {
-	port   int
-	stream bool
-}
-
-type socket struct {
-	*network
-	binding
-	fd   int
-	peer endpoint // that it is connected to
-
-	listens   bool
-	accepted  []*connection
-	conn      *connection
-	datagrams []*datagram
-}
-
 type endpoint struct{ node, port int }
 
-type datagram struct {
-	From, To int // ports
-	Data     []byte
-	sender   int
-}
-
-func (nw *network) socket(family, kind, protocol uintptr) (uintptr, errno) {
-	const kindMask, multipath = 0xf, 262
-	switch kind &= kindMask; {
-	case family == syscall.AF_UNIX:
-		return refuse("Unix sockets", "Use TCP or net.Pipe")
-	case family != syscall.AF_INET:
-		return 0, syscall.EAFNOSUPPORT
-	case protocol == multipath || kind != syscall.SOCK_STREAM && kind != syscall.SOCK_DGRAM:
-		return 0, syscall.EPROTONOSUPPORT
-	}
-	s := &socket{network: nw, binding: binding{stream: kind == syscall.SOCK_STREAM}}
-	s.fd = nw.node.kernel.open(s)
-	return uintptr(s.fd), 0
-}
+func isNode(node int) bool { return node >= 1 && node <= the.Nodes }
 
 // ipOf returns an address that contains the node's number, if hosts tell nodes apart.
-func (nw *network) ipOf(node int) [4]byte {
-	if nw.node.options.NodeOfHost == nil || node < 1 || node > nw.node.Nodes {
+func ipOf(node int) [4]byte {
+	if the.options.NodeOfHost == nil || !isNode(node) {
 		return [4]byte{127, 0, 0, 1}
 	}
 	return [4]byte{127, 1, 0, byte(node)}
 }
 
-func (nw *network) nodeOfHost(host string) (node int) {
-	if _, err := fmt.Sscanf(host, "127.1.0.%d", &node); err != nil && nw.node.options.NodeOfHost != nil {
-		node = nw.node.options.NodeOfHost(host)
+func nodeOfHost(host string) (node int) {
+	if the.options.NodeOfHost == nil {
+		return 0
+	} else if _, err := fmt.Sscanf(host, "127.1.0.%d", &node); err != nil {
+		return the.options.NodeOfHost(host)
 	}
 	return node
 }
 
-func (nw *network) resolve(host string) [4]byte { return nw.ipOf(nw.nodeOfHost(host)) }
+func resolve(host string) [4]byte { return ipOf(nodeOfHost(host)) }
 
-func readPort(address uintptr) int { return int(binary.BigEndian.Uint16(memory(address, 4)[2:])) }
+// An address is a struct sockaddr_in: its family, its port and its host.
+type address [8]byte
 
-// readAddress gives the node 0 if the address belongs to none.
-func (nw *network) readAddress(address uintptr) endpoint {
-	at, options := endpoint{port: readPort(address)}, &nw.node.options
-	if ip := memory(address, 8)[4:]; options.NodeOfHost != nil {
-		at.node = nw.nodeOfHost(fmt.Sprintf("%d.%d.%d.%d", ip[0], ip[1], ip[2], ip[3]))
+func (a *address) port() int { return int(binary.BigEndian.Uint16(a[2:])) }
+
+// endpoint has the node 0 if the address belongs to none.
+func (a *address) endpoint() (e endpoint) {
+	if a == nil {
+		return e
 	}
-	if at.node == 0 && options.NodeOfPort != nil {
-		at.node = options.NodeOfPort(at.port)
-	} else if at.node == 0 {
-		at.node = at.port % 100
+	if e.port = a.port(); the.options.NodeOfHost != nil {
+		e.node = nodeOfHost(fmt.Sprintf("%d.%d.%d.%d", a[4], a[5], a[6], a[7]))
 	}
-	if at.node < 1 || at.node > nw.node.Nodes {
-		at.node = 0
+	if e.node == 0 && the.options.NodeOfPort != nil {
+		e.node = the.options.NodeOfPort(e.port)
 	}
-	return at
+	if e.node == 0 && the.options.NodeOfPort == nil || !isNode(e.node) && e.port >= firstFreePort {
+		e.node = e.port % 100
+	}
+	if !isNode(e.node) {
+		e.node = 0
+	}
+	return e
 }
 
-func (nw *network) writeAddress(address uintptr, at endpoint) {
-	in := (*syscall.RawSockaddrInet4)(pointer(address))
-	*in = syscall.RawSockaddrInet4{Family: syscall.AF_INET, Addr: nw.ipOf(at.node)}
-	binary.BigEndian.PutUint16(memory(address, 4)[2:], uint16(at.port))
+func (a *address) set(e endpoint) {
+	if ip := ipOf(e.node); a != nil {
+		*a = address{syscall.AF_INET, 0, byte(e.port >> 8), byte(e.port), ip[0], ip[1], ip[2], ip[3]}
+	}
 }
 
-func (s *socket) bind(port int) errno {
-	if s.bound == nil {
-		s.bound = map[binding]*socket{}
+func (v *values) endpoint() endpoint { return endpoint{v.number(), v.number()} }
+
+func refuseUnixSockets() (uintptr, errno) { return refuse("Unix sockets", "Use TCP or net.Pipe") }
+
+// socket is that of a Linux without IPv6 and multipath TCP.
+func (k *kernel) socket(family, flags, protocol uintptr) (uintptr, errno) {
+	const typeMask, multipath = 0xf, 262
+	d := &descriptor{kind: kind(flags & typeMask), flags: syscall.O_RDWR | flags&syscall.SOCK_NONBLOCK}
+	switch {
+	case family == syscall.AF_UNIX:
+		return refuseUnixSockets()
+	case family == syscall.AF_INET6:
+		return 0, syscall.EAFNOSUPPORT
+	case family != syscall.AF_INET || d.kind != stream && d.kind != datagrams:
+		return refuse("raw sockets", "Use TCP or UDP")
+	case protocol == multipath:
+		return 0, syscall.EPROTONOSUPPORT
 	}
-	if port == 0 {
-		for port = firstPort + s.node.ID; s.bound[binding{port, s.stream}] != nil; {
-			port += 100
-		}
-	} else if s.bound[binding{port, s.stream}] != nil {
-		return syscall.EADDRINUSE
-	}
-	s.port = port
-	s.bound[s.binding] = s
-	return 0
+	fd, err := k.ask("socket", int(d.kind))
+	return k.open(fd, err, d)
 }
 
-func (s *socket) call(trap uintptr, a [6]uintptr) (uintptr, errno) {
+func (k *kernel) callSocket(trap uintptr, fd int, d *descriptor, a [6]uintptr) (uintptr, errno) {
+	if d.kind != stream && d.kind != datagrams {
+		return 0, syscall.ENOTSOCK
+	}
 	switch trap {
 	case syscall.SYS_BIND:
-		return 0, s.bind(readPort(a[1]))
+		if port := at[address](a[1]).port(); port != 0 {
+			return k.ask("bind", fd, port)
+		}
+		if d.wantsPort = true; d.kind == datagrams { // a stream that dials must not take the port of Node.Address
+			k.choosePort(fd, d)
+		}
 	case syscall.SYS_LISTEN:
-		s.listens = true
+		k.choosePort(fd, d)
+		return k.ask("listen", fd, a[1])
 	case syscall.SYS_ACCEPT4:
-		return s.accept(a[1])
+		other, err := k.take(fd, d, 0, "accept", fd)
+		if err == 0 {
+			at[address](a[1]).set(k.reply.endpoint())
+		}
+		return k.open(other, err, &descriptor{kind: stream, flags: syscall.O_RDWR | a[3]&syscall.SOCK_NONBLOCK, port: d.port})
 	case syscall.SYS_CONNECT:
-		return 0, s.connect(s.readAddress(a[1]))
+		return 0, k.connect(fd, d, at[address](a[1]).endpoint())
+	case syscall.SYS_SHUTDOWN:
+		if how := a[1]; d.promise != nil {
+			return d.promise.add(func() { k.ask("shutdown", fd, how) })
+		}
+		return k.ask("shutdown", fd, a[1])
 	case syscall.SYS_GETSOCKNAME:
-		s.writeAddress(a[1], endpoint{s.node.ID, s.port})
+		if k.choosePort(fd, d); d.port == 0 {
+			k.peer(fd, d)
+		}
+		at[address](a[1]).set(endpoint{the.ID, d.port})
 	case syscall.SYS_GETPEERNAME:
-		if s.peer.node == 0 {
+		peer := k.peer(fd, d)
+		if peer.port == 0 {
 			return 0, syscall.ENOTCONN
 		}
-		s.writeAddress(a[1], s.peer)
-	case syscall.SYS_READ, syscall.SYS_RECVFROM:
-		if s.conn != nil {
-			return s.conn.read(memory(a[1], a[2]))
+		at[address](a[1]).set(peer)
+	case syscall.SYS_SETSOCKOPT:
+		return k.setOption(fd, d, a[1], a[2], a[3], a[4])
+	case syscall.SYS_GETSOCKOPT:
+		return k.getOption(fd, d, a[1], a[2], a[3], uintptr(*at[uint32](a[4])))
+	case syscall.SYS_SENDTO:
+		return k.write(fd, d, memory(a[1], a[2]), checked(a[3]), at[address](a[4]).endpoint())
+	case syscall.SYS_RECVFROM:
+		data, err := k.read(fd, d, int(a[2]), checked(a[3]))
+		if err == 0 && d.kind == datagrams {
+			at[address](a[4]).set(k.reply.endpoint())
 		}
-		return s.readDatagram(memory(a[1], a[2]), a[4])
-	case syscall.SYS_WRITE, syscall.SYS_SENDTO:
-		if s.conn != nil {
-			return a[2], s.conn.write(memory(a[1], a[2]))
-		}
-		return a[2], s.writeDatagram(memory(a[1], a[2]), a[4])
-	case syscall.SYS_SHUTDOWN:
-		if s.conn != nil && a[1] != syscall.SHUT_RD {
-			s.conn.finish()
-		}
-	case syscall.SYS_CLOSE:
-		s.close()
-	default:
-		return 0, syscall.EINVAL
+		return uintptr(copy(memory(a[1], a[2]), data)), err
 	}
 	return 0, 0
 }
 
-// connect succeeds at once, so that a Raft can dial while it starts.
-func (s *socket) connect(to endpoint) errno {
-	if to.node == 0 {
-		Fail("the program connects to port %d, which belongs to no node. Give it the addresses "+
-			"of Node.Address, or set Options.NodeOfPort or NodeOfHost", to.port)
+// checked refuses the flags of a send or a receive that would have an effect.
+func checked(flags uintptr) uintptr {
+	if flags&(syscall.MSG_OOB|syscall.MSG_WAITALL|syscall.MSG_TRUNC|syscall.MSG_ERRQUEUE) != 0 {
+		refuseCall("flags", flags)
 	}
-	if s.peer = to; s.stream {
-		s.conn = s.dial(to.node, to.port)
-		s.conn.fd, s.port = s.fd, s.conn.ownPort()
-	} else if s.port == 0 {
-		// A late reply must not reach the next socket, nor one of the next life.
-		s.count++
-		return s.bind(firstPort + s.node.ID + 100*int((s.node.Seed+s.count)%500+80))
-	}
-	return 0
+	return flags
 }
 
-func (s *socket) accept(address uintptr) (uintptr, errno) {
-	if len(s.accepted) == 0 {
-		return 0, syscall.EAGAIN
-	}
-	c := s.accepted[0]
-	s.accepted = s.accepted[1:]
-	peer := endpoint{c.peer, c.ownPort()}
-	c.fd = s.node.kernel.open(&socket{network: s.network, binding: s.binding, peer: peer, conn: c})
-	s.writeAddress(address, peer)
-	return uintptr(c.fd), 0
-}
-
-func (s *socket) close() {
-	if s.bound[s.binding] == s {
-		delete(s.bound, s.binding)
-	}
-	for _, c := range append(s.accepted, s.conn) {
-		if c != nil {
-			c.close()
-		}
+func (k *kernel) choosePort(fd int, d *descriptor) {
+	for port := firstPort + the.ID; d.wantsPort && port < firstFreePort; port += 100 {
+		_, err := k.ask("bind", fd, port)
+		d.wantsPort = err == syscall.EADDRINUSE
 	}
 }
 
-func (s *socket) readDatagram(b []byte, address uintptr) (uintptr, errno) {
-	if len(s.datagrams) == 0 {
-		return 0, syscall.EAGAIN
+// peer also notes the socket's own port.
+func (k *kernel) peer(fd int, d *descriptor) endpoint {
+	k.ask("names", fd)
+	if d.port = k.reply.number(); d.promise != nil {
+		return d.dialed
 	}
-	d := s.datagrams[0]
-	if s.datagrams = s.datagrams[1:]; address != 0 {
-		s.writeAddress(address, endpoint{d.sender, d.From})
-	}
-	return uintptr(copy(b, d.Data)), 0
+	return k.reply.endpoint()
 }
 
-func (s *socket) writeDatagram(b []byte, address uintptr) errno {
-	to := s.peer
-	if address != 0 {
-		to = s.readAddress(address)
+func (k *kernel) setOption(fd int, d *descriptor, level, name, value, size uintptr) (uintptr, errno) {
+	switch isOfSocket := level == syscall.SOL_SOCKET; {
+	case isOfSocket && name == syscall.SO_LINGER && at[syscall.Linger](value).Onoff == 0:
+		return k.ask("setsockopt", fd, level, name, -1)
+	case isOfSocket && name == syscall.SO_LINGER:
+		return k.ask("setsockopt", fd, level, name, int(at[syscall.Linger](value).Linger))
+	case isOfSocket && (name == syscall.SO_RCVTIMEO || name == syscall.SO_SNDTIMEO) && !d.blocks(0):
+		return 0, 0 // they only limit calls that block
+	case size == 4:
+		return k.ask("setsockopt", fd, level, name, int(*at[int32](value)))
 	}
-	if to.node == 0 {
-		return syscall.EHOSTUNREACH
-	}
-	d := &datagram{From: s.port, To: to.port, Data: *copied(b)}
-	s.node.send(&packet{To: to.node, Message: Message{Label: "udp"}, Datagram: d})
-	return 0
+	return refuseCall("option", name)
 }
 
-func (nw *network) receive(from int, p *packet) {
-	if d := p.Datagram; d != nil {
-		if s := nw.bound[binding{port: d.To}]; s != nil {
-			d.sender, s.datagrams = from, append(s.datagrams, d)
-			wakePoller(s.fd)
-		}
+func (k *kernel) getOption(fd int, d *descriptor, level, name, value, size uintptr) (uintptr, errno) {
+	if size != 4 {
+		return refuseCall("option", name)
+	} else if level == syscall.SOL_SOCKET && name == syscall.SO_ERROR && (d.promise != nil || !k.has(fd, syscall.EPOLLERR)) {
+		*at[int32](value) = 0
+		return 0, 0
 	}
-	for i := range p.Segments {
-		nw.receiveSegment(from, &p.Segments[i])
-	}
+	_, err := k.ask("getsockopt", fd, level, name)
+	*at[int32](value) = int32(k.reply.number())
+	return 0, err
 }

@@ -52,7 +52,7 @@ func init() {
 	}
 	tick := [2]syscall.Timeval{{Sec: tickSeconds}, {Sec: tickSeconds}}
 	const virtual = 1
-	syscall.RawSyscall6(syscall.SYS_SETITIMER, virtual, uintptr(unsafe.Pointer(&tick)), 0, 0, 0, 0)
+	syscall.RealSyscall6(syscall.SYS_SETITIMER, virtual, uintptr(unsafe.Pointer(&tick)), 0, 0, 0, 0)
 	n.take(in)
 
 	debug.SetGCPercent(-1)
@@ -60,9 +60,7 @@ func init() {
 	debug.SetMaxStack(1 << 26)
 	setSeed(n.Seed)
 	rand.Seed(int64(n.Seed))
-	// Nodes that seed a generator with the time of day must not draw alike.
-	n.clock.wall = 1.6e18 + int64(n.Seed%1e15)
-	n.clock.set(boot)
+	n.clock.begin(in)
 	n.turns.seed(n.Seed)
 	n.kernel.boot(n)
 	setHooks(turn, panicked, exited, int(n.step.pipe.out))
@@ -70,9 +68,6 @@ func init() {
 	go func() { close(watching); n.watch(limit) }()
 	<-watching
 }
-
-// isAlone tells whether the process runs without raftsim: see Print.
-func isAlone() bool { return len(os.Args) > 1 && os.Args[1] == "-raftsim-alone" }
 
 func (n *Node) take(in *input) {
 	n.step.start, n.step.starting = in, true
@@ -104,14 +99,21 @@ func (n *Node) watch(limit int64) {
 	}
 }
 
-// skip moves the clock to the next timer, without raftsim.
+// skip lets a start that is blocked go on: its dials return, or else the clock moves to the
+// next timer, while raftsim's stands still.
 func (n *Node) skip(limit int64, complaint string) {
+	if n.kernel.promiseDials() {
+		return
+	}
 	next := n.clock.next()
 	if next >= limit {
 		Fail("%s", complaint)
 	}
 	if next < n.clock.now+grain() {
 		next = n.clock.now + grain()
+	}
+	if n.step.start.Day != 0 {
+		n.kernel.ask("skip", int(next/1000-n.clock.now/1000))
 	}
 	n.turns.again()
 	n.clock.set(next)
@@ -124,9 +126,6 @@ func (n *Node) run(options Options, start func(*Node) Raft) {
 		s.pipe.read()
 		Fail("this program needs a newer raftsim")
 	}
-	if options.ScratchFiles {
-		n.kernel.files.forget()
-	}
 	go func() { n.raft = start(n); s.starting = false }()
 	for n.clock.settle(); s.starting; n.clock.settle() {
 		n.skip(boot+int64(startLimit), "the function that was given to raftsim.Run does not return. "+
@@ -137,8 +136,7 @@ func (n *Node) run(options Options, start func(*Node) Raft) {
 	n.observe(false)
 	for {
 		s.pipe.send(&s.answer, s.answer.send...)
-		s.answer = answer{}
-		n.clock.collect()
+		s.answer, n.kernel.hasActed = answer{}, false
 		n.handle(s.pipe.read())
 	}
 }
@@ -163,6 +161,10 @@ func (n *Node) checkRaft() {
 
 func (n *Node) handle(in *input) {
 	s, t := &n.step, &n.turns
+	isArrival := in.Input == "message" || len(in.ready) > 0
+	n.kernel.takeEvents(in.ready) // before any call can bring newer ones
+	n.clock.collect()
+	n.clock.setDay(in.Day)
 	s.number++
 	setSeed(n.Seed + s.number*0x9e3779b97f4a7c15)
 	t.open = true
@@ -175,7 +177,7 @@ func (n *Node) handle(in *input) {
 
 	var taken *bool
 	if in.Input != "timer" {
-		t.first = in.Input == "message"
+		t.first = isArrival
 		taken = n.deliver(in)
 		n.clock.settle()
 	}
@@ -203,6 +205,9 @@ func (n *Node) deliver(in *input) *bool {
 	switch in.Input {
 	case "message":
 		n.receive(in.from, in.packet)
+	case "ready":
+		n.kernel.wake()
+		n.kernel.finish(in.done)
 	case "synced":
 		n.disk.synced(in.Sync)
 	case "snapshot":
@@ -266,7 +271,6 @@ func (n *Node) observe(isTimer bool) {
 	s.hasShownState = true
 	s.hasShownEntry = s.hasShownEntry || len(s.shown.log) > 0
 
-	n.kernel.network.flush()
 	a := &s.answer
 	for _, p := range a.send {
 		// An adapter may know only the term of the request. A Raft that hears its
@@ -275,7 +279,7 @@ func (n *Node) observe(isTimer bool) {
 			p.Term = state.Term
 		}
 	}
-	isIdle := isTimer && len(a.send)+len(a.Store)+len(a.Append)+len(a.Apply) == 0 &&
+	isIdle := isTimer && !n.kernel.hasActed && len(a.send)+len(a.Store)+len(a.Append)+len(a.Apply) == 0 &&
 		state.Term == before.Term && state.Commit == before.Commit && state.Applied == before.Applied
 	if next := n.clock.deadline(isIdle); next != never {
 		a.Deadline = (next - s.offset + 999) / 1000

@@ -22,8 +22,6 @@ type packet struct {
 	CalledAt int    // in microseconds of the caller's clock
 	IsReply  bool
 	Invokes  bool // it calls the method in Label
-	Segments []segment
-	Datagram *datagram
 }
 
 // wire writes or reads the fields that it is shown, so one list serves both.
@@ -83,29 +81,11 @@ func (w *wire) texts(fields ...*string) {
 }
 
 func (w *wire) packet(p *packet) {
-	segments, hasDatagram := len(p.Segments), p.Datagram != nil
 	w.texts(&p.Kind, &p.Label, &p.Text)
 	w.counts(&p.Term, &p.LastTerm, &p.LastIndex, &p.PrevTerm, &p.PrevIndex, &p.Commit, &p.Match, &p.Call)
-	w.numbers(&p.Entries, &p.CalledAt, &segments)
-	w.flags(&p.Granted, &p.Transfer, &p.IsReply, &p.Invokes, &hasDatagram)
+	w.numbers(&p.Entries, &p.CalledAt)
+	w.flags(&p.Granted, &p.Transfer, &p.IsReply, &p.Invokes)
 	w.bytes(&p.Body)
-	if w.reads && segments > 0 {
-		p.Segments = make([]segment, segments)
-	}
-	for i := range p.Segments {
-		s := &p.Segments[i]
-		w.counts(&s.Number)
-		w.numbers(&s.Port, &s.Life, &s.Offset, &s.Ack)
-		w.flags(&s.Ends, &s.Again, &s.Reset)
-		w.bytes(&s.Data)
-	}
-	if w.reads && hasDatagram {
-		p.Datagram = new(datagram)
-	}
-	if d := p.Datagram; d != nil {
-		w.numbers(&d.From, &d.To)
-		w.bytes(&d.Data)
-	}
 }
 
 func appendNumber(line []byte, key string, value uint64) []byte {
@@ -155,18 +135,17 @@ func (w *wire) appendPacket(line []byte, p *packet) []byte {
 	return append(line, `"}`...)
 }
 
-// numberIn returns the number after the first such key.
-func numberIn(line []byte, key string) (value int64) {
-	rest := line[bytes.Index(line, []byte(key))+len(key):]
-	for i := 0; i < len(rest) && rest[i] >= '0' && rest[i] <= '9'; i++ {
-		value = value*10 + int64(rest[i]-'0')
-	}
-	return value
+// after returns what follows the first such key.
+func after(line []byte, key string) values { return line[bytes.Index(line, []byte(key))+len(key):] }
+
+func numberIn(line []byte, key string) int {
+	rest := after(line, key)
+	return rest.number()
 }
 
-// textIn returns what follows the first such key, up to a quote.
+// textIn ends at a quote.
 func textIn(line []byte, key string) []byte {
-	text := line[bytes.Index(line, []byte(key))+len(key):]
+	text := after(line, key)
 	return text[:bytes.IndexByte(text, '"')]
 }
 
@@ -175,6 +154,12 @@ func (in *input) parse(line []byte) error {
 	switch {
 	case bytes.HasPrefix(line, []byte(`{"input":"timer"`)):
 		in.Input = "timer"
+	case bytes.HasPrefix(line, []byte(`{"input":"ready"`)):
+		lists := values(line)
+		in.Input, in.ready = "ready", lists.between('[', ']')
+		for done := lists.between('[', ']'); len(done) > 0; {
+			in.done = append(in.done, done.number())
+		}
 	case bytes.HasPrefix(line, []byte(`{"input":"synced"`)):
 		in.Input, in.Sync = "synced", uint64(numberIn(line, `"sync":`))
 	case bytes.HasPrefix(line, []byte(`{"input":"command"`)):
@@ -185,11 +170,15 @@ func (in *input) parse(line []byte) error {
 		if _, err := base64.RawStdEncoding.Decode(w.b, text); err != nil {
 			return err
 		}
-		in.Input, in.from, in.packet = "message", int(numberIn(line, `"from":`)), new(packet)
+		in.Input, in.from, in.packet = "message", numberIn(line, `"from":`), new(packet)
 		w.packet(in.packet)
 	default:
 		return json.Unmarshal(line, in)
 	}
-	in.Now = numberIn(line, `"now_us":`)
+	rest := after(line, `"now_us":`)
+	if in.Now = int64(rest.number()); bytes.HasPrefix(rest, []byte(`,"day_us":`)) {
+		rest = after(rest, ":")
+		in.Day = int64(rest.number())
+	}
 	return nil
 }

@@ -15,6 +15,7 @@ var simStartup = [16]byte{1, 2, 3, 4, 5, 6, 7, 8, 9}
 
 var sim struct {
 	wall    int64 // the time of day is faketime plus this
+	read    int64 // the program's last reading of the monotonic clock
 	waiters gList // in simSettle; the last one wakes first
 	polled  []*pollDesc
 	held    int // mutexes that are locked or waited for
@@ -32,11 +33,33 @@ var sim struct {
 //go:nosplit
 func nanotime() int64 { return faketime }
 
+// time_now is the program's clock, on which each reading takes a nanosecond. The runtime's
+// own stands still, so that no timer fires in the middle of a step.
+//
 //go:linkname time_now time.now
 func time_now() (sec int64, nsec int32, mono int64) {
-	t := faketime + sim.wall
-	return t / 1e9, int32(t % 1e9), faketime
+	if sim.read++; sim.read <= faketime {
+		sim.read = faketime + 1
+	}
+	t := sim.read + sim.wall
+	return t / 1e9, int32(t % 1e9), sim.read
 }
+
+// SimWait returns how long a timer has to run, so that it ends a microsecond after its
+// deadline by the program's clock.
+func SimWait(ns int64) int64 {
+	if ns <= 0 || ns > maxWhen/2 {
+		return ns
+	} else if sim.read > faketime {
+		ns += sim.read - faketime
+	}
+	return ns + 1000
+}
+
+// SimStack is for package syscall.
+//
+//go:nosplit
+func SimStack() (low, high uintptr) { return getg().stack.lo, getg().stack.hi }
 
 //go:nosplit
 func write(fd uintptr, p unsafe.Pointer, n int32) int32 { return write1(fd, p, n) }
@@ -140,15 +163,24 @@ func simReplaceMain(main func()) bool {
 }
 
 //go:linkname simWake raftsim.wakePoller
-func simWake(fd int) {
-	if fd < len(sim.polled) && sim.polled[fd] != nil {
-		var woken gList
-		netpollready(&woken, sim.polled[fd], 'r'+'w')
-		for gp := woken.pop(); gp != nil; gp = woken.pop() {
-			goready(gp, 0)
-		}
+func simWake(fd int, reads, writes bool) {
+	if fd >= len(sim.polled) || sim.polled[fd] == nil {
+		return
+	}
+	var woken gList
+	if reads {
+		netpollready(&woken, sim.polled[fd], 'r')
+	}
+	if writes {
+		netpollready(&woken, sim.polled[fd], 'w')
+	}
+	for gp := woken.pop(); gp != nil; gp = woken.pop() {
+		goready(gp, 0)
 	}
 }
+
+//go:linkname simStackTop raftsim.stackTop
+func simStackTop() uintptr { return getg().stack.hi }
 
 //go:linkname simHeap raftsim.heapBytes
 func simHeap() (now, live uint64) {

@@ -1,11 +1,15 @@
 //go:build faketime
 
-// System calls go to package raftsim, once that is initialized. Their arguments
-// escape to the heap, because a stack can move while raftsim handles a call.
+// System calls go to package raftsim, once that is initialized. A stack can move
+// while raftsim handles a call. So arguments escape to the heap, and those of
+// golang.org/x/sys, which do not, are given by their distance from the stack's top.
 
 package syscall
 
-import _ "unsafe"
+import (
+	"runtime"
+	"unsafe"
+)
 
 var simKernel func(trap uintptr, a [6]uintptr) (uintptr, Errno)
 
@@ -17,23 +21,51 @@ func simSetKernel(kernel func(uintptr, [6]uintptr) (uintptr, Errno), resolve fun
 	simKernel, SimResolve = kernel, resolve
 }
 
+//go:nosplit
 //go:uintptrescapes
 func Syscall6(trap, a1, a2, a3, a4, a5, a6 uintptr) (r1, r2 uintptr, err Errno) {
 	if simKernel == nil {
-		return RawSyscall6(trap, a1, a2, a3, a4, a5, a6)
+		return RealSyscall6(trap, a1, a2, a3, a4, a5, a6)
 	}
-	if r1, err = simKernel(trap, [6]uintptr{a1, a2, a3, a4, a5, a6}); err != 0 {
+	a := [6]uintptr{a1, a2, a3, a4, a5, a6}
+	low, high := runtime.SimStack()
+	for i := range a {
+		if a[i] >= low && a[i] < high {
+			a[i] -= high
+		}
+	}
+	if r1, err = simKernel(trap, a); err != 0 {
 		r1 = ^uintptr(0)
 	}
 	return r1, 0, err
 }
 
+//go:nosplit
 //go:uintptrescapes
 func Syscall(trap, a1, a2, a3 uintptr) (r1, r2 uintptr, err Errno) {
 	return Syscall6(trap, a1, a2, a3, 0, 0, 0)
 }
 
+//go:nosplit
 //go:uintptrescapes
 func RawSyscall(trap, a1, a2, a3 uintptr) (r1, r2 uintptr, err Errno) {
 	return Syscall6(trap, a1, a2, a3, 0, 0, 0)
+}
+
+//go:nosplit
+//go:uintptrescapes
+//go:linkname RawSyscall6
+func RawSyscall6(trap, a1, a2, a3, a4, a5, a6 uintptr) (r1, r2 uintptr, err Errno) {
+	return Syscall6(trap, a1, a2, a3, a4, a5, a6)
+}
+
+func rawSyscallNoError(trap, a1, a2, a3 uintptr) (r1, r2 uintptr) {
+	r1, r2, _ = Syscall(trap, a1, a2, a3)
+	return r1, r2
+}
+
+//go:linkname gettimeofday
+func gettimeofday(tv *Timeval) (err Errno) {
+	_, _, err = Syscall(SYS_GETTIMEOFDAY, uintptr(unsafe.Pointer(tv)), 0, 0)
+	return err
 }

@@ -1,0 +1,54 @@
+package raftsim
+
+import (
+	"fmt"
+	"os"
+	"path"
+	"syscall"
+)
+
+// isAlone tells whether the process runs without raftsim: see Print.
+func isAlone() bool { return len(os.Args) > 1 && os.Args[1] == "-raftsim-alone" }
+
+// standIn takes the machine's place in such a process, so that a Raft can open its debug
+// log. It knows which paths were created. All files stay empty, and all sockets silent.
+type standIn struct {
+	modes       map[string]int
+	descriptors int
+}
+
+func newStandIn() *standIn {
+	const folder = syscall.S_IFDIR
+	return &standIn{modes: map[string]int{"/": folder, "/tmp": folder, firstFolder: folder, os.DevNull: syscall.S_IFCHR}}
+}
+
+func (s *standIn) answer(call string, arguments []interface{}) values {
+	result, mode := 0, syscall.S_IFREG
+	switch call {
+	case "open", "mkdir", "stat":
+		name := string(arguments[1].([]byte))
+		if name == "" {
+			break
+		} else if name = path.Clean(name); !path.IsAbs(name) {
+			name = path.Join(firstFolder, name)
+		}
+		if call == "mkdir" {
+			s.modes[name] = syscall.S_IFDIR
+		} else if call == "open" && arguments[2].(uintptr)&syscall.O_CREAT != 0 {
+			s.modes[name] = syscall.S_IFREG
+		}
+		if mode = s.modes[name]; mode == 0 {
+			result = -int(syscall.ENOENT)
+		}
+	case "write", "pwrite", "send":
+		result = len(arguments[1].([]byte))
+	case "pipe":
+		s.descriptors += 2
+		return values(fmt.Sprintf("[0,[],%d,%d]", s.descriptors-1, s.descriptors))
+	}
+	if call == "open" && result == 0 || call == "socket" || call == "dup" {
+		s.descriptors++
+		result = s.descriptors
+	}
+	return values(fmt.Sprintf(`[%d,[],%d,""]`, result, mode))
+}

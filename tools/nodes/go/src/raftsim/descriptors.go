@@ -1,0 +1,218 @@
+package raftsim
+
+import (
+	"syscall"
+	"unsafe"
+)
+
+const (
+	// firstDescriptor is raftsim's 0 to the program. It is above those that the process really has.
+	firstDescriptor = 16
+
+	// A stream takes only what fits its buffer, so a call does not offer it more than this.
+	offeredBytes = 1 << 16
+)
+
+type kind int
+
+const (
+	file kind = iota
+	stream
+	datagrams
+	pipeEnd
+)
+
+// A descriptor is what the kit knows of an open file, socket or pipe. Duplicates share it.
+type descriptor struct {
+	kind  kind
+	flags uintptr // of F_GETFL
+
+	entries []syscall.Dirent // of a folder, not yet read; nil before it is listed
+
+	port      int  // its own, if that is known
+	wantsPort bool // it was bound to port 0, and has none yet
+	dialed    endpoint
+	promise   *promise
+}
+
+// open notes a new descriptor of raftsim's, and returns the program's.
+func (k *kernel) open(fd uintptr, err errno, d *descriptor) (uintptr, errno) {
+	if err != 0 {
+		return 0, err
+	}
+	for len(k.descriptors) <= int(fd) {
+		k.descriptors = append(k.descriptors, nil)
+	}
+	k.descriptors[fd] = d
+	return firstDescriptor + fd, 0
+}
+
+func (k *kernel) pipe(ends *[2]int32, flags uintptr) (uintptr, errno) {
+	_, err := k.ask("pipe")
+	for i, access := range []uintptr{syscall.O_RDONLY, syscall.O_WRONLY} {
+		fd, _ := k.open(uintptr(k.reply.number()), err, &descriptor{kind: pipeEnd, flags: access | flags&syscall.O_NONBLOCK})
+		ends[i] = int32(fd)
+	}
+	return 0, err
+}
+
+type handler = func(trap uintptr, fd int, d *descriptor, a [6]uintptr) (uintptr, errno)
+
+func (k *kernel) withDescriptor(handle handler, trap uintptr, a [6]uintptr) (uintptr, errno) {
+	if a[0] <= 2 {
+		return callStandardStream(trap, a)
+	} else if fd := a[0] - firstDescriptor; fd < uintptr(len(k.descriptors)) && k.descriptors[fd] != nil {
+		return handle(trap, int(fd), k.descriptors[fd], a)
+	}
+	return 0, syscall.EBADF
+}
+
+// callStandardStream treats standard input, output and error as pipes. No input comes.
+func callStandardStream(trap uintptr, a [6]uintptr) (uintptr, errno) {
+	switch trap {
+	case syscall.SYS_READ:
+		select {}
+	case syscall.SYS_WRITE:
+		syscall.RealSyscall6(trap, 2, uintptr(unsafe.Pointer(at[byte](a[1]))), a[2], 0, 0, 0)
+		return a[2], 0
+	case syscall.SYS_FSTAT:
+		*at[syscall.Stat_t](a[1]) = syscall.Stat_t{Mode: syscall.S_IFIFO | 0o600, Nlink: 1}
+	case syscall.SYS_IOCTL:
+		return 0, syscall.ENOTTY
+	case syscall.SYS_LSEEK:
+		return 0, syscall.ESPIPE
+	case syscall.SYS_FSYNC, syscall.SYS_FDATASYNC:
+		return 0, syscall.EINVAL
+	case syscall.SYS_FCNTL, syscall.SYS_CLOSE:
+	default:
+		return refuseCall("on descriptor", a[0])
+	}
+	return 0, 0
+}
+
+func (k *kernel) callDescriptor(trap uintptr, fd int, d *descriptor, a [6]uintptr) (uintptr, errno) {
+	switch trap {
+	case syscall.SYS_READ:
+		data, err := k.read(fd, d, int(a[2]), 0)
+		return uintptr(copy(memory(a[1], a[2]), data)), err
+	case syscall.SYS_WRITE:
+		return k.write(fd, d, memory(a[1], a[2]), 0, endpoint{})
+	case syscall.SYS_WRITEV:
+		var data []byte
+		for _, part := range unsafe.Slice(at[syscall.Iovec](a[1]), a[2]) {
+			data = append(data, unsafe.Slice(part.Base, part.Len)...)
+		}
+		return k.write(fd, d, data, 0, endpoint{})
+	case syscall.SYS_CLOSE:
+		k.descriptors[fd] = nil
+		k.notify() // it may have held a lock
+		if d.promise != nil {
+			return d.promise.add(func() { k.ask("close", fd) })
+		}
+		return k.ask("close", fd)
+	case syscall.SYS_DUP:
+		return k.control(fd, d, syscall.F_DUPFD, 0)
+	case syscall.SYS_FCNTL:
+		return k.control(fd, d, a[1], a[2])
+	}
+	if a[1] == syscall.TCGETS || a[1] == syscall.TIOCGWINSZ { // ioctl is left
+		return 0, syscall.ENOTTY
+	}
+	return refuseCall("request", a[1])
+}
+
+// control is fcntl. A process's own record locks never conflict.
+func (k *kernel) control(fd int, d *descriptor, command, value uintptr) (uintptr, errno) {
+	const lockOpenFile, awaitOpenFile, pipeBytes = 37, 38, 1 << 16
+	switch command {
+	case syscall.F_GETFL:
+		return d.flags, 0
+	case syscall.F_SETFL:
+		if (value^d.flags)&syscall.O_APPEND != 0 {
+			return refuse("fcntl to change O_APPEND", "Open the file again")
+		}
+		d.flags = d.flags&^syscall.O_NONBLOCK | value&syscall.O_NONBLOCK
+	case syscall.F_DUPFD, syscall.F_DUPFD_CLOEXEC:
+		other, err := k.ask("dup", fd, -1)
+		return k.open(other, err, d)
+	case syscall.F_GETLK:
+		at[syscall.Flock_t](value).Type = syscall.F_UNLCK
+	case lockOpenFile, awaitOpenFile:
+		operations := [...]uintptr{syscall.LOCK_SH, syscall.LOCK_EX, syscall.LOCK_UN}
+		if lock := at[syscall.Flock_t](value); lock.Start == 0 && lock.Len == 0 && uint16(lock.Type) <= syscall.F_UNLCK {
+			return k.lock(fd, operations[lock.Type], command == awaitOpenFile)
+		}
+		return refuseCall("command", command)
+	case syscall.F_GETPIPE_SZ, syscall.F_SETPIPE_SZ:
+		return pipeBytes, 0
+	case syscall.F_GETFD, syscall.F_SETFD, syscall.F_SETLK, syscall.F_SETLKW:
+	default:
+		return refuseCall("command", command)
+	}
+	return 0, 0
+}
+
+// blocks tells whether a call has to wait when it cannot be done at once.
+func (d *descriptor) blocks(flags uintptr) bool {
+	return d.flags&syscall.O_NONBLOCK == 0 && flags&syscall.MSG_DONTWAIT == 0
+}
+
+// take makes a call that needs something to have arrived, unless it would give EAGAIN.
+func (k *kernel) take(fd int, d *descriptor, flags uintptr, name string, arguments ...interface{}) (uintptr, errno) {
+	for ; ; k.await() {
+		result, err := uintptr(0), syscall.EAGAIN
+		if d.kind == file || k.has(fd, readable) && d.promise == nil {
+			result, err = k.ask(name, arguments...)
+		}
+		if err != syscall.EAGAIN || !d.blocks(flags) {
+			return result, err
+		}
+	}
+}
+
+// read leaves a socket's sender in the reply.
+func (k *kernel) read(fd int, d *descriptor, size int, flags uintptr) (data []byte, err errno) {
+	if d.kind == stream || d.kind == datagrams {
+		_, err = k.take(fd, d, flags, "recv", fd, size, flags&syscall.MSG_PEEK)
+	} else {
+		_, err = k.take(fd, d, flags, "read", fd, size)
+	}
+	if err != 0 {
+		return nil, err
+	}
+	return k.reply.data(), 0
+}
+
+func (k *kernel) write(fd int, d *descriptor, data []byte, flags uintptr, to endpoint) (uintptr, errno) {
+	k.hasActed = k.hasActed || d.kind != file || !the.options.ScratchFiles
+	switch {
+	case d.kind == file:
+		return k.ask("write", fd, data)
+	case d.kind == datagrams:
+		return k.ask("send", fd, data, to.node, to.port)
+	case d.promise != nil:
+		own := *copied(data)
+		d.promise.add(func() { k.writeStream(fd, own, true) })
+		return uintptr(len(data)), 0
+	}
+	return k.writeStream(fd, data, d.blocks(flags))
+}
+
+// writeStream writes to a connection or a pipe. An error counts only if nothing was written.
+func (k *kernel) writeStream(fd int, data []byte, blocks bool) (written uintptr, _ errno) {
+	for {
+		part := data[written:]
+		if len(part) > offeredBytes {
+			part = part[:offeredBytes]
+		}
+		size, err := k.ask("write", fd, part)
+		switch written += size; {
+		case err == syscall.EAGAIN && blocks:
+			k.await()
+		case err != 0 && written == 0:
+			return 0, err
+		case err != 0 || int(written) == len(data) || !blocks:
+			return written, 0
+		}
+	}
+}

@@ -1,0 +1,65 @@
+package raftsim
+
+import "syscall"
+
+func (k *kernel) connect(fd int, d *descriptor, to endpoint) errno {
+	if to.node == 0 {
+		Fail("the program connects to port %d, which belongs to no node. Give it the addresses "+
+			"of Node.Address, or set Options.NodeOfPort or NodeOfHost", to.port)
+	}
+	k.hasActed, d.dialed, d.wantsPort = true, to, false
+	for ; d.promise == nil; k.await() {
+		if _, err := k.ask("connect", fd, to.node, to.port); !isUnderWay(err) || !d.blocks(0) {
+			return err
+		}
+	}
+	return 0
+}
+
+func isUnderWay(err errno) bool { return err == syscall.EINPROGRESS || err == syscall.EALREADY }
+
+// A promise is a dial that has reported success before its handshake. Nothing arrives
+// during the start, which therefore could not wait for a dial.
+type promise struct {
+	calls []func() // what the program has done with the connection since then
+}
+
+func (p *promise) add(call func()) (uintptr, errno) {
+	p.calls = append(p.calls, call)
+	return 0, 0
+}
+
+// promiseDials lets the dials to other nodes return, and tells whether there were any.
+func (k *kernel) promiseDials() (found bool) {
+	for fd, d := range k.descriptors {
+		if d != nil && d.kind == stream && d.dialed.node != 0 && d.dialed.node != the.ID && d.promise == nil {
+			d.promise, found = &promise{}, true
+			wakePoller(firstDescriptor+fd, false, true)
+			k.notify()
+			go k.keepPromise(fd, d)
+		}
+	}
+	return found
+}
+
+// keepPromise dials until the peer listens, because it is too late for the program to see
+// a refusal and try again. To the program, the network is slow.
+func (k *kernel) keepPromise(fd int, d *descriptor) {
+	for {
+		for !k.has(fd, writable) {
+			k.await()
+		}
+		_, err := k.ask("connect", fd, d.dialed.node, d.dialed.port)
+		if err == 0 || err == syscall.EISCONN {
+			break
+		} else if !isUnderWay(err) {
+			<-the.clock.alarm(the.ElectionMin / 2).rung
+		}
+	}
+	for i := 0; i < len(d.promise.calls); i++ {
+		d.promise.calls[i]()
+	}
+	d.promise = nil
+	wakePoller(firstDescriptor+fd, true, true)
+	k.notify()
+}

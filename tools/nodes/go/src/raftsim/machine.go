@@ -1,0 +1,146 @@
+package raftsim
+
+import (
+	"bytes"
+	"encoding/hex"
+	"strconv"
+	"syscall"
+)
+
+// The events of poll(2) for which a read or a write does not give EAGAIN.
+const (
+	readable = syscall.EPOLLIN | syscall.EPOLLERR | syscall.EPOLLHUP
+	writable = syscall.EPOLLOUT | syscall.EPOLLERR | syscall.EPOLLHUP
+)
+
+// machine makes the calls of raftsim's machine, which has the node's files and sockets.
+// Descriptors are raftsim's here, and so count from 0.
+type machine struct {
+	line  []byte
+	reply values // of the last call; valid until another goroutine runs
+
+	events  []int // of each socket and pipe
+	changed []int // the descriptors whose goroutines have not been woken yet
+	waiting []chan struct{}
+	tickets map[int]chan int
+
+	standIn *standIn // answers if there is no raftsim
+}
+
+// values is the part of a line that has not been read.
+type values []byte
+
+// number returns 0 if none is left.
+func (v *values) number() (value int) {
+	rest := bytes.TrimLeft(*v, ",[]\n")
+	digits := bytes.TrimPrefix(rest, []byte("-"))
+	isNegative := len(digits) < len(rest)
+	for ; len(digits) > 0 && digits[0] >= '0' && digits[0] <= '9'; digits = digits[1:] {
+		value = value*10 + int(digits[0]-'0')
+	}
+	if *v = digits; isNegative {
+		return -value
+	}
+	return value
+}
+
+// between returns the contents of the next list or string.
+func (v *values) between(opening, closing byte) values {
+	rest := (*v)[bytes.IndexByte(*v, opening)+1:]
+	size := bytes.IndexByte(rest, closing)
+	*v = rest[size+1:]
+	return values(rest[:size])
+}
+
+// data decodes the next string in its place.
+func (v *values) data() []byte {
+	digits := v.between('"', '"')
+	size, _ := hex.Decode(digits, digits)
+	return digits[:size]
+}
+
+// ask makes a call, whose arguments have the types int, uintptr and []byte. If the call
+// waits for the disk, other goroutines go on.
+func (m *machine) ask(name string, arguments ...interface{}) (uintptr, errno) {
+	if m.standIn != nil {
+		m.reply = m.standIn.answer(name, arguments)
+	} else {
+		m.format(name, arguments)
+		the.step.pipe.write(m.line)
+		m.reply = the.step.pipe.readLine()
+	}
+	result := m.reply.number()
+	m.takeEvents(m.reply.between('[', ']'))
+	m.wake()
+	if result == -int(syscall.EINPROGRESS) && m.reply[0] == ',' {
+		done := make(chan int, 1)
+		m.tickets[m.reply.number()] = done
+		result = <-done
+	}
+	if result < 0 {
+		return 0, errno(-result)
+	}
+	return uintptr(result), 0
+}
+
+func (m *machine) format(name string, arguments []interface{}) {
+	line := append(append(append(m.line[:0], `["`...), name...), '"')
+	for _, argument := range arguments {
+		switch value := argument.(type) {
+		case int:
+			line = strconv.AppendInt(append(line, ','), int64(value), 10)
+		case uintptr:
+			line = strconv.AppendInt(append(line, ','), int64(value), 10)
+		case []byte:
+			start := len(line) + len(`,"`)
+			line = append(append(line, `,"`...), make([]byte, 2*len(value))...)
+			hex.Encode(line[start:], value)
+			line = append(line, '"')
+		}
+	}
+	m.line = append(line, "]\n"...)
+}
+
+func (m *machine) takeEvents(ready values) {
+	for len(ready) > 0 {
+		fd := ready.number()
+		for len(m.events) <= fd {
+			m.events = append(m.events, 0)
+		}
+		m.events[fd], m.changed = ready.number(), append(m.changed, fd)
+	}
+}
+
+func (m *machine) has(fd, events int) bool { return fd < len(m.events) && m.events[fd]&events != 0 }
+
+// wake lets the goroutines go on that wait for the events that were taken.
+func (m *machine) wake() {
+	for _, fd := range m.changed {
+		wakePoller(firstDescriptor+fd, m.has(fd, readable), m.has(fd, writable))
+		m.notify()
+	}
+	m.changed = m.changed[:0]
+}
+
+// finish gives the calls that wait for the disk their results.
+func (m *machine) finish(done []int) {
+	for ; len(done) > 0; done = done[2:] {
+		m.tickets[done[0]] <- done[1]
+		delete(m.tickets, done[0])
+	}
+}
+
+// await blocks until any descriptor has changed. Packages net and os wait in the
+// runtime's poller instead.
+func (m *machine) await() {
+	changed := make(chan struct{})
+	m.waiting = append(m.waiting, changed)
+	<-changed
+}
+
+func (m *machine) notify() {
+	for _, changed := range m.waiting {
+		close(changed)
+	}
+	m.waiting = nil
+}
