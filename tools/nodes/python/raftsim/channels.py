@@ -7,6 +7,7 @@ from collections.abc import Callable
 from select import POLLERR, POLLHUP, POLLIN, POLLOUT
 from typing import Any
 
+from . import problems
 from .addresses import addresses
 from .descriptors import Description, table
 from .machine import Call, error, machine
@@ -18,8 +19,11 @@ OBJECT_ADDRESS = re.compile(rb"(?<= at 0x)[0-9a-f]{6,16}(?=>)")
 # No buffer takes more, and so a call need not carry more.
 CHUNK_SIZE = 640_000
 
-# A loop that sends and never blocks is a busy one. A send counts as so many polls.
-SEND_POLLS = 50
+# A loop whose calls fail, or read nothing, is a busy one. Each counts as so many polls.
+FAILURE_POLLS = 20
+
+# No buffer holds up a thread that sends datagrams, so this many in a row are a flood.
+FLOOD_DATAGRAMS = 10_000
 
 
 def repeatable(data: bytes) -> bytes:
@@ -39,6 +43,18 @@ class Traffic:
         self.ports: list[int] = []  # at which it has listened
         self.has_sent = False  # or connected, to another node
         self.has_heard = False  # at a port
+        self.sender: object = None  # the task of the last datagram, and its wakes
+        self.n_datagrams = 0
+
+    def count_datagram(self) -> None:
+        sender = scheduler.current, scheduler.current.wakes
+        self.n_datagrams = self.n_datagrams + 1 if sender == self.sender else 1
+        self.sender = sender
+        if self.n_datagrams >= FLOOD_DATAGRAMS:
+            problems.mistake(
+                f"a loop{problems.here()} has sent {FLOOD_DATAGRAMS:,} datagrams without "
+                "waiting. Let it sleep. If it should already, look for an exception that "
+                "it catches after the send.")
 
     def route(self, address: tuple[str, int]) -> int:
         node = addresses.node_at(address)
@@ -65,6 +81,8 @@ def retry(number: int, call: Call, event: int, seconds: float | None) -> list[An
     table.held.append(number)
     scheduler.wait(attempt, (state,), seconds)
     table.release((number,))
+    if reply[0] <= 0 and reply[0] != -errno.EAGAIN:
+        scheduler.poll(FAILURE_POLLS)
     return reply
 
 
@@ -116,7 +134,6 @@ class Channel(Description):
             if size < 0 or n_sent == len(data) or seconds == 0:
                 break
         table.release((number,))
-        scheduler.poll(SEND_POLLS)
         if size < 0 and not n_sent:
             raise error(-size)
         return n_sent

@@ -13,7 +13,7 @@ from typing import Any, NoReturn
 from . import problems
 from .addresses import Address, addresses
 from .chance import serial_hash
-from .channels import Channel, await_event, traffic
+from .channels import FAILURE_POLLS, Channel, await_event, traffic
 from .descriptors import FIRST, scatter, set_blocking, table
 from .machine import error, machine
 from .patching import replace
@@ -228,7 +228,7 @@ class Socket:
             if await_event(self.ready(POLLOUT), POLLOUT, end.patience(POLLOUT, True)):
                 result = machine.attempt("connect", self.opened(), node, peer[1])[0]
         if result < 0:
-            scheduler.poll()
+            scheduler.poll(FAILURE_POLLS)
             raise error(-result)
 
     def connect_ex(self, address: Any) -> int:
@@ -259,6 +259,8 @@ class Socket:
     # --- data -----------------------------------------------------------------------
 
     def send(self, data: Any, flags: int = 0) -> int:
+        if self.type == SOCK_DGRAM and self.end.peer:
+            traffic.count_datagram()
         return self.end.put(self.ready(POLLOUT), bytes(memoryview(data)),
                             waits=not check_flags(flags) & DONTWAIT)
 
@@ -274,6 +276,7 @@ class Socket:
         ip, port = self.resolve(address)
         if not port:
             raise error(errno.EINVAL)
+        traffic.count_datagram()
         is_group = ip.endswith(".255") or "224." <= ip < "240." and ip[3] == "."
         traffic.has_sent |= is_group
         payload, waits = bytes(memoryview(data)), not check_flags(sum(flags)) & DONTWAIT
@@ -298,8 +301,6 @@ class Socket:
         call = "recv", number, size if is_stream else DATAGRAM_SIZE, flags & PEEK
         _, text, node, port = self.end.take(number, call, not flags & DONTWAIT)
         data, sender = bytes.fromhex(text), None
-        if not data:
-            scheduler.poll()
         if not is_stream and node and self.family != socket.AF_UNIX:
             sender, traffic.has_heard = (addresses.ip_of(node), port), True
             addresses.routes.setdefault(sender, node)
