@@ -26,7 +26,7 @@
 /* After this time without an answer, a program may get a hint. */
 #define HINT_US UINT64_C(2000000)
 
-#define FLUSH "it must end each answer with a newline, and flush its output"
+#define FLUSH "it must answer each line with one line, and flush its output"
 
 /* In the text of an error, a value begins with one of these. */
 #define VALUE_STARTS "0123456789'\"[{(="
@@ -242,7 +242,10 @@ static void hint(struct program_child *child)
     struct pollfd polled = {child->process.out, POLLIN, 0};
     if (poll(&polled, 1, (int)(HINT_US / 4000u)) == 0 &&
         child_cpu_us(&child->process) == cpu_us) {
-        fputs("raftsim: the program has not answered yet; " FLUSH "\n", stderr);
+        fputs("raftsim: the program has not answered yet; " FLUSH ". A node "
+              "for Maelstrom speaks another protocol: see the manual's page "
+              "on Python.\n",
+              stderr);
         child->hints = false;
     }
 }

@@ -1,0 +1,60 @@
+"""The Raft of threaded_raft.py as a node for Maelstrom. It knows nothing of raftsim."""
+
+import contextlib
+import json
+import queue
+import random
+import sys
+import threading
+
+import threaded_raft
+
+replies = {}
+printing = threading.Lock()
+
+
+def send(to, **body):
+    with printing:
+        print(json.dumps({"src": name, "dest": to, "body": body}), flush=True)
+
+
+class Connection:
+    def __init__(self, peer):
+        self.peer = peer
+
+    def call(self, request):
+        number = random.getrandbits(48)  # a reply may be for an earlier process
+        replies[number] = queue.Queue()
+        send(self.peer, type="call", msg_id=number, request=request)
+        with contextlib.suppress(queue.Empty):
+            return replies[number].get(timeout=threaded_raft.HEARTBEAT)
+
+
+def answer(request):
+    with raft.lock:
+        raft.see_term(request["term"])
+        handle = raft.on_vote if request["call"] == "vote" else raft.on_append
+        ok = request["term"] == raft.term and handle(request)
+        return {"term": raft.term, "ok": ok, "commit": raft.commit}
+
+
+threaded_raft.Connection = Connection
+for line in sys.stdin:
+    message = json.loads(line)
+    body, sender = message["body"], message["src"]
+    if body["type"] == "init":
+        name = body["node_id"]
+        raft = threaded_raft.Raft(int(name[1:]),
+                                  {int(each[1:]): each for each in body["node_ids"]})
+        threading.Thread(target=raft.watch_leader).start()
+        for peer in raft.peers:
+            threading.Thread(target=raft.replicate, args=(peer,)).start()
+        send(sender, type="init_ok", in_reply_to=body["msg_id"])
+    elif body["type"] == "call":
+        send(sender, type="reply", in_reply_to=body["msg_id"],
+             reply=answer(body["request"]))
+    elif body["type"] == "write":
+        with contextlib.suppress(RuntimeError):
+            raft.submit(body["value"])
+    elif body["in_reply_to"] in replies:
+        replies[body["in_reply_to"]].put(body["reply"])
