@@ -21,6 +21,16 @@ tests/python/ordinary.
   >   refused raftsim run one.json --node "$python $scripts/node.py $PWD/mine.py" | sed -n "s/^raftsim: --node '[^']*': //p"
   > }
 
+`imports` names those that fail, in start() and at the top of the file. `same_with` compares a newer Python.
+
+  $ imports() { { kit imports.py "$@"; EARLY=1 kit imports.py "$@"; } | grep -Ev '^(imported|missing):' | uniq; }
+  $ same_with() {
+  >   newer=$(PYENV_VERSION=$1 "python$1" -c 'import sys; print(sys.executable)' 2>/dev/null) || exit 80
+  >   for script in language.py grpc_probes.py; do kit $script | diff - <(python=$newer kit $script); done
+  >   python=$newer imports
+  >   raftsim run test/unsynced --portable --node "$newer ../tests/python/threaded.py" 2>&1 | tail -n 1 | unnamed
+  > }
+
 ## Threads and the language are as without the kit
 
   $ kit language.py | tee simulated
@@ -32,6 +42,56 @@ tests/python/ordinary.
   long_loops: True
   waiting_loop: True
   $ native language.py | diff simulated -
+
+## Python 3.12 works (long)
+
+  $ same_with 3.12
+  end: all were tried
+  AS EXPECTED
+
+## Python 3.13 works (long)
+
+  $ same_with 3.13
+  end: all were tried
+  AS EXPECTED
+
+## Python 3.14 works (long)
+
+  $ same_with 3.14
+  end: all were tried
+  AS EXPECTED
+
+## Python 3.15 works (long)
+
+  $ same_with 3.15
+  end: all were tried
+  AS EXPECTED
+
+## The newest Python after 3.15 works (long)
+
+  $ same_with "$(compgen -c python3. | sed -En 's/^python(3\.(1[6-9]|[2-9][0-9]))$/\1/p' | sort | tail -n 1 | grep . || echo none)"
+  end: all were tried
+  AS EXPECTED
+
+## Each module of Python, and each library that is installed, can be imported (long)
+
+  $ imports
+  end: all were tried
+  $ imports aiohttp.web anyio click cryptography.x509 fastapi flask google.protobuf.json_format httpx loguru msgpack \
+  >   multiprocessing.managers numpy.random plumbum prometheus_client psutil pydantic Pyro4 redis.asyncio requests \
+  >   rich.logging rpyc sqlalchemy.orm tornado.web trio twisted.internet.reactor uvicorn websockets.server yaml
+  end: all were tried
+
+## A thread that the import of a library starts runs in each life
+
+  $ mkdir site-packages; cat >site-packages/cleaner.py <<'END'
+  > import threading
+  > threading.Thread(target=print, args=["cleaner: runs"]).start()
+  > END
+  $ echo 'import cleaner' >mine.py
+  $ sed 's/"nodes"/"faults": [{"at": "500ms", "crash": 1, "for": "1ms"}], &/' one.json >crash.json
+  $ EARLY=1 PYTHONPATH=$PWD/site-packages plan=crash.json kit "$PWD/mine.py" | uniq -c | awk '{ print ($1 > 1), $2, $3 }'
+  1 cleaner: runs
 
 ## A private module of Python may be imported before the kit
 
@@ -199,3 +259,15 @@ A signal that ends the process is still a crash.
   $ DEFECT=no_fsync run test/unsynced
   FAILED: durable_before_acknowledged was violated
   [1]
+
+## A node for Maelstrom runs behind a file that carries its messages
+
+  $ raftsim run first-election --portable --node ../tests/python/maelstrom.py 2>&1 | tail -n 1 | unnamed
+  AS EXPECTED
+
+## Without that file, raftsim soon says what is wrong (long)
+
+  $ echo 'import sys; sys.stdin.read()' >silent.py
+  $ raftsim run one.json --node 'python3 silent.py' 2>errors &
+  $ await grep -q Python errors; kill $!; wait; sed -n 1p errors
+  raftsim: the program has not answered yet; it must answer each line with one line, and flush its output. A node for Maelstrom speaks another protocol: see the manual's page on Python.

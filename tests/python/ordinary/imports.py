@@ -1,13 +1,17 @@
-"""Imports each library of the command line that is installed, and says which."""
+"""Imports the libraries of the command line, or else all modules of Python itself."""
 
 import importlib
 import sys
 
-for name in sys.argv[1:]:
+# These open a browser or a window, or print a poem.
+WITH_EFFECTS = {"antigravity", "idlelib", "this", "turtle", "turtledemo"}
+
+for name in sys.argv[1:] or sorted(sys.stdlib_module_names - WITH_EFFECTS):
     try:
         importlib.import_module(name)
         print("imported:", name)
-    except ModuleNotFoundError as error:
-        if not name.startswith(error.name):
-            raise
-        print("left out:", name)
+    except ImportError as error:
+        print("missing:", name, error)
+    except Exception as error:
+        print("failed:", name, repr(error))
+print("end: all were tried")

@@ -7,7 +7,6 @@ import itertools
 import os
 import random
 import sys
-import traceback
 import weakref
 from typing import Any
 
@@ -28,10 +27,8 @@ class Entropy:
         self.state_at_import: object = None
 
     def urandom(self, size: int) -> bytes:
-        if self.unseeded is not None:
-            modules = [f for f in traceback.extract_stack() if f.name == "<module>"]
-            if modules and not is_library(modules[-1].filename):
-                problems.too_early("draws random numbers")
+        if self.unseeded is not None and not problems.is_import_of_library():
+            problems.too_early("draws random numbers")
         return self.source.randbytes(size)
 
     def check_imports(self) -> None:

@@ -45,6 +45,12 @@ def here() -> str:
     return place(traceback.extract_stack())
 
 
+def is_import_of_library() -> bool:
+    """Returns whether the innermost module that runs is a library's."""
+    modules = [frame for frame in traceback.extract_stack() if frame.name == "<module>"]
+    return not modules or is_library(modules[-1].filename)
+
+
 def too_early(what: str, is_now: bool = True) -> NoReturn:
     mistake(f"your Raft {what} while it is imported{here() if is_now else ''}, but the "
             "imports at the top of your file run once for all nodes. Move that import "

@@ -92,7 +92,8 @@ class Scheduler:
     # --- for tasks ------------------------------------------------------------------
 
     def spawn(self, function: Callable[[], object]) -> Task:
-        if self.idle is None:
+        """A task of a library's import begins with each life."""
+        if self.idle is None and not problems.is_import_of_library():
             problems.too_early("starts a thread")
         self.n_tasks += 1
         task = Task(self.n_tasks, function)
