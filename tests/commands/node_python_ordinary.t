@@ -39,6 +39,7 @@ tests/python/ordinary.
   timeouts: ['ValueError', 'ValueError', 'ValueError', 'TypeError', 'OverflowError', False, None, True]
   excepthook: [('ConnectionResetError', 'peer')]
   processes: (None, 'ProcessLookupError')
+  semaphores: ([True, 'Full', 1], 'AssertionError', 'ValueError')
   long_loops: True
   waiting_loop: True
   $ native language.py | diff simulated -
@@ -239,6 +240,12 @@ A signal that ends the process is still a crash.
   TLS cannot be simulated; it is used in mine.py:3 in <module>. Configure your Raft without it.
   $ uses 'import grpc' 'grpc.protos("raft.proto")'
   gRPC's protos cannot be simulated; it is used in mine.py:2 in <module>. In your file, replace the function that uses it.
+
+## psutil does not look for the node among real processes
+
+  $ python=$(python_with psutil) || exit 80
+  $ uses 'import os, psutil' 'assert psutil.pid_exists(os.getpid())' 'psutil.Process()'
+  psutil.Process() cannot be simulated; it is used in mine.py:3 in <module>. In start(), replace it by a mock.
 
 ## A mock can still take the place of gRPC
 

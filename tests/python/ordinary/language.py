@@ -4,6 +4,7 @@ import abc
 import asyncio
 import collections
 import enum
+import multiprocessing
 import os
 import sys
 import threading
@@ -91,6 +92,17 @@ def processes():
     return os.kill(os.getpid(), 0), outcome(os.kill, 2**31 - 1, 0)
 
 
+def semaphores():
+    """Those of multiprocessing, among threads."""
+    event, items = multiprocessing.Event(), multiprocessing.Queue(1)
+    again = multiprocessing.RLock()
+    threading.Timer(0.01, event.set).start()
+    items.put(1)
+    with again, again:
+        seen = [event.wait(), outcome(items.put, 2, timeout=0.01), items.get()]
+    return seen, outcome(again.release), outcome(multiprocessing.Lock().release)
+
+
 def long_loops():
     """Under the kit, each would take a second if it were taken for waiting."""
     Link = collections.namedtuple("Link", "next")
@@ -118,5 +130,6 @@ def waiting_loop():
     return not IS_SIMULATED or turns < 100_000
 
 
-for probe in bases, futures, timeouts, excepthook, processes, long_loops, waiting_loop:
+for probe in (bases, futures, timeouts, excepthook, processes, semaphores, long_loops,
+              waiting_loop):
     print(f"{probe.__name__}: {outcome(probe)}")

@@ -14,6 +14,7 @@ from typing import Any
 from . import prints, refusals
 from .chance import entropy, serial_hash, serial_id
 from .scheduler import scheduler
+from .semaphores import SemLock
 from .threads import quiet_rlock, threads
 
 # The event loops that run, or have run.
@@ -83,6 +84,19 @@ def adjust_sqlite(sqlite3: Any) -> None:
     databases.install()
 
 
+def adjust_psutil(psutil: Any) -> None:
+    """It would look for the node's process in the real /proc."""
+    begin = psutil.Process.__init__
+
+    def begin_unless_own(process: Any, pid: int | None = None) -> None:
+        if pid in (None, os.getpid()):
+            refusals.refuse("psutil.Process()", "In start(), replace it by a mock.")
+        begin(process, pid)
+
+    psutil.Process.__init__ = begin_unless_own
+    psutil.pid_exists = lambda pid: pid in (os.getppid(), os.getpid())
+
+
 def adjust_resolver(resolver: Any) -> None:
     """Replaces the resolver of aiodns, which would ask a real name server."""
     resolver.AsyncResolver = lambda loop=None, *_, **__: resolver.ThreadedResolver(loop)
@@ -96,6 +110,9 @@ ADJUSTMENTS: dict[str, Callable[[Any], None]] = {
     "uuid": adjust_uuid,
     "ssl": adjust_ssl,
     "sqlite3": adjust_sqlite,
+    "psutil": adjust_psutil,
+    "multiprocessing.synchronize": lambda locks: setattr(
+        locks._multiprocessing, "SemLock", SemLock),
     "aiohttp.resolver": adjust_resolver,
     # It would ask the compiler and the linker.
     "ctypes.util": lambda util: setattr(util, "find_library", lambda name: None),

@@ -182,6 +182,7 @@ class Threads:
         self.active[task.number] = thread
 
     def run(self, thread: Any) -> None:
+        self.active[thread._ident] = thread  # a fork forgets those that an import started
         try:
             thread.run()
         except SystemExit:
@@ -249,6 +250,7 @@ def install() -> None:
             get_native_id=get_ident, start_new_thread=start_function)
     for name, value in ("Lock", Lock), ("RLock", RLock), ("_allocate_lock", QuietLock):
         setattr(threading, name, value)
+    Lock.__module__ = RLock.__module__ = "_thread"  # trio insists on it
     replace(threading, get_ident=get_ident)
     # Real threads are used again, so their own local data would outlive a task.
     local: Any = importlib.import_module("_threading_local")
