@@ -178,6 +178,12 @@ static enum sim_node_status step(struct sim_node *base,
     if (node->has_failed) {
         bool is_excused = node->child.end.has_ended && node->kernel != NULL &&
                           sim_kernel_has_failed(node->kernel);
+        if (is_excused && shows_errors) {
+            fprintf(stderr,
+                    "raftsim: node %u has ended after an error of its disk, "
+                    "which is allowed\n",
+                    (unsigned)node->options.id);
+        }
         return is_excused ? SIM_NODE_STOPPED : SIM_NODE_REFUSED;
     }
     program__end_step(node, outputs);
