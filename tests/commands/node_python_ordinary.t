@@ -193,6 +193,19 @@ A signal that ends the process is still a crash.
   end: all probes have run
   $ kit grpc_probes.py | diff real -
 
+## gRPC copes with a machine that loses its power
+
+Node 2 is silent from 1 s to 10 s of the nodes' clocks.
+
+  $ scenario '"nodes": 2, "workload": {"clients": 0}, "expect": {"progress_within": "never"},
+  >   "disk": {"loses_unsynced": true}, "faults": [{"at": "1s", "crash": 2, "for": "9s"}]' |
+  >   sed 's/"duration": "1s"/"duration": "20s"/' >power.json
+  $ plan=power.json kit grpc_outage.py
+  keepalive: UNAVAILABLE
+  full_buffers: ['DEADLINE_EXCEEDED', 'DEADLINE_EXCEEDED', 'DEADLINE_EXCEEDED'] in 0.3 s
+  threads_left: 0
+  states: ['IDLE', 'CONNECTING', 'READY']
+
 ## What newer generators of gRPC write works
 
   $ cat >mine.py <<'END'

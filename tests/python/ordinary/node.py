@@ -1,4 +1,4 @@
-"""Runs a script in node 1, as 'python3 SCRIPT ARGUMENTS' would. No node is a Raft.
+"""Runs a script in each node, as 'python3 SCRIPT ARGUMENTS' would. No node is a Raft.
 
 With EARLY=1 the script runs instead where the imports at the top of a user's file do.
 """
@@ -16,6 +16,9 @@ IS_EARLY = "EARLY" in os.environ
 
 class Script(raftsim.Node):
     election_timeout = 0.15, 0.3
+
+    def address(self, node):
+        return "127.0.0.1" if node == 1 else f"node{node}", 9000
 
     def start(self):
         self.listener = socket.create_server(self.address(self.me))

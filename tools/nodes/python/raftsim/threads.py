@@ -152,6 +152,9 @@ class RLock(Lock):
     def _is_owned(self) -> bool:
         return self.owner is scheduler.current or self.borrowed > 0
 
+    def _recursion_count(self) -> int:
+        return self.depth + 1 if self._is_owned() else 0
+
     def _release_save(self) -> int:
         depth, self.depth = self.depth, 0
         Lock.release(self)

@@ -98,9 +98,10 @@ class Exchange:
     def wait(self, seconds: float | None = None) -> bool:
         return scheduler.wait(lambda: self.code is not None, (self.ended,), seconds)
 
-    def wait_or_expire(self) -> None:
+    def wait_or_expire(self) -> bool:
         if not self.wait(self.time_remaining()):
             self.expire()
+        return True
 
 
 class Connector:

@@ -31,9 +31,11 @@ class Future:
 
     _is_done = _is_cancelled = False
 
-    def _begin(self, wait: Callable[[], object]) -> None:
+    def _begin(self, wait: Callable[[], bool]) -> None:
+        """`wait` returns whether the future is done, or else it never will be."""
         def run() -> None:
-            wait()
+            if not wait():
+                return
             self._is_done = True
             self._done.notify()
             wire.call_back(self._callbacks, self)
@@ -212,10 +214,11 @@ class ReadyFuture(Future):
 
         def is_over() -> bool:
             connector.leave_idle()
-            return connector.state is State.READY or self._is_cancelled
+            return connector.state in (State.READY, State.SHUTDOWN) or self._is_cancelled
 
         self._channel = channel
-        self._begin(lambda: scheduler.wait(is_over, (connector.changed,)))
+        self._begin(lambda: scheduler.wait(is_over, (connector.changed,))
+                    and connector.state is not State.SHUTDOWN)
 
     def cancel(self) -> bool:
         self._is_cancelled = not self._is_done

@@ -91,6 +91,7 @@ class Server(serving.BaseServer):
             timer.cancel()
             self._tasks.remove(task)
             self._n_calls -= 1
+            context.cancel()  # if the servicer has let a CancelledError through
 
         task = self._loop.create_task(self._call(context))
         timer = self._loop.call_later(context.time_remaining() or 0, context._end, True)
