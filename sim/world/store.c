@@ -12,9 +12,11 @@ struct change {
 
 struct sim_store {
     struct sim_data *keys; /* each owns its key and bytes */
-    size_t n_keys, keys_capacity;
-    struct change *changes;
-    size_t n_changes, changes_capacity;
+    size_t *capacities;    /* of the bytes of each key */
+    size_t n_keys, keys_capacity, capacities_capacity;
+    struct change *changes; /* those before `first` have been applied */
+    size_t first, n_changes, changes_capacity;
+    uint64_t bytes_moved;
 };
 
 struct sim_store *sim_store_new(void)
@@ -30,9 +32,10 @@ static void release(const struct sim_data *data)
 
 static void drop_changes(struct sim_store *store)
 {
-    while (store->n_changes > 0) {
+    while (store->n_changes > store->first) {
         release(&store->changes[--store->n_changes].data);
     }
+    store->first = store->n_changes = 0;
 }
 
 void sim_store_free(struct sim_store *store)
@@ -45,21 +48,31 @@ void sim_store_free(struct sim_store *store)
         release(&store->keys[i]);
     }
     free(store->keys);
+    free(store->capacities);
     free(store->changes);
     free(store);
 }
 
-/* Returns the bytes of `a`, then those of `b`; the caller frees them. */
-static const uint8_t *join(const struct sim_data *a, const struct sim_data *b)
+static void move(struct sim_store *store, void *to, const void *from,
+                 size_t size)
 {
-    uint8_t *bytes = sim_calloc(a->size + b->size + 1, 1);
-    if (a->size > 0) {
-        memcpy(bytes, a->bytes, a->size);
+    if (size > 0) {
+        memmove(to, from, size);
+        store->bytes_moved += size;
     }
-    if (b->size > 0) {
-        memcpy(bytes + a->size, b->bytes, b->size);
-    }
-    return bytes;
+}
+
+/* Adds bytes to those of `data`, and keeps a zero byte after them. */
+static void append(struct sim_store *store, struct sim_data *data,
+                   size_t *capacity, const uint8_t *bytes, size_t size)
+{
+    size_t needed = data->size + size + 1;
+    store->bytes_moved += needed > *capacity ? data->size : 0;
+    uint8_t *all = sim_grow((void *)data->bytes, capacity, needed, 1);
+    move(store, all + data->size, bytes, size);
+    data->size += size;
+    data->bytes = all;
+    all[data->size] = 0;
 }
 
 void sim_store_change(struct sim_store *store,
@@ -69,13 +82,16 @@ void sim_store_change(struct sim_store *store,
         sim_grow(store->changes, &store->changes_capacity,
                  store->n_changes + changes->count + 1, sizeof *store->changes);
     for (size_t i = 0; i < changes->count; i++) {
-        struct sim_data data = changes->items[i];
-        data.key = sim_strdup(data.key);
-        data.bytes = join(&data, &(struct sim_data){.size = 0});
+        const struct sim_data *item = &changes->items[i];
+        struct sim_data data = {.key = sim_strdup(item->key),
+                                .kind = item->kind,
+                                .is_joined = item->is_joined};
+        append(store, &data, &(size_t){0}, item->bytes, item->size);
         store->changes[store->n_changes++] = (struct change){.data = data};
     }
-    for (size_t i = store->n_changes;
-         changes->sync > 0 && i > 0 && store->changes[i - 1].sync == 0; i--) {
+    for (size_t i = store->n_changes; changes->sync > 0 && i > store->first &&
+                                      store->changes[i - 1].sync == 0;
+         i--) {
         store->changes[i - 1].sync = changes->sync;
     }
 }
@@ -96,65 +112,88 @@ static size_t place_of(const struct sim_store *store, const char *key)
     return low;
 }
 
+/* Moves the keys from the position `from` on to the position `to`. */
+static void shift_keys(struct sim_store *store, size_t from, size_t to)
+{
+    size_t count = store->n_keys - from;
+    store->n_keys = to + count;
+    store->keys = sim_grow(store->keys, &store->keys_capacity, store->n_keys,
+                           sizeof *store->keys);
+    store->capacities = sim_grow(store->capacities, &store->capacities_capacity,
+                                 store->n_keys, sizeof *store->capacities);
+    move(store, store->keys + to, store->keys + from,
+         count * sizeof *store->keys);
+    move(store, store->capacities + to, store->capacities + from,
+         count * sizeof *store->capacities);
+}
+
 /* Takes over what the change owns. */
 static void apply(struct sim_store *store, struct sim_data change)
 {
     size_t place = place_of(store, change.key);
-    store->keys = sim_grow(store->keys, &store->keys_capacity,
-                           store->n_keys + 1, sizeof *store->keys);
-    struct sim_data *at = &store->keys[place];
-    if (place == store->n_keys || strcmp(at->key, change.key) != 0) {
-        memmove(at + 1, at, (store->n_keys++ - place) * sizeof *at);
-        *at = (struct sim_data){.size = 0};
+    if (place == store->n_keys ||
+        strcmp(store->keys[place].key, change.key) != 0) {
+        shift_keys(store, place, place + 1);
+    } else if (change.kind == SIM_DATA_ADD) {
+        append(store, &store->keys[place], &store->capacities[place],
+               change.bytes, change.size);
+        release(&change);
+        return;
+    } else {
+        release(&store->keys[place]);
     }
-    if (change.kind == SIM_DATA_ADD) {
-        const uint8_t *both = join(at, &change);
-        free((void *)change.bytes);
-        change.bytes = both;
-        change.size += at->size;
-    }
-    release(at);
-    *at = change;
+    store->keys[place] = change;
+    store->capacities[place] = change.size + 1;
     if (change.kind == SIM_DATA_DELETE) {
-        release(at);
-        memmove(at, at + 1, (--store->n_keys - place) * sizeof *at);
+        release(&change);
+        shift_keys(store, place + 1, place);
     }
 }
 
-static void apply_first(struct sim_store *store, size_t count)
+/* Applies the changes before the position `end`. The others move up only when
+ * they are the minority, so a change is moved once on average. */
+static void apply_until(struct sim_store *store, size_t end)
 {
-    for (size_t i = 0; i < count; i++) {
-        apply(store, store->changes[i].data);
+    for (; store->first < end; store->first++) {
+        apply(store, store->changes[store->first].data);
     }
-    store->n_changes -= count;
-    if (count > 0) {
-        memmove(store->changes, store->changes + count,
-                store->n_changes * sizeof *store->changes);
+    if (end > store->n_changes - end) {
+        store->n_changes -= end;
+        store->first = 0;
+        move(store, store->changes, store->changes + end,
+             store->n_changes * sizeof *store->changes);
     }
 }
 
 void sim_store_sync(struct sim_store *store, uint64_t sync)
 {
-    size_t count = sync == UINT64_MAX ? store->n_changes : 0;
-    while (count < store->n_changes && store->changes[count].sync != 0 &&
-           store->changes[count].sync <= sync) {
-        count++;
+    size_t end = sync == UINT64_MAX ? store->n_changes : store->first;
+    while (end < store->n_changes && store->changes[end].sync != 0 &&
+           store->changes[end].sync <= sync) {
+        end++;
     }
-    apply_first(store, count);
+    apply_until(store, end);
 }
 
 void sim_store_crash(struct sim_store *store, enum sim_unfinished unfinished,
                      struct sim_prng *prng)
 {
-    size_t count = unfinished == SIM_UNFINISHED_LOST ? 0 : store->n_changes;
+    size_t count =
+        unfinished == SIM_UNFINISHED_LOST ? 0 : store->n_changes - store->first;
     if (count > 0 && unfinished != SIM_UNFINISHED_KEPT) {
         count = (size_t)sim_prng_between(prng, 0, count);
     }
-    while (count > 0 && store->changes[count - 1].data.is_joined) {
+    while (count > 0 &&
+           store->changes[store->first + count - 1].data.is_joined) {
         count--;
     }
-    apply_first(store, count);
+    apply_until(store, store->first + count);
     drop_changes(store);
+}
+
+uint64_t sim_store_bytes_moved(const struct sim_store *store)
+{
+    return store->bytes_moved;
 }
 
 const struct sim_data *sim_store_read(const struct sim_store *store,

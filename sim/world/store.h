@@ -23,6 +23,9 @@ void sim_store_sync(struct sim_store *store, uint64_t sync);
 void sim_store_crash(struct sim_store *store, enum sim_unfinished unfinished,
                      struct sim_prng *prng);
 
+/* Returns how many bytes it has copied so far, which is what it costs. */
+uint64_t sim_store_bytes_moved(const struct sim_store *store);
+
 /* Returns what is durable, sorted by key; it is valid until that changes. */
 const struct sim_data *sim_store_read(const struct sim_store *store,
                                       size_t *count);

@@ -18,4 +18,5 @@ units += {'sim_world': files(
   'test_network.c',
   'test_network_rules.c',
   'test_observers.c',
+  'test_store.c',
 )}
