@@ -111,12 +111,17 @@ static const char *look_at_clocks(const struct sim_injector *injector,
                                   struct active_fault *fault)
 {
     const char *idle = "no node that it selected was up in that time";
+    bool moves_day = sim_action_day_shift_us(fault->action) != 0;
+    bool has_day = sim_traits_of(injector->cluster->type).makes_calls;
+    if (moves_day && !has_day && !fault->action->has_rate) {
+        return "this implementation does not have a time of day";
+    }
     for (uint32_t i = 0; i < fault->event->n_nodes; i++) {
         uint32_t node = fault->event->nodes[i];
         if (fault->action->jump_us == 0 &&
             fault->action->rate_ppm == injector__clock_rate(injector, node)) {
             idle = SET_BEFORE;
-        } else if (is_up(injector->cluster, node)) {
+        } else if (is_up(injector->cluster, node) || (moves_day && has_day)) {
             return NULL;
         } else if (fault->action->has_rate) {
             sim_set_add(&fault->awaited, node);

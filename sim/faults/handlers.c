@@ -67,7 +67,9 @@ static bool disturb_clock(struct sim_injector *injector,
     if (action->has_rate) {
         sim_cluster_set_clock_rate(injector->cluster, node, action->rate_ppm);
     }
-    if (action->jump_us > 0) {
+    if (sim_action_day_shift_us(action) != 0) {
+        sim_cluster_shift_day(injector->cluster, node, action->jump_us);
+    } else if (action->jump_us > 0) {
         sim_cluster_jump_clock(injector->cluster, node,
                                (uint64_t)action->jump_us);
     }

@@ -25,6 +25,7 @@ struct sim_traits sim_traits_of(const struct sim_node_type *type)
         .hides_log = program->hides_log,
         .borrows_storage = program->storage == SIM_STORAGE_LENT,
         .has_files = program->storage == SIM_STORAGE_FILES,
+        .makes_calls = program->makes_calls,
         .hides_messages = program->hides_messages,
         .hides_images = true,
         .refuses_initial_logs = !program->takes_initial,

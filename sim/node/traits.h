@@ -52,6 +52,8 @@ struct sim_traits {
     bool borrows_storage;
     /* Its data is in files, which /disk/loses_unsynced applies to. */
     bool has_files;
+    /* It makes system calls, and has a time of day (sim/world/kernel.h). */
+    bool makes_calls;
     /* The simulator cannot read any of its messages. */
     bool hides_messages;
     /* Its snapshots are in a format that the simulator cannot read. */

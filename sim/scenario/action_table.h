@@ -102,4 +102,8 @@ static inline bool sim_action_is_request(const struct sim_action *action)
     return effect == SIM_EFFECT_MEMBERS || effect == SIM_EFFECT_LEADER;
 }
 
+/* Returns how far the action moves the time of day against the monotonic clock,
+ * which is 0 if both jump, or neither. */
+int64_t sim_action_day_shift_us(const struct sim_action *action);
+
 #endif

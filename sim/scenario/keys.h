@@ -20,6 +20,7 @@ enum sim_form {
     SIM_FORM_WORD,         /* one of the type's words, and nothing else */
     SIM_FORM_NODE,         /* a node's number */
     SIM_FORM_DURATION,     /* microseconds */
+    SIM_FORM_SHIFT,        /* the same, with a sign */
     SIM_FORM_CHANCE,       /* parts per million */
     SIM_FORM_DRIFT,        /* the same, below 100% */
     SIM_FORM_RATE,         /* the same, of a clock against true time */

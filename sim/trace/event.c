@@ -95,6 +95,16 @@ static void add_conditions(struct sim_text *text, const struct sim_weather *set)
     }
 }
 
+/* Adds " time of day set back by 1s:". */
+static void add_day_shift(struct sim_text *text, int64_t us)
+{
+    if (us != 0) {
+        sim_text_add(text,
+                     " time of day set %s by %s:", us < 0 ? "back" : "forward",
+                     sim_duration((uint64_t)(us < 0 ? -us : us)).text);
+    }
+}
+
 /* Adds the nodes and the first `n_links` links: " 3 1->3, 2->3". */
 static void add_list(struct sim_text *text, const struct sim_world_event *event,
                      uint32_t n_links)
@@ -149,6 +159,7 @@ static void add_fault(struct sim_text *text,
         sim_text_put(text, action->heal_all ? " all" : " network");
     } else if (begins) {
         add_conditions(text, &action->weather);
+        add_day_shift(text, sim_action_day_shift_us(action));
     }
     add_list(text, event, counts ? 0 : event->n_links);
     if (counts) {

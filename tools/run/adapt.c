@@ -143,6 +143,12 @@ static void scale_amount(cJSON *item, enum sim_form form, struct ratio ratio)
                 form == SIM_FORM_PERCENTILES) &&
                sim_read_duration(text, UINT64_MAX, &value)) {
         figure = sim_duration(multiply(value, ratio, SIM_MAX_SCENARIO_US));
+    } else if (form == SIM_FORM_SHIFT &&
+               sim_read_duration(text + (*text == '-'), UINT64_MAX, &value)) {
+        figure = sim_duration(multiply(value, ratio, SIM_MAX_SCENARIO_US));
+        cJSON_SetValuestring(
+            item, sim_words("%s%s", *text == '-' ? "-" : "", figure.text).text);
+        return;
     } else {
         return;
     }

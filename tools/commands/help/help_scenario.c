@@ -48,6 +48,7 @@ static const struct help_line values[] = {
      "A number of bytes, or `\"64KiB\"`, in B, KB, MB, GB, KiB, MiB or GiB."},
     {"bandwidth", "A size per second: `\"10MB/s\"`."},
     {"frequency", "From `\"0.001/s\"` to `\"1000000/s\"`."},
+    {"duration with a sign", "A duration, or one with `-` before it."},
     {"clock rate", "From `\"-90%\"` to `\"900%\"`; also in ppm."},
     {"one_of",
      "`{\"one_of\": [3, 5, 7]}` lets each seed draw one of the values. It "

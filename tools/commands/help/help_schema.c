@@ -370,6 +370,7 @@ static cJSON *of_form(cJSON *definitions, const struct sim_key *key, bool open)
     case SIM_FORM_SEED:
     case SIM_FORM_NODE:
     case SIM_FORM_DURATION:
+    case SIM_FORM_SHIFT:
     case SIM_FORM_CHANCE:
     case SIM_FORM_DRIFT:
     case SIM_FORM_RATE:

@@ -14,6 +14,7 @@ const char *key_form_name(enum sim_form form)
         [SIM_FORM_TEXT] = "text",
         [SIM_FORM_NODE] = "node number",
         [SIM_FORM_DURATION] = "duration",
+        [SIM_FORM_SHIFT] = "duration with a sign",
         [SIM_FORM_CHANCE] = "chance",
         [SIM_FORM_DRIFT] = "chance below 100%",
         [SIM_FORM_RATE] = "clock rate",
@@ -72,6 +73,7 @@ static cJSON *written(const struct sim_key_type *type, uint64_t number)
     case SIM_FORM_SEED:
         return cJSON_CreateNumber((double)number);
     case SIM_FORM_DURATION:
+    case SIM_FORM_SHIFT:
     case SIM_FORM_DISTRIBUTION:
         return cJSON_CreateString(number == 0 ? "0s"
                                               : sim_duration(number).text);

@@ -38,6 +38,10 @@ static cJSON *parse(const char *json)
     "(B|KiB|MiB|GiB)|" DECIMALS(3) "KB|" DECIMALS(6) "MB|" DECIMALS(9) "GB)"
 
 /* clang-format off */
+#define DURATION                                                               \
+    "[0-9]+(" WHOLE "us|" DECIMALS(3) "ms|" DECIMALS(6) "s|" DECIMALS(7) "m|"  \
+    DECIMALS(8) "h)"
+
 static const char *const forms[SIM_FORM_VARIANTS + 1] = {
     [SIM_FORM_FLAG] = "{'type': 'boolean'}",
     [SIM_FORM_SEED] =
@@ -45,9 +49,9 @@ static const char *const forms[SIM_FORM_VARIANTS + 1] = {
         " {'type': 'string', 'pattern': '^([0-9]{1,20}|0[xX][0-9a-fA-F]{1,20})$'}]}",
     [SIM_FORM_NODE] = "{'type': 'integer', 'minimum': 1}",
     [SIM_FORM_DURATION] =
-        "{'type': 'string', 'examples': ['150ms', '1.5s'], 'pattern': '^[0-9]+("
-        WHOLE "us|" DECIMALS(3) "ms|" DECIMALS(6) "s|" DECIMALS(7) "m|"
-        DECIMALS(8) "h)$'}",
+        "{'type': 'string', 'examples': ['150ms', '1.5s'], 'pattern': '^" DURATION "$'}",
+    [SIM_FORM_SHIFT] =
+        "{'type': 'string', 'examples': ['150ms', '-1.5s'], 'pattern': '^-?" DURATION "$'}",
     [SIM_FORM_CHANCE] =
         "{'anyOf': [{'type': 'string', 'pattern': '^(" PERCENTILE "%|"
         "0*(1000000|[0-9]{1,6})" WHOLE "ppm)$'}, {'enum': [0, 1]}]}",

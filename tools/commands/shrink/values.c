@@ -162,6 +162,21 @@ cJSON *values_lessen(const struct shrink *shrink, const struct place *place,
                : NULL;
 }
 
+/* Reads the length of a duration, which may be that of a jump back. */
+static bool read_length(const cJSON *value, uint64_t *us)
+{
+    const char *text = cJSON_GetStringValue(value);
+    return text != NULL &&
+           sim_read_duration(text + (*text == '-'), UINT64_MAX, us);
+}
+
+/* Returns a duration of this length, with the sign of `value`. */
+static struct sim_words with_length(const cJSON *value, uint64_t us)
+{
+    return sim_words("%s%s", *value->valuestring == '-' ? "-" : "",
+                     sim_duration(us).text);
+}
+
 /* NOLINTBEGIN(misc-no-recursion): distributions are nested. */
 /* Returns the duration after `*skipped` others in a distribution, or NULL. */
 static const cJSON *find_duration(const cJSON *value, uint64_t *skipped)
@@ -181,12 +196,10 @@ static const cJSON *find_duration(const cJSON *value, uint64_t *skipped)
 static bool halve(cJSON *value)
 {
     uint64_t us = 0;
-    bool any =
-        sim_read_duration(cJSON_GetStringValue(value), UINT64_MAX, &us) &&
-        us >= 2 * (uint64_t)LEAST_US;
+    bool any = read_length(value, &us) && us >= 2 * (uint64_t)LEAST_US;
     if (any) {
-        cJSON_SetValuestring(value,
-                             sim_duration(us / 2 / LEAST_US * LEAST_US).text);
+        cJSON_SetValuestring(
+            value, with_length(value, us / 2 / LEAST_US * LEAST_US).text);
     }
     for (cJSON *each = value->child; each != NULL; each = each->next) {
         any = halve(each) || any;
@@ -227,6 +240,7 @@ static bool is_fault_time(const struct shrink *shrink,
     bool is_moment = shrink->best.form != SHRINK_RANDOM &&
                      is_in(place, "faults") && place->depth == 3;
     return (has_form(place, SIM_FORM_DURATION) ||
+            has_form(place, SIM_FORM_SHIFT) ||
             has_form(place, SIM_FORM_DISTRIBUTION)) &&
            ((is_of_action(place) && !is_moment) ||
             (is_in(place, "network") && place->depth == 4 &&
@@ -250,12 +264,10 @@ cJSON *values_round(const struct shrink *shrink, const struct place *place,
                     uint64_t parameter)
 {
     uint64_t us = 0;
-    if (!is_fault_time(shrink, place) ||
-        !sim_read_duration(cJSON_GetStringValue(place->item), UINT64_MAX,
-                           &us) ||
+    if (!is_fault_time(shrink, place) || !read_length(place->item, &us) ||
         us % parameter == 0 || us < parameter / 2) {
         return NULL;
     }
     us = (us + parameter / 2) / parameter * parameter;
-    return cJSON_CreateString(sim_duration(us).text);
+    return cJSON_CreateString(with_length(place->item, us).text);
 }

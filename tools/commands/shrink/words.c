@@ -96,11 +96,26 @@ static const char *disk_trouble(const cJSON *disk)
                                                : NULL;
 }
 
+/* Returns what happens to a time of day alone, or NULL. */
+static const char *day_trouble(const cJSON *clock)
+{
+    const char *jump = cJSON_GetStringValue(get(clock, "jump"));
+    if (jump == NULL || get(clock, "rate") != NULL) {
+        return NULL;
+    }
+    return *jump == '-' ? " is set to an earlier time of day"
+           : cJSON_IsTrue(get(clock, "only_time_of_day"))
+               ? " is set to a later time of day"
+               : NULL;
+}
+
 static void add_step(struct sim_text *words, const cJSON *step)
 {
     const struct sim_action_type *type = script_action(step);
     const cJSON *value = get(step, type->key.name);
-    const char *trouble = disk_trouble(get(step, "disk"));
+    const char *trouble = type->effect == SIM_EFFECT_CLOCK
+                              ? day_trouble(value)
+                              : disk_trouble(get(step, "disk"));
     if (type->effect == SIM_EFFECT_CLIENT) {
         add_request(words, value, type->phrase.before);
     } else {
@@ -194,9 +209,12 @@ static char *description(const struct shrink *shrink, const char *file,
 }
 
 static const char *const order[] = {
-    "description", "shrunk_with", "seed",    "nodes",   "members", "duration",
-    "raft",        "snapshots",   "network", "disk",    "host",    "clocks",
-    "workload",    "initial",     "faults",  "nemeses", "expect"};
+    "description", "shrunk_with", "machine_version",
+    "seed",        "nodes",       "members",
+    "duration",    "raft",        "snapshots",
+    "network",     "disk",        "host",
+    "clocks",      "workload",    "initial",
+    "faults",      "nemeses",     "expect"};
 
 static void put_in_order(cJSON *scenario)
 {
