@@ -147,6 +147,12 @@ static const struct sim_key top_keys[] = {
              "never run, and does not change the run. If the built-in library "
              "runs the file, raftsim says so and prints the command with that "
              "`--node`."},
+    {"machine_version", &scenario__count, AT(machine_version), .min = 1,
+     .max = UINT32_MAX, .otherwise = "",
+     .text = "For a Raft behind a kit: the version of the simulated machine "
+             "that `raftsim shrink` made this file on. It does not change the "
+             "run. If raftsim has another one, it says that a pass proves "
+             "little."},
     {"seed", &seed, AT(seed), AT(has_seed), .usual = 1,
      .text = "The seed of everything random in the run: a number up to 2^53 - "
              "1, or a string with up to 64 bits, such as "

@@ -196,6 +196,7 @@ static void read_head(struct sim_json *json, struct artifact *artifact)
     }
     artifact->file = file == NULL ? NULL : plain_copy(file, TERMINAL_ONE_LINE);
     read_node(json, artifact);
+    read_number(json, "machine_version", &artifact->machine_version);
     artifact->max_steps = SIM_UNLIMITED;
     read_number(json, "max_steps", &artifact->max_steps);
     read_number(json, "max_time_us", &artifact->max_time_us);

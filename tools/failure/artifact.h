@@ -6,6 +6,7 @@
  *     "version": "0.1.0", "compiler": "gcc 12.2.0",   who ran it
  *     "file": "scenarios/swarm.json", "seed": "7",    what was run
  *     "node": "./mine.so",                            of another Raft's nodes
+ *     "machine_version": 2,                           with it; see machine.h
  *     "max_steps": 100000, "max_time_us": 5000000,    if there were such limits
  *     "failure": {"what": …, "check": …, "kind": …,   tools/failure/failure.h;
  * the "rule": …, "text": …},              text tells of this one "steps": 812,
@@ -39,6 +40,7 @@ struct artifact {
     char *last_steps; /* of the story, ended by newlines; "" if there are none */
     char *file; /* the scenario's path */
     char *node; /* whose Raft (tools/load/node.h) */
+    uint64_t machine_version; /* see machine.h; 0: the file has none */
     uint64_t seed;
     uint64_t max_steps;   /* SIM_UNLIMITED: no limit */
     uint64_t max_time_us; /* virtual; 0: no limit */

@@ -17,6 +17,7 @@
 #include "tools/cli/atomic_file.h"
 #include "tools/cli/json_tree.h"
 #include "tools/failure/artifact.h"
+#include "tools/failure/machine.h"
 #include "tools/load/node.h"
 
 /* How many of the steps that led to a failure are told. */
@@ -227,6 +228,7 @@ static void begin(struct sim_json_writer *writer, const char *file,
     sim_json_put_seed(writer, "seed", seed);
     if (!node_is_builtin(options->node)) {
         sim_json_put_text(writer, "node", options->node);
+        sim_json_put_number(writer, "machine_version", MACHINE_VERSION);
     }
     if (limits->max_steps != SIM_UNLIMITED) {
         sim_json_put_number(writer, "max_steps", limits->max_steps);

@@ -1,20 +1,23 @@
 #include "tools/failure/replay.h"
 
 #include <inttypes.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "sim/run/recording_json.h"
 #include "tools/cli/terminal.h"
+#include "tools/failure/machine.h"
 
 static enum replay_end end_of(const struct artifact *artifact,
                               const struct runner_outcome *outcome,
-                              const struct failure *failure)
+                              const struct replay *replay)
 {
+    const struct failure *failure = &replay->failure;
     if (outcome->interrupted) {
         return REPLAY_INTERRUPTED;
     }
     if (failure->type == FAILURE_NONE) {
-        return REPLAY_FIXED;
+        return replay->raftsim_changed ? REPLAY_OUTDATED : REPLAY_FIXED;
     }
     return failure_equal(failure, &artifact->failure) ? REPLAY_SAME
                                                       : REPLAY_OTHER;
@@ -50,15 +53,87 @@ void replay_run(struct artifact *artifact, struct runner_options *options,
         runner_run(artifact->scenario, options, NULL, outcome);
     }
     failure_of(&replay->failure, &outcome->result, replay->differs);
-    replay->end = end_of(artifact, outcome, &replay->failure);
     replay->same_hash = outcome->result.hash == artifact->hash;
+    replay->raftsim_changed =
+        machine_has_changed(simulation->node_type, artifact->node,
+                            artifact->machine_version) &&
+        (!replay->same_hash || replay->failure.type == FAILURE_NONE);
+    replay->end = end_of(artifact, outcome, replay);
     if (replay->follows) {
         replay->parting = artifact->recording->parting;
     }
 }
 
+/* Runs the scenario with the search's seed, and saves the same failure. */
+static void try_seed(const struct artifact *artifact,
+                     const struct runner_options *options,
+                     const char *directory, struct replay_search *search)
+{
+    struct runner_options quiet = {.simulation = options->simulation,
+                                   .node = options->node,
+                                   .is_brief = true};
+    struct artifact other = *artifact;
+    struct runner_outcome outcome;
+    struct replay replay;
+    other.seed = search->seed;
+    other.recording = NULL;
+    other.scenario = input_parse(artifact->file, artifact->expanded.bytes,
+                                 artifact->expanded.size, &other.seed);
+    replay_run(&other, &quiet, &outcome, &replay);
+    if (replay.end == REPLAY_SAME) {
+        search->found = true;
+        search->type = replay.failure.type;
+        artifact_keep(directory, artifact->file, &artifact->expanded, &quiet,
+                      &outcome, replay.differs, &search->saved);
+    }
+    replay_clear(&replay);
+    sim_scenario_free(other.scenario);
+}
+
+void replay_search(const struct artifact *artifact,
+                   const struct runner_options *options, uint64_t max_runs,
+                   const char *directory, struct replay *replay)
+{
+    struct replay_search *search = &replay->search;
+    struct progress_bar bar;
+    if (!replay->raftsim_changed || replay->end == REPLAY_SAME) {
+        return;
+    }
+    progress_bar_start(&bar);
+    while (search->runs < max_runs && !search->found &&
+           !runner_is_interrupted()) {
+        if (progress_bar_due(&bar)) {
+            progress_bar_draw(&bar, search->runs, max_runs,
+                              "searching its scenario");
+        }
+        search->seed = artifact->seed + ++search->runs;
+        try_seed(artifact, options, directory, search);
+    }
+    progress_bar_clear(&bar);
+    if (runner_is_interrupted() && !search->found) {
+        replay->end = REPLAY_INTERRUPTED;
+    }
+}
+
+enum exit_code replay_exit_code(const struct replay *replay,
+                                enum exit_code code)
+{
+    enum exit_code least = replay->end == REPLAY_INTERRUPTED ? EXIT_INTERRUPTED
+                           : replay->search.found
+                               ? failure_exit_code(replay->search.type)
+                           : replay->end == REPLAY_OUTDATED ? EXIT_UNEXPECTED
+                                                            : EXIT_AS_EXPECTED;
+    return code > least ? code : least;
+}
+
+bool replay_has_failure(enum replay_end end)
+{
+    return end == REPLAY_SAME || end == REPLAY_OTHER;
+}
+
 void replay_clear(struct replay *replay)
 {
+    free(replay->search.saved);
     sim_difference_clear(&replay->difference);
 }
 
@@ -68,6 +143,7 @@ const char *replay_word(enum replay_end end)
         [REPLAY_SAME] = "same",
         [REPLAY_OTHER] = "other",
         [REPLAY_FIXED] = "fixed",
+        [REPLAY_OUTDATED] = "outdated",
         [REPLAY_INTERRUPTED] = "interrupted",
     };
     return words[end];
@@ -122,6 +198,41 @@ static void print_parting(const struct replay *replay, FILE *out)
     }
 }
 
+/* Prints that raftsim has changed, and what the search makes of that. */
+static void print_change(const struct artifact *artifact,
+                         const struct replay *replay, FILE *out)
+{
+    const struct replay_search *search = &replay->search;
+    struct sim_text text = {0};
+    sim_text_put(
+        &text, "The saved run no longer repeats, because raftsim has changed: "
+               "the file is from a version that simulated streams, files and "
+               "clocks in another way.");
+    if (search->found) {
+        sim_text_add(&text,
+                     " A search of its scenario found the same failure with "
+                     "seed %" PRIu64 ", after %s.",
+                     search->seed, sim_count(search->runs, "run").text);
+    } else if (search->runs > 0) {
+        sim_text_add(&text,
+                     " A search of its scenario did not find the same failure "
+                     "in %s, with the seeds from %" PRIu64 " on.",
+                     sim_count(search->runs, "run").text, artifact->seed + 1);
+    }
+    if (replay->end == REPLAY_OUTDATED && !search->found) {
+        sim_text_put(&text,
+                     " So it cannot be told whether the defect is still there. "
+                     "Search longer with --search N, or delete the file if "
+                     "'raftsim test' passes.");
+    }
+    terminal_wrap(out, text.bytes, 2, terminal_width(out));
+    free(text.bytes);
+    if (search->saved != NULL) {
+        fprintf(out, "  Saved as %s; you can delete the old file.\n",
+                search->saved);
+    }
+}
+
 void replay_print(const struct artifact *artifact, const struct replay *replay,
                   const char *implementation, FILE *out)
 {
@@ -137,12 +248,25 @@ void replay_print(const struct artifact *artifact, const struct replay *replay,
     case REPLAY_FIXED:
         terminal_print(out, TERMINAL_GOOD, "NOT FAILING any more");
         break;
+    case REPLAY_OUTDATED:
+        if (replay->search.found) {
+            terminal_print(out, TERMINAL_BAD,
+                           "STILL FAILING with another seed");
+        } else {
+            terminal_print(out, TERMINAL_CAUTION,
+                           "UNDECIDED: raftsim has changed");
+        }
+        break;
     case REPLAY_INTERRUPTED:
         terminal_print(out, TERMINAL_CAUTION, "INTERRUPTED");
         break;
     }
     fprintf(out, " (%s)\n", implementation);
-    print_parting(replay, out);
+    if (replay->raftsim_changed) {
+        print_change(artifact, replay, out);
+    } else {
+        print_parting(replay, out);
+    }
     if (replay->end != REPLAY_SAME) {
         fputs("  The recorded failure was:\n", out);
         terminal_wrap(out, artifact_words(artifact, text), 4,

@@ -307,7 +307,7 @@ static bool is_due(const struct job *job, const struct outcome *outcome)
     return outcome->seed == seeds_left(job).first &&
            (!job->replays ||
             (end != REPLAY_INTERRUPTED &&
-             (end == REPLAY_FIXED) == (outcome->failure == NULL)));
+             replay_has_failure(end) == (outcome->failure != NULL)));
 }
 
 static void take_result(struct driver *driver, uint32_t number,

@@ -7,6 +7,7 @@
 #include "tools/cli/input.h"
 #include "tools/cli/quoting.h"
 #include "tools/cli/terminal.h"
+#include "tools/failure/machine.h"
 #include "tools/load/node.h"
 #include "tools/report/implementation.h"
 
@@ -29,11 +30,31 @@ static char *note_of(const char *path, const char *made, const char *origin,
     return note;
 }
 
+/* The same for a file of another version of raftsim. */
+static char *note_of_change(const char *path, const char *made, char *command)
+{
+    char *fact =
+        sim_format("Note: raftsim has changed since %s was %s, so this "
+                   "is another run, and a pass does not show a fix.",
+                   input_name(path), made);
+    terminal_make_plain(fact, TERMINAL_ONE_LINE);
+    terminal_make_plain(command, TERMINAL_ONE_LINE);
+    char *note =
+        sim_format("%s\nTo search for the failure: %s\n", fact, command);
+    free(fact);
+    free(command);
+    return note;
+}
+
 char *origin_of_scenario(const struct run_request *request, const char *program,
                          const char *command, const char *path,
-                         const char *shrunk_with)
+                         const char *shrunk_with, uint32_t machine_version)
 {
     const char *node = run_request_node(request);
+    if (machine_has_changed(request->type, shrunk_with, machine_version)) {
+        return note_of_change(path, "shrunk",
+                              quoting_with_node(program, "test", NULL, node));
+    }
     if (shrunk_with == NULL || node_is_builtin(shrunk_with) ||
         !node_is_builtin(node)) {
         return NULL;
@@ -44,9 +65,8 @@ char *origin_of_scenario(const struct run_request *request, const char *program,
                    run_request_command(&own, program, command, path));
 }
 
-char *origin_of_failure(const char *node, const char *program,
-                        const char *command, const char *path,
-                        const struct artifact *artifact)
+char *origin_of_node(const char *node, const char *program, const char *command,
+                     const char *path, const struct artifact *artifact)
 {
     if (strcmp(artifact->node, node) == 0) {
         return NULL;
@@ -56,14 +76,32 @@ char *origin_of_failure(const char *node, const char *program,
                    quoting_command(program, command, path));
 }
 
+char *origin_of_failure(const char *node, const struct sim_node_type *type,
+                        const char *program, const char *command,
+                        const char *path, const struct artifact *artifact)
+{
+    char *first = origin_of_node(node, program, command, path, artifact);
+    if (!machine_has_changed(type, artifact->node, artifact->machine_version)) {
+        return first;
+    }
+    char *second = note_of_change(
+        path, "saved", quoting_with_node(program, "replay", path, node));
+    char *both = sim_format("%s%s", first != NULL ? first : "", second);
+    free(first);
+    free(second);
+    return both;
+}
+
 char *origin_of_subject(const struct subject *subject, const char *command)
 {
     if (subject->artifact.scenario != NULL) {
-        return origin_of_failure(subject->runner.node, subject->program,
-                                 command, subject->path, &subject->artifact);
+        return origin_of_failure(
+            subject->runner.node, subject->runner.simulation.node_type,
+            subject->program, command, subject->path, &subject->artifact);
     }
     return origin_of_scenario(&subject->request, subject->program, command,
-                              subject->path, subject->scenario->shrunk_with);
+                              subject->path, subject->scenario->shrunk_with,
+                              subject->scenario->machine_version);
 }
 
 void origin_print(char *note, FILE *out)

@@ -1,5 +1,6 @@
-/* Notes on a file that came from one implementation and is run with another.
- * Such a run passes as a rule, and would look like a confirmed fix.
+/* Notes on a file that came from one implementation and is run with another, or
+ * that came from another version of raftsim (tools/failure/machine.h). Such a
+ * run may well pass, and would look like a confirmed fix.
  *
  * A note is two lines that are safe to print: what ran, and the command that
  * runs the file's own implementation. It is to be freed, and NULL if there is
@@ -15,16 +16,21 @@
 
 /* Returns the note for the scenario at `path`, if the request runs it with the
  * built-in library although its key `shrunk_with` (or NULL) names another. A
- * user who gives any other --node has chosen it. */
+ * user who gives any other --node has chosen it, and gets a note only if the
+ * request has its type and `machine_version` is not that of this raftsim. */
 char *origin_of_scenario(const struct run_request *request, const char *program,
                          const char *command, const char *path,
-                         const char *shrunk_with);
+                         const char *shrunk_with, uint32_t machine_version);
 
 /* Returns the note for the failure at `path`, if `node` runs it although it was
  * saved with another. */
-char *origin_of_failure(const char *node, const char *program,
-                        const char *command, const char *path,
-                        const struct artifact *artifact);
+char *origin_of_node(const char *node, const char *program, const char *command,
+                     const char *path, const struct artifact *artifact);
+
+/* Returns that note, followed by the one on a change of raftsim. */
+char *origin_of_failure(const char *node, const struct sim_node_type *type,
+                        const char *program, const char *command,
+                        const char *path, const struct artifact *artifact);
 
 /* Returns whichever of the two the subject has. */
 char *origin_of_subject(const struct subject *subject, const char *command);

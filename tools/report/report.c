@@ -9,6 +9,7 @@
 #include "tools/cli/input.h"
 #include "tools/cli/terminal.h"
 #include "tools/failure/failure.h"
+#include "tools/failure/replay.h"
 #include "tools/report/implementation.h"
 #include "tools/report/remark_counts.h"
 #include "tools/report/scope.h"
@@ -53,7 +54,10 @@ bool report_is_too_idle(const struct report *report)
 
 enum exit_code report_exit_code(const struct report *report)
 {
-    return report_is_too_idle(report) ? EXIT_UNEXPECTED : code_of_run(report);
+    enum exit_code code =
+        report_is_too_idle(report) ? EXIT_UNEXPECTED : code_of_run(report);
+    return report->replay != NULL ? replay_exit_code(report->replay, code)
+                                  : code;
 }
 
 static void print_property(FILE *out, const struct report *report,

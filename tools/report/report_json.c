@@ -9,6 +9,7 @@
 #include "sim/run/recording_json.h"
 #include "tools/cli/json_tree.h"
 #include "tools/failure/failure.h"
+#include "tools/failure/machine.h"
 #include "tools/failure/replay.h"
 #include "tools/report/features.h"
 #include "tools/report/implementation.h"
@@ -246,6 +247,21 @@ static void put_breaches(struct sim_json_writer *json,
     sim_json_close_list(json);
 }
 
+static void put_search(struct sim_json_writer *json,
+                       const struct replay_search *search)
+{
+    sim_json_open_object(json, "search");
+    sim_json_put_number(json, "runs", search->runs);
+    sim_json_put_bool(json, "found", search->found);
+    if (search->found) {
+        sim_json_put_seed(json, "seed", search->seed);
+    }
+    if (search->saved != NULL) {
+        sim_json_put_text(json, "saved", search->saved);
+    }
+    sim_json_close_object(json);
+}
+
 static void put_replay(struct sim_json_writer *json,
                        const struct replay *replay)
 {
@@ -255,6 +271,12 @@ static void put_replay(struct sim_json_writer *json,
     sim_json_put_text(json, "end", replay_word(replay->end));
     sim_json_put_bool(json, "followed", replay->follows && !parting->parted);
     sim_json_put_bool(json, "same_hash", replay->same_hash);
+    if (replay->raftsim_changed) {
+        sim_json_put_bool(json, "raftsim_changed", true);
+    }
+    if (replay->search.runs > 0) {
+        put_search(json, &replay->search);
+    }
     if (parting->parted) {
         sim_json_put_number(json, "parted_at_step", parting->step);
     }
@@ -378,6 +400,11 @@ void report_print_json(const struct report *report, FILE *out)
     report_put_implementation(json, report->options);
     if (report->scenario->shrunk_with != NULL) {
         sim_json_put_text(json, "shrunk_with", report->scenario->shrunk_with);
+    }
+    if (machine_has_changed(report->options->simulation.node_type,
+                            report->scenario->shrunk_with,
+                            report->scenario->machine_version)) {
+        sim_json_put_bool(json, "raftsim_changed", true);
     }
     put_lacks(json, report);
     put_figures(json, report->outcome);

@@ -37,6 +37,7 @@ struct run_request {
     bool guided;          /* see guide.h */
     const char *failures; /* a directory; NULL: none are saved */
     uint64_t max_alike;
+    struct option_number search; /* runs; see replay_search() */
     bool strict;
     const char *trace; /* a path; or NULL */
     bool verbose, json, brief, samples, quiet;
@@ -222,6 +223,14 @@ static const struct option_row run_request_rows[] = {
      .help = "Of many seeds, list at most N failures of the same kind for each "
              "scenario, and save no more. The others are only counted, and are "
              "in the reports of a sweep."},
+    {.name = "search",
+     .value = "N",
+     .type = &option_number,
+     .offset = offsetof(struct run_request, search),
+     .reach = REACH_WORKERS,
+     .commands = "replay",
+     .help = "If a failure no longer repeats because raftsim has changed, try "
+             "up to N further seeds of its scenario (default: 100)."},
     {.name = "strict",
      .type = &option_flag,
      .offset = offsetof(struct run_request, strict),

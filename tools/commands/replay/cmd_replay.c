@@ -1,8 +1,10 @@
 #define _POSIX_C_SOURCE 200809L
 
 #include <errno.h>
+#include <libgen.h>
 #include <stdlib.h>
 
+#include "sim/base/memory.h"
 #include "tools/cli/help.h"
 #include "tools/cli/output.h"
 #include "tools/cli/quoting.h"
@@ -12,6 +14,9 @@
 #include "tools/report/origin.h"
 #include "tools/report/report.h"
 #include "tools/run/request.h"
+
+/* These runs take a Raft in Python a minute or two. */
+#define USUAL_SEARCH_RUNS 100u
 
 struct replaying {
     struct run_request request;
@@ -31,8 +36,8 @@ static void print_end(const struct replaying *replaying, const char *path,
     char *implementation = report_implementation(&replaying->runner);
     replay_print(artifact, replay, implementation, stdout);
     free(implementation);
-    origin_print(origin_of_failure(replaying->runner.node, replaying->program,
-                                   "replay", path, artifact),
+    origin_print(origin_of_node(replaying->runner.node, replaying->program,
+                                "replay", path, artifact),
                  stdout);
 }
 
@@ -47,6 +52,20 @@ static void print_report(const struct replaying *replaying, const char *path,
         report_print(report, stdout);
         print_end(replaying, path, artifact, replay);
     }
+}
+
+/* Searches, and saves what it finds beside the file at `path`. */
+static void search(const struct replaying *replaying, const char *path,
+                   const struct artifact *artifact, struct replay *replay)
+{
+    const struct option_number *runs = &replaying->request.search;
+    char *copy = sim_strdup(path);
+    replay_search(artifact, &replaying->runner,
+                  runs->given ? runs->value : USUAL_SEARCH_RUNS,
+                  scenario_files_is_stream(path) ? "raftsim-failures"
+                                                 : dirname(copy),
+                  replay);
+    free(copy);
 }
 
 static enum exit_code replay_artifact(struct replaying *replaying,
@@ -96,6 +115,7 @@ static enum exit_code replay_artifact(struct replaying *replaying,
         }
     }
     report.last_steps = last_steps;
+    search(replaying, path, artifact, &replay);
     print_report(replaying, path, artifact, &replay, &report);
     enum exit_code code = report_exit_code(&report);
     free(last_steps);

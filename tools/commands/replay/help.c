@@ -26,12 +26,21 @@ static const struct help_line description[] = {
      "The file does not record what a node derives from the random number it "
      "gets at each start, such as its election timeouts. If the node derives "
      "them in another way, the run diverges at the first timer that shows it."},
+    {NULL,
+     "A run behind a kit repeats only while raftsim simulates streams, files "
+     "and clocks in the same way. If the file is from another version and its "
+     "failure does not occur, raftsim says so, and runs the scenario with the "
+     "seeds that follow (see --search). The first run that fails the same "
+     "check is saved beside FILE. If there is none, the replay is undecided. "
+     "With --json, \"replay\" then has \"raftsim_changed\" and \"search\", and "
+     "its \"end\" is \"outdated\" if the replay itself did not fail."},
     {NULL, NULL},
 };
 
 static const struct help_line exit_status[] = {
     {"0", "Nothing fails any more."},
-    {"1", "A run fails, in the same way or differently."},
+    {"1", "A run fails, in the same way or differently; or it is undecided, "
+          "because raftsim has changed."},
     {"2", "Wrong usage, or a FILE that cannot be read; or the file names a "
           "node that you have not given (see 'raftsim help nodes'), or a "
           "program that does not start."},

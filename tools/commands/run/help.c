@@ -51,6 +51,8 @@ static const struct help_line json[] = {
            "not:"},
     {"node, substituted", "--node or 'builtin'; each substituted library"},
     {"shrunk_with", "that key of the scenario, if it has it"},
+    {"raftsim_changed",
+     "true if it was shrunk behind a kit, by a raftsim whose runs differ"},
     {"drawn", "'drew': each value by its path"},
     {"lacks, is_without", "'lacks': required, optional; with joint_consensus "
                           "for 'joint'"},

@@ -176,9 +176,9 @@ static enum exit_code find_failure(struct shrinking *shrinking,
         return EXIT_BAD_INPUT;
     }
     shrinking->seed = seed->given ? seed->value : scenario->seed;
-    shrinking->origin =
-        origin_of_scenario(&shrinking->request, shrinking->line->program,
-                           "shrink", path, scenario->shrunk_with);
+    shrinking->origin = origin_of_scenario(
+        &shrinking->request, shrinking->line->program, "shrink", path,
+        scenario->shrunk_with, scenario->machine_version);
     struct failure failure;
     bool ended = trials_first(&shrinking->shrink.trials, scenario,
                               shrinking->seed, &failure);
@@ -210,9 +210,9 @@ static enum exit_code take_artifact(struct shrinking *shrinking,
     if (code != EXIT_AS_EXPECTED) {
         return code;
     }
-    shrinking->origin =
-        origin_of_failure(shrinking->request.node, shrinking->line->program,
-                          "shrink", path, artifact);
+    shrinking->origin = origin_of_failure(
+        shrinking->request.node, shrinking->shrink.trials.node_type,
+        shrinking->line->program, "shrink", path, artifact);
     if (!can_shrink(shrinking, path, &artifact->failure)) {
         return EXIT_BAD_INPUT;
     }

@@ -8,6 +8,7 @@
 #include "sim/scenario/action_table.h"
 #include "tools/commands/shrink/script.h"
 #include "tools/commands/shrink/tree.h"
+#include "tools/failure/machine.h"
 #include "tools/load/node.h"
 
 /* --- steps ---------------------------------------------------------------- */
@@ -245,6 +246,11 @@ void shrink_describe(struct shrink *shrink, const char *file,
     drop(result->scenario, "shrunk_with");
     if (!node_is_builtin(node)) {
         cJSON_AddStringToObject(result->scenario, "shrunk_with", node);
+    }
+    drop(result->scenario, "machine_version");
+    if (sim_traits_of(shrink->trials.node_type).makes_calls) {
+        cJSON_AddNumberToObject(result->scenario, "machine_version",
+                                MACHINE_VERSION);
     }
     drop(result->scenario, "seed");
     if (result->form != SHRINK_CERTAIN) {

@@ -226,6 +226,7 @@ static void print_end(const struct sweep *sweep, FILE *out)
     const struct sweep_report *report = &sweep->report;
     const struct sweep_summary summary = {
         .program = sweep->options.program,
+        .type = sweep->options.type,
         .max_alike = sweep->options.request.max_alike,
         .saved = true,
         .strict = sweep->options.request.strict,

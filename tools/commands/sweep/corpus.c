@@ -209,6 +209,8 @@ enum driver_end sweep__replay_corpus(struct sweep *sweep)
         const struct sweep_old_failure *old = &sweep->corpus[i];
         items[i] = (struct plan_item){options->request, options->type,
                                       old->path, .replays = true};
+        /* A search would not fit into the limits of one seed. */
+        items[i].request.search = (struct option_number){.given = true};
         items[i].request.seeds.range = (struct seeds){old->seed, old->seed};
     }
     struct replayer replayer = {options->plan, sweep};

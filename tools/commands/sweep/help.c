@@ -43,6 +43,10 @@ static const struct help_line corpus[] = {
     {"diverged at step N",
      "The run diverged there, because the behaviour of the nodes has changed. "
      "The line says whether it fails; if it does not, that proves little."},
+    {"outdated",
+     "It no longer repeats because raftsim has changed, which says nothing "
+     "about the defect. It counts as failing until you remove it; 'raftsim "
+     "replay' searches for the same failure."},
     {NULL,
      "A failure in the corpus that still fails counts like any other. A fixed "
      "one stays in DIR and is replayed the next time, until you remove it. The "

@@ -104,7 +104,13 @@ static void add_kept(struct sim_text *text, const struct sweep_kept *kept)
     char *what = sweep_kept_text(kept);
     junit_begin_case(text, "corpus", kept->file);
     sim_text_put(text, ">\n");
-    if (sweep_kept_fails(kept)) {
+    if (kept->end == REPLAY_OUTDATED) {
+        sim_text_put(text, "      <failure type=\"outdated\" message=\"");
+        junit_add_escaped(text, what, true);
+        sim_text_put(text, "\">To search for it: ");
+        junit_add_escaped(text, kept->run.repeat, false);
+        sim_text_put(text, "</failure>\n");
+    } else if (sweep_kept_fails(kept)) {
         sim_text_put(text, "      <failure type=\"");
         junit_add_escaped(text, failure_name(&kept->run.id), true);
         sim_text_put(text, "\" message=\"");

@@ -11,6 +11,9 @@
 
 enum sweep_kept_state sweep_kept_state(const struct sweep_kept *kept)
 {
+    if (kept->end == REPLAY_OUTDATED) {
+        return SWEEP_OUTDATED;
+    }
     if (kept->parted) {
         return SWEEP_PARTED;
     }
@@ -26,6 +29,7 @@ const char *sweep_kept_word(enum sweep_kept_state state)
         [SWEEP_FAILS_OTHERWISE] = "fails_otherwise",
         [SWEEP_FIXED] = "fixed",
         [SWEEP_PARTED] = "parted",
+        [SWEEP_OUTDATED] = "outdated",
     };
     return words[state];
 }
@@ -38,7 +42,7 @@ bool sweep_kept_fails(const struct sweep_kept *kept)
 char *sweep_kept_text(const struct sweep_kept *kept)
 {
     struct sim_text text = {0};
-    if (kept->parted) {
+    if (sweep_kept_state(kept) == SWEEP_PARTED) {
         sim_text_add(&text, "diverged at step %" PRIu64 ", and ",
                      kept->parted_at);
     }
@@ -49,6 +53,13 @@ char *sweep_kept_text(const struct sweep_kept *kept)
     case REPLAY_OTHER:
         sim_text_add(&text, "fails differently: %s; it was: %s",
                      kept->run.problem, kept->was);
+        break;
+    case REPLAY_OUTDATED:
+        sim_text_add(
+            &text,
+            "outdated: it no longer repeats because raftsim has "
+            "changed, and 'raftsim replay' searches for it; it was: %s",
+            kept->was);
         break;
     case REPLAY_FIXED:
     case REPLAY_INTERRUPTED:
@@ -125,7 +136,8 @@ enum exit_code sweep_corpus_code(const struct sweep_corpus *corpus)
     enum exit_code worst = EXIT_AS_EXPECTED;
     for (size_t i = 0; i < corpus->count; i++) {
         const struct sweep_kept *kept = &corpus->items[i];
-        enum exit_code code = sweep_kept_fails(kept)
+        enum exit_code code = kept->end == REPLAY_OUTDATED ? EXIT_UNEXPECTED
+                              : sweep_kept_fails(kept)
                                   ? failure_exit_code(kept->run.id.type)
                                   : EXIT_AS_EXPECTED;
         worst = code > worst ? code : worst;
@@ -157,7 +169,8 @@ static void print_repeat(const struct sweep_corpus *corpus, FILE *out)
 void sweep_corpus_print(const struct sweep_corpus *corpus, FILE *out)
 {
     static const char *const words[SWEEP_KEPT_STATES] = {
-        "still failing", "failing differently", "fixed", "diverged"};
+        "still failing", "failing differently", "fixed", "diverged",
+        "outdated"};
     const char *between = ": ";
     if (!corpus->wanted) {
         return;

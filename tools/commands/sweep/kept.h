@@ -6,6 +6,8 @@
  *   fixed              nothing does, and all that was recorded was followed
  *   diverged           the run left the recording before its end, as what nodes
  *                      do has changed. If nothing goes wrong, that is no proof
+ *   outdated           nothing goes wrong, but raftsim has changed, so that is
+ *                      no proof either. It counts as failing
  *
  * A run that goes on well beyond the end of its recording has not parted from
  * it: that is what a failure does that is fixed.
@@ -25,6 +27,7 @@ enum sweep_kept_state {
     SWEEP_FAILS_OTHERWISE,
     SWEEP_FIXED,
     SWEEP_PARTED,
+    SWEEP_OUTDATED,
     SWEEP_KEPT_STATES,
 };
 
@@ -51,7 +54,7 @@ enum sweep_kept_state sweep_kept_state(const struct sweep_kept *kept);
 /* "still_failing" */
 const char *sweep_kept_word(enum sweep_kept_state state);
 
-/* Whether something goes wrong in it now. */
+/* Whether something goes wrong in it now, or it is outdated. */
 bool sweep_kept_fails(const struct sweep_kept *kept);
 
 /* What became of it, in a line without its name; to be freed: "diverged at step

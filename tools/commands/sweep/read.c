@@ -110,7 +110,7 @@ static bool read_kept(struct sweep_corpus *corpus, const cJSON *item)
         !json_hash(json_member(item, "content"), &kept.content) ||
         kept.end == REPLAY_INTERRUPTED ||
         (parted != NULL && !json_number(parted, &kept.parted_at)) ||
-        !read_run(&kept.run, item, kept.end != REPLAY_FIXED)) {
+        !read_run(&kept.run, item, replay_has_failure(kept.end))) {
         return false;
     }
     kept.file = sim_strdup(file);

@@ -37,6 +37,7 @@ struct sweep_scenario {
     char *path;        /* as it was given */
     uint64_t hash;     /* of the file's bytes */
     char *shrunk_with; /* that key of the file, or NULL */
+    uint32_t machine_version; /* likewise; reports do not have it */
     struct ranges done;
     uint32_t lacks; /* SIM_FEATURE_... that its runs wanted in vain */
     struct failed_run *failures; /* by seed */
@@ -142,6 +143,7 @@ void sweep_print_failure(const struct sweep_scenario *scenario,
 /* How a summary is printed. */
 struct sweep_summary {
     const char *program; /* as typed */
+    const struct sim_node_type *type; /* that ran; NULL: not known */
     uint64_t max_alike;  /* so many failures of a kind were listed */
     bool saved;          /* and saved */
     bool strict;         /* each nemesis that never struck is named */

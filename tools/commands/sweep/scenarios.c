@@ -25,6 +25,7 @@ static bool read_scenario(struct sweep *sweep, uint32_t i)
         input_parse(path, text->bytes, text->size, &sweep->options.seeds.first);
     if (parsed != NULL && parsed->shrunk_with != NULL) {
         scenario->shrunk_with = sim_strdup(parsed->shrunk_with);
+        scenario->machine_version = parsed->machine_version;
     }
     sim_scenario_free(parsed);
     sim_hash_bytes(&hash, (const uint8_t *)text->bytes, text->size);

@@ -118,13 +118,15 @@ static void print_alike(const struct sweep_report *report,
 
 /* Prints the notes of origin.h. A shrunk file is one run, so it gets 'run'. */
 static void print_origins(const struct sweep_report *report,
-                          const char *program, FILE *out)
+                          const struct sweep_summary *summary, FILE *out)
 {
-    const struct run_request request = {.node = report->node};
+    const struct run_request request = {.node = report->node,
+                                        .type = summary->type};
     for (uint32_t i = 0; i < report->n_scenarios; i++) {
         const struct sweep_scenario *scenario = &report->scenarios[i];
-        origin_print(origin_of_scenario(&request, program, "run",
-                                        scenario->path, scenario->shrunk_with),
+        origin_print(origin_of_scenario(&request, summary->program, "run",
+                                        scenario->path, scenario->shrunk_with,
+                                        scenario->machine_version),
                      out);
     }
 }
@@ -145,7 +147,7 @@ void sweep_print_summary(const struct sweep_report *report,
                                     report->scenarios[i].path, out);
     }
     print_alike(report, summary, &alike, out);
-    print_origins(report, summary->program, out);
+    print_origins(report, summary, out);
     fprintf(out, "%" PRIu64 " of %s as expected", runs - failed,
             sim_count(runs, "run").text);
     implementation_end_line(report->node, &report->substituted, out);
