@@ -24,6 +24,7 @@ static const struct excuse {
     const char *path, *reason;
 } excuses[] = {
     {"shrunk_with", "It does not change a run."},
+    {"machine_version", "It does not change a run."},
     {"seed", "A sweep gives each run its own."},
     {"raft.random_seed", "Without it, the run's seed draws it."},
     {"nodes",
@@ -38,6 +39,7 @@ static const struct excuse {
     {"faults.link.messages=other", "No message of raft/ is of this kind."},
     {"faults.crash=minority without leader",
      "It is for scripts; \"minority\" draws the same nodes."},
+    {"faults.clock.only_time_of_day", "raft/ does not read the time of day."},
     {"faults.lost_writes", BEYOND_RAFT},
     {"faults.beyond", BEYOND_RAFT},
     {"faults.after", SCRIPTED},
