@@ -1,0 +1,98 @@
+The system calls of programs. This program is a follower for ever, and does at each input what its
+argument says. The kernels have unit tests, and the kits are held to Linux by probes.
+
+  $ python=$(python3 -c 'import sys; print(sys.executable)')
+  $ cat >node.py <<'END'
+  > import json, sys
+  > def call(*words):
+  >     print(json.dumps([w.hex() if isinstance(w, bytes) else w for w in words]), flush=True)
+  >     return json.loads(input())
+  > def say(*words):
+  >     print("node", me, *words, file=sys.stderr)
+  > for line in sys.stdin:
+  >     got = json.loads(line)
+  >     kind, me = got["input"], got.get("node") or me
+  >     answer = {"role": "follower", "term": 0, "vote": 0}
+  >     if kind == "start" and "life" not in got:
+  >         answer = {"declare": {"calls": True, "storage": "files"}}
+  >     elif kind == "command":
+  >         answer["rejected"] = 0
+  >     else:
+  >         exec(open("does.py").read())
+  >     print(json.dumps(answer), flush=True)
+  > END
+  $ story() { echo "{\"description\": \"x\", \"duration\": \"1s\", \"expect\": {\"progress_within\": \"never\"}, $1}" >x.json; }
+  $ run() { cat >does.py; raftsim run x.json --node "'$python' -S node.py" "$@" 2>&1 | unnamed; }
+
+## A stream is refused by a killed process, and not by a machine without power
+
+  $ dials='
+  > if kind == "start" and me == 1:
+  >     answer["deadline_us"] = 200000
+  > if kind == "timer":
+  >     say(call("connect", call("socket", 1)[0], 2, 80))
+  > if kind == "ready":
+  >     say("at", got["now_us"] // 100000, call("getsockopt", 0, 1, 4))'
+  $ crash='"nodes": 2, "faults": [{"at": "100ms", "crash": 2, "for": "400ms"}]'
+  $ story "$crash"; echo "$dials" | run | pick '^node'
+  node 1 [-115, [0, 0]]
+  node 1 at 2 [0, [0, 8213], 111]
+  $ story "$crash"', "disk": {"loses_unsynced": true}'; echo "$dials" | run | pick '^node'
+  node 1 [-115, [0, 0]]
+  node 1 at 5 [0, [0, 8213], 111]
+
+## A program may end after an error of its disk, and only then
+
+  $ saves='
+  > if kind == "start":
+  >     answer["deadline_us"] = got["now_us"] + 200000
+  > if kind == "timer":
+  >     call("fsync", call("open", -1, b"log", 0o102)[0])
+  > if kind == "ready":
+  >     say("has", got["done"][1])
+  >     answer = {"crashed": "panic"}'
+  $ story '"nodes": 1, "faults": [{"at": "100ms", "disk": {"nodes": 1, "fsync_errors": "100%"}, "for": "800ms"}]'
+  $ echo "$saves" | run --verbose | pick -o '^node 1 has.*|files of.*|node 1 is down.*|restart: node 1|^AS EXPECTED'
+  files of node 1: the fsync of log fails with EIO
+  node 1 has -5
+  node 1 is down: a write failed
+  restart: node 1
+  AS EXPECTED
+  $ story '"nodes": 1'; echo "$saves" | run | pick '^node 1 has|crashed: panic'
+  node 1 has 0
+  node 1: the program crashed: panic
+  [3]
+
+One that goes on after the error is restarted when the fault ends.
+
+  $ story '"nodes": 1, "faults": [{"at": "100ms", "disk": {"nodes": 1, "full": true}, "for": "800ms"}]'
+  $ echo "${saves%%if kind == \"ready\"*}" | run --verbose | pick -o 'files of.*|.*restart: node 1'
+  files of node 1: creating a file in a folder fails with ENOSPC
+  [ 0.900000] -- restart: node 1
+
+## A wrong call is an error of the program
+
+  $ story '"nodes": 1'
+  $ wrong() { echo "$1" | run | unwrap | pick -o 'the program made [^;]*?(; see|them \w+)'; }
+  $ wrong 'call("fork")'
+  the program made an unknown call: ["fork"]; see
+  [2]
+  $ for words in '"close"' '"close", 0, 0' '"close", b"0"' '"provide", "abc"' '"close", 1.5' '"close", 10**19'; do
+  >   wrong "call($words)"
+  > done
+  the program made a call with wrong arguments: ["close"]; see
+  the program made a call with wrong arguments: ["close", 0, 0]; see
+  the program made a call with wrong arguments: ["close", "30"]; see
+  the program made a call with wrong arguments: ["provide", "abc"]; see
+  the program made a call with wrong arguments: ["close", 1.5]; see
+  the program made a call with wrong arguments: ["close", 10000000000000000000]; see
+  [2]
+
+## Each call of the manual can be made as it is written there
+
+  $ raftsim help --table protocol calls | sed -n 's/^| `\([^`]*\)`.*/\1/p' >listed
+  $ story '"nodes": 1'
+  $ echo 'say(len([call(name, *[b"a" if word in ("PATH", "DATA") else 0 for word in words])
+  >          for name, *words in map(str.split, open("listed"))]))' | run | pick '^node|^AS EXPECTED' | cut -c 1-11
+  node 1 37
+  AS EXPECTED
