@@ -53,7 +53,10 @@ static void put_operation(const struct why_case *failure,
         const struct sim_history_result *result = &operation->result;
         sim_json_put_number(json, "answered_us", operation->returned_us);
         sim_json_put_number(json, "node", result->node);
-        sim_json_put_text(json, "way", ways[result->way]);
+        sim_json_put_text(json, "way",
+                          result->by_service && result->way != SIM_WAY_FOLLOWER
+                              ? "service"
+                              : ways[result->way]);
         sim_json_put_bool(json, "succeeded", result->succeeded);
         if (request->kind == SIM_HISTORY_READ || result->saw_value) {
             put_value(failure, "seen", result->value, json);
@@ -242,6 +245,7 @@ static void put_aspects(const struct sim_why_line *line,
         [REC_OF_BREACH] = "breach",
         [REC_OF_MESSAGE] = "message",
         [REC_OF_OPERATION] = "operation",
+        [REC_OF_RESULT] = "result",
         [REC_OF_EVENT] = "event",
         [REC_OF_STATE] = "state"};
     sim_json_open_list(json, "about");

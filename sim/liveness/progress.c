@@ -245,7 +245,9 @@ static void find_missing(const struct sim_progress *progress,
         if (cluster->leader != SIM_NONE) {
             sim_text_add(text, "node %" PRIu32 " leads, but ", cluster->leader);
         }
-        sim_text_put(text, "no new command was committed");
+        sim_text_put(text, cluster->traits.serves_writes
+                               ? "no new write was answered with OK"
+                               : "no new command was committed");
     } else if (straggler != SIM_NONE) {
         uint64_t applied = cluster->machines[straggler].last_applied;
         question->topic = has_no_leader(cluster) ? SIM_TOPIC_FEW_ELECTIONS

@@ -6,13 +6,16 @@
  *   - answer a PROPOSAL or a CHANGE with ACCEPTED at index 0: it has taken the
  *     request, and does not know where. The client is answered when this node
  *     applies the command, or REJECTS its tag in a later step;
+ *   - have a service of its own, which gets the clients' writes, and perhaps
+ *     their reads, whatever its role. It ACCEPTS a write at index 0, and says
+ *     in a RESULT what it told the client. No entry is tied to that;
  *   - keep its own data on the simulated disk. Its WRITEs then only show what
  *     is in its memory. They count as stored at once and are never reported;
  *     WRITTEN reports a sync. A new life shows what it has recovered, and that
  *     is held against what the node had promised (sim/check/recovery.c);
  *   - make system calls of its machine's kernel. A step that begins while the
- *     kernel has news is there to tell them. If the node ends after its disk has
- *     let a call fail, its step gives SIM_NODE_STOPPED.
+ *     kernel has news is there to tell them. If the node ends after its disk
+ * has let a call fail, its step gives SIM_NODE_STOPPED.
  */
 #ifndef SIM_PROGRAM_H
 #define SIM_PROGRAM_H
@@ -66,6 +69,20 @@ struct sim_apply_counts {
                           because that only said how far to go */
 };
 
+/* Returns the word of the protocol and of traces, such as "unknown". */
+static inline const char *sim_outcome_name(enum sim_outcome outcome)
+{
+    return outcome == SIM_OUTCOME_OK        ? "ok"
+           : outcome == SIM_OUTCOME_UNKNOWN ? "unknown"
+                                            : "refused";
+}
+
+/* What the nodes' own service has answered in a run. */
+struct sim_service_counts {
+    uint64_t writes; /* that were done */
+    uint64_t values; /* that reads returned */
+};
+
 /* What a life begins with, beside the options and the image of create(). */
 struct sim_program_start {
     uint64_t now_us;
@@ -79,6 +96,7 @@ struct sim_program_start {
     size_t n_data;
     struct sim_logs logs;
     struct sim_apply_counts *applies; /* the run's; the node adds to them */
+    const struct sim_service_counts *served; /* the run's */
 };
 
 #define SIM_CAUSE_SIZE 48u
@@ -98,6 +116,8 @@ struct sim_program {
     bool makes_calls;
     bool has_scratch_files; /* these two: see struct sim_kernel_world */
     uint32_t segment_size;
+    bool serves_writes;   /* it has a service of its own, */
+    bool serves_reads;    /* which also reads */
     bool takes_initial;   /* it can be started from /initial */
     uint64_t timeouts_us; /* its own shortest and longest together; 0: none */
 

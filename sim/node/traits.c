@@ -32,6 +32,8 @@ struct sim_traits sim_traits_of(const struct sim_node_type *type)
         .needs_old_logs = true,
         .orders_applies = true,
         .has_stale_hints = true,
+        .serves_writes = program->serves_writes,
+        .serves_reads = program->serves_reads,
         .answers_in_text = true,
         .timeouts_us = program->timeouts_us,
     };

@@ -67,6 +67,11 @@ struct sim_traits {
     bool orders_applies;
     /* Clients ignore the leader that it names once it has been removed. */
     bool has_stale_hints;
+    /* Its own service answers the clients' writes. That has no sessions, so a
+     * write that is sent twice may take effect twice. */
+    bool serves_writes;
+    /* That service also answers their reads, of whichever kind. */
+    bool serves_reads;
     /* Its outputs are read from lines of text, which can be compared. */
     bool answers_in_text;
     /* Its own shortest and longest election timeout together; 0: it has none,

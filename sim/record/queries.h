@@ -22,7 +22,8 @@ enum rec_aspect {
     REC_OF_MESSAGE,   /* `number`: a message leaves */
     REC_OF_OPERATION, /* `number`: an operation is answered */
     REC_OF_EVENT,
-    REC_OF_STATE, /* `number`: what a node is at the end */
+    REC_OF_STATE,  /* `number`: what a node is at the end */
+    REC_OF_RESULT, /* `number`: the node's service answers an operation */
     REC_ASPECT_COUNT
 };
 

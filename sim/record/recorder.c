@@ -161,6 +161,7 @@ void sim_recorder_free(struct sim_recorder *rec)
     free(rec->messages);
     free(rec->operations);
     free(rec->tags);
+    free(rec->results);
     free(rec->texts);
     sim_timeline_free(&rec->timeline);
     free(rec);
@@ -258,6 +259,19 @@ static void note_tag(struct sim_recorder *rec, struct rec_record *record,
     record->n_ready++;
 }
 
+static void note_result(struct sim_recorder *rec,
+                        const struct sim_output *output)
+{
+    if (output->result.outcome != SIM_OUTCOME_OK) {
+        return;
+    }
+    rec->results = sim_grow(rec->results, &rec->results_capacity,
+                            rec->n_results + 1, sizeof *rec->results);
+    rec->results[rec->n_results++] = (struct rec_result){
+        (uint32_t)rec->n_records - 1, sim_clients_number(output->result.tag),
+        output->result.is_read};
+}
+
 static void note_apply(struct sim_recorder *rec, struct rec_record *record,
                        const struct sim_output *output)
 {
@@ -304,6 +318,9 @@ static void note_output(struct sim_recorder *rec, struct rec_record *record,
         note_tag(rec, record, output->ready.tag);
         note_answer(rec, output->ready.tag);
         break;
+    case SIM_OUTPUT_RESULT:
+        note_result(rec, output);
+        break;
     case SIM_OUTPUT_TIMER:
         record->deadline_us = output->timer.deadline_us;
         break;
@@ -344,6 +361,9 @@ void sim_recorder_step(struct sim_recorder *rec,
     }
     record->lease = seen->input->kind == SIM_INPUT_READ &&
                     seen->input->read.lease && rec->leases;
+    /* The rules about reads do not hold a service to an answer. */
+    record->answered =
+        seen->input->kind == SIM_INPUT_READ && seen->input->read.to_service;
     if (!sim_input_asks(seen->input, &record->tag)) {
         record->tag = 0;
     }

@@ -87,6 +87,13 @@ struct rec_record {
     };
 };
 
+/* A write that a node's own service called done, or a read that it answered. */
+struct rec_result {
+    uint32_t record;
+    uint32_t client;
+    bool is_read;
+};
+
 /* What is known of a node in its latest life. */
 struct rec_machine {
     const struct sim_node_type *type;
@@ -149,6 +156,8 @@ struct sim_recorder {
     size_t n_operations, operations_capacity;
     uint64_t *tags;
     size_t n_tags, tags_capacity;
+    struct rec_result *results;
+    size_t n_results, results_capacity;
     char *texts;
     size_t n_texts, texts_capacity;
     enum sim_check check; /* that ended the run; SIM_CHECK_COUNT: none */

@@ -163,6 +163,12 @@ static void fold_output(struct sim_hash *hash, const struct sim_output *output)
         sim_hash_word(hash, output->ready.tag);
         sim_hash_word(hash, output->ready.index);
         break;
+    case SIM_OUTPUT_RESULT:
+        sim_hash_word(hash, output->result.tag);
+        sim_hash_word(hash, (uint64_t)output->result.outcome);
+        sim_hash_word(hash, output->result.leader);
+        sim_hash_bytes(hash, output->result.value, output->result.size);
+        break;
     }
 }
 

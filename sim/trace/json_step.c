@@ -1,4 +1,5 @@
 /* A step as a line of JSON: the input, the view after it, the outputs. */
+#include "sim/node/program.h"
 #include "sim/trace/json.h"
 
 static void put_proposal(struct sim_trace *trace, const struct sim_input *input)
@@ -169,6 +170,13 @@ static void put_output(struct sim_trace *trace, const struct sim_output *output)
         sim_json_put_text(json, "kind", "ready");
         sim_json_put_number(json, "tag", output->ready.tag);
         sim_json_put_number(json, "index", output->ready.index);
+        break;
+    case SIM_OUTPUT_RESULT:
+        sim_json_put_text(json, "kind", "result");
+        sim_json_put_number(json, "tag", output->result.tag);
+        sim_json_put_text(json, "outcome",
+                          sim_outcome_name(output->result.outcome));
+        sim_json_put_text(json, "reason", output->result.reason);
         break;
     }
 }

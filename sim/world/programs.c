@@ -59,6 +59,7 @@ bool cluster__begin_program(struct sim_cluster *cluster, uint32_t node,
         .image = image,
         .kernel = machine->kernel,
         .logs = {read_log, cluster, node},
+        .served = &cluster->counts.served,
         .applies = &cluster->counts.applies};
     struct sim_image found;
     if (machine->kernel != NULL) {

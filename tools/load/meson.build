@@ -11,5 +11,6 @@ command_sources += files(
   'program_input.c',
   'program_log.c',
   'program_repeats.c',
+  'program_service.c',
   'program_values.c',
 )

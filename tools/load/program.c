@@ -85,6 +85,7 @@ static bool begin(struct sim_node *base, const struct sim_program_start *start,
     node->logs = start->logs;
     node->kernel = start->kernel;
     node->applies = start->applies;
+    node->served = start->served;
     node->speed = speed_of(node->program, start->usual);
     node->hard_state = start->image->hard_state;
     sim_answers_init(&node->answers,
@@ -148,7 +149,7 @@ static void take_input(struct program_node *node, const struct sim_input *input)
     node->sync = 0;
     if (input->kind == SIM_INPUT_WRITTEN && node->answers.waits) {
         sim_answers_written(&node->answers, input->written.write_id);
-    } else if ((waits_for_vote(node) ||
+    } else if (((waits_for_vote(node) && !program__is_call(input)) ||
                 (input->kind == SIM_INPUT_CHANGE && owes_commit(node))) &&
                sim_input_asks(input, &tag)) {
         sim_answers_reject(&node->answers, tag, SIM_LATER, SIM_NONE);
@@ -156,6 +157,11 @@ static void take_input(struct program_node *node, const struct sim_input *input)
                (node->base.type->features & SIM_FEATURE_JOINT) == 0) {
         sim_answers_reject(&node->answers, input->change.tag, SIM_NEVER_SO,
                            SIM_NONE);
+    } else if (program__is_call(input)) {
+        if (!program__sheds_call(node, input)) {
+            program__put_input(node, input);
+            ask(node, input);
+        }
     } else if (program__skips_repeat(node, input)) {
         sim_answers_accept(&node->answers, input->proposal.tag,
                            (struct sim_position){node->hard_state.term, 0});

@@ -38,6 +38,12 @@ const struct help_line program_answer_keys[] = {
      "List of the ids of reads that may now be answered from what is applied."},
     {"refused", "List of objects with `id` and `leader`: earlier reads, and "
                 "accepted commands that are certainly in no log."},
+    {"results",
+     "With a `service`: list of what it told clients. Each has the call's `id` "
+     "and an `outcome`: `ok`, `unknown`, or `refused`, perhaps with a "
+     "`leader`. "
+     "A read that is `ok` has the `value`, unless the key has none. The trace "
+     "shows the string `reason`."},
     {"snapshot", "Object: `index` and `term` of a snapshot that it has taken "
                  "or installed, and optionally `keep_from` and any `data`."},
     {"store", "List of changes of its own data."},
@@ -377,7 +383,8 @@ static void take_verdict(const struct program_answer *answer)
     bool rejects = member(answer, "rejected") != NULL;
     bool is_read = answer->input->kind == SIM_INPUT_READ;
     uint64_t tag;
-    if (!sim_input_asks(answer->input, &tag)) {
+    if (!sim_input_asks(answer->input, &tag) ||
+        program__is_call(answer->input)) {
         if (accepts || rejects) {
             sim_json_refuse(answer->json, answer->top,
                             "\"accepted\" and \"rejected\" answer a command, "
@@ -451,6 +458,7 @@ static void take_object(const struct program_answer *answer)
     program__take_applied(answer);
     take_verdict(answer);
     take_late_answers(answer);
+    program__take_results(answer);
     take_deadline(answer);
 }
 

@@ -19,6 +19,8 @@ const struct help_line program_declaration_keys[] = {
     {"features", "List of `pre_vote`, `check_quorum`, `snapshots`, `members`, "
                  "`joint`, `transfer`, `reads` and `leases`. The program gets "
                  "only the inputs and topics of those that it names."},
+    {"service", "`[\"write\"]` or `[\"write\", \"read\"]`: the calls that [its "
+                "own service](#a-service-of-its-own) answers."},
     {"offers", "For a kit: the list of features that its users can declare. "
                "Reports do not suggest the others."},
     {"assumes",
@@ -180,6 +182,28 @@ static void take_shown(struct program *program, struct sim_json *json,
     }
 }
 
+static void take_service(struct program *program, struct sim_json *json,
+                         const struct sim_json_value *object)
+{
+    enum { WRITE = 1, READ = 2 };
+    static const struct flag calls[] = {
+        {"write", WRITE}, {"read", READ}, {NULL, 0}};
+    uint32_t served = read_flags(json, object, "service", calls);
+    program->traits.serves_writes = (served & WRITE) != 0;
+    program->traits.serves_reads = (served & READ) != 0;
+    if (!program->traits.serves_reads) {
+        return;
+    }
+    if (!program->traits.serves_writes ||
+        (program->type.features & (SIM_FEATURE_READS | SIM_FEATURE_LEASES)) !=
+            0) {
+        sim_json_refuse(json, program__member(json, object, "service"),
+                        "\"read\" needs \"write\", and takes the place of the "
+                        "features \"reads\" and \"leases\"");
+    }
+    program->type.features |= SIM_FEATURE_READS;
+}
+
 static void take_storage(struct program *program, struct sim_json *json,
                          const struct sim_json_value *object)
 {
@@ -302,6 +326,7 @@ static void take_object(struct program *program, struct sim_json *json,
         (type->assumes & SIM_ASSUMES_FIRST_ENTRY) != 0) {
         type->bootstrap = program__write_members;
     }
+    take_service(program, json, object);
     take_storage(program, json, object);
     take_calls(program, json, object);
     take_shown(program, json, object);

@@ -184,9 +184,12 @@ static void put_id(struct program_node *node, const struct sim_input *input)
     }
     node->requests = sim_grow(node->requests, &node->requests_capacity,
                               node->n_requests + 1, sizeof *node->requests);
-    node->requests[node->n_requests++] =
-        (struct program_request){tag, input->kind, .is_open = true};
+    node->requests[node->n_requests++] = (struct program_request){
+        .tag = tag, .kind = input->kind, .is_open = true};
     sim_json_put_number(&node->line, "id", node->n_requests);
+    if (program__is_call(input)) {
+        program__put_call(node, input, &node->requests[node->n_requests - 1]);
+    }
 }
 
 static void put_keys(struct program_node *node, const struct sim_input *input)
@@ -241,12 +244,16 @@ void program__put_input(struct program_node *node,
         close_input(&node->line);
         return;
     }
-    open_input(&node->line, input->kind == SIM_INPUT_PROPOSAL ? "command"
+    bool is_call = program__is_call(input);
+    open_input(&node->line, input->kind == SIM_INPUT_PROPOSAL
+                                ? (is_call ? "write" : "command")
                             : input->kind == SIM_INPUT_WRITTEN
                                 ? "synced"
                                 : sim_input_name(input->kind));
     put_now(node, input->now_us);
-    put_keys(node, input);
+    if (!is_call) {
+        put_keys(node, input);
+    }
     put_id(node, input);
     close_input(&node->line);
 }

@@ -7,6 +7,7 @@
  *   program_calls.c    of those: its system calls
  *   program_log.c      of those: its log, its snapshots, what it applies
  *   program_repeats.c  which repetitions of a command it is spared
+ *   program_service.c  the writes and reads that its own service answers
  *   program_values.c   numbers, words, entries, members, messages
  */
 #ifndef TOOLS_PROGRAM_INTERNAL_H
@@ -47,6 +48,22 @@ struct program_request {
     uint64_t tag;
     enum sim_input_kind kind;
     bool is_open; /* a read or a command that "ready" or "refused" may name */
+
+    /* A call of its service: */
+    bool is_call;
+    bool is_unanswered;
+    enum sim_outcome outcome; /* UNKNOWN until it is answered */
+    uint64_t asked_us;
+    uint64_t term; /* the node's then, and whether it led */
+    bool led;
+    uint64_t key; /* a hash */
+};
+
+/* Calls of a service that went wrong alike, while none has worked in the run.
+ */
+struct program_doubt {
+    uint64_t count;
+    uint64_t term, since_us, applied; /* at the first one */
 };
 
 /* What the program has shown of its log and its state machine. */
@@ -110,6 +127,8 @@ struct program_node {
     struct program_request *requests;
     size_t n_requests, requests_capacity;
     struct program_repeats repeats;
+    const struct sim_service_counts *served; /* the run's */
+    struct program_doubt failed_writes, failed_reads, empty_reads;
 
     struct sim_kernel *kernel; /* NULL: it makes no calls */
     uint64_t now_us;     /* of the current input, by the program's clock */
@@ -197,6 +216,12 @@ void program__refuse_unknown(struct sim_json *json,
 struct sim_entry program__entry(const struct program_answer *answer,
                                 const struct sim_json_value *value);
 
+/* Returns the bytes of a string of hexadecimal digits, which the node's answers
+ * own, or NULL if the value is anything else. Notes no problem. */
+const uint8_t *program__bytes(const struct program_answer *answer,
+                              const struct sim_json_value *value,
+                              uint32_t *size);
+
 /* Reads what a message is about. */
 void program__message(struct sim_json *json, const struct sim_json_value *value,
                       struct sim_message *message);
@@ -268,7 +293,27 @@ void program__end_step(struct program_node *node, struct sim_outputs *outputs);
 
 void program__free_log(struct program_node *node);
 
+/* --- program_service.c ---------------------------------------------------- */
+
+/* Returns whether the input is a write or a read for the program's service. */
+bool program__is_call(const struct sim_input *input);
+
+/* Refuses a call without asking, and returns true, if the node is overloaded
+ * and has the client's last one still to do. */
+bool program__sheds_call(struct program_node *node,
+                         const struct sim_input *input);
+
+/* Writes the keys of a call, and notes it in its new `request`. */
+void program__put_call(struct program_node *node, const struct sim_input *input,
+                       struct program_request *request);
+
+/* Accepts the input if it is a write, and takes "results". */
+void program__take_results(const struct program_answer *answer);
+
 /* --- program_repeats.c ---------------------------------------------------- */
+
+/* A backlog has at least so many commands. */
+#define PROGRAM_BACKLOG 32u
 
 /* Returns whether the input is a command that is accepted without asking. */
 bool program__skips_repeat(struct program_node *node,

@@ -10,9 +10,6 @@
 #include "sim/base/hash.h"
 #include "tools/load/program_internal.h"
 
-/* A backlog has at least so many commands. */
-#define LONG_BACKLOG 32u
-
 static uint64_t hash_of(const uint8_t *bytes, size_t size)
 {
     struct sim_hash hash = {0};
@@ -51,8 +48,8 @@ static void catch_up(struct program_node *node)
 /* Commands wait in the leader's log, or before that in threads at a lock. */
 static bool has_backlog(const struct program_node *node)
 {
-    return node->repeats.n_waiting >= LONG_BACKLOG ||
-           node->log.n_entries >= node->log.applied + LONG_BACKLOG;
+    return node->repeats.n_waiting >= PROGRAM_BACKLOG ||
+           node->log.n_entries >= node->log.applied + PROGRAM_BACKLOG;
 }
 
 bool program__skips_repeat(struct program_node *node,

@@ -232,25 +232,34 @@ static int digit_of(char c)
                                   : -1;
 }
 
-static struct sim_entry command_of(const struct program_answer *answer,
-                                   const struct sim_json_value *command)
+const uint8_t *program__bytes(const struct program_answer *answer,
+                              const struct sim_json_value *value,
+                              uint32_t *size)
 {
-    const char *text = sim_json_string(command);
-    size_t size = text == NULL ? 1 : strlen(text);
-    uint8_t *bytes =
-        sim_answers_own(&answer->node->answers, sim_calloc(size / 2 + 1, 1));
-    bool good = size % 2 == 0;
-    for (size_t i = 0; good && i < size; i++) {
+    const char *text = sim_json_string(value);
+    size_t n_digits = text == NULL ? 1 : strlen(text);
+    uint8_t *bytes = sim_answers_own(&answer->node->answers,
+                                     sim_calloc(n_digits / 2 + 1, 1));
+    bool good = n_digits % 2 == 0;
+    for (size_t i = 0; good && i < n_digits; i++) {
         int digit = digit_of(text[i]);
         good = digit >= 0;
         bytes[i / 2] = (uint8_t)(bytes[i / 2] << 4 | (good ? digit : 0));
     }
-    if (!good) {
+    *size = good ? (uint32_t)(n_digits / 2) : 0;
+    return good ? bytes : NULL;
+}
+
+static struct sim_entry command_of(const struct program_answer *answer,
+                                   const struct sim_json_value *command)
+{
+    struct sim_entry entry = {.kind = SIM_ENTRY_COMMAND};
+    entry.data = program__bytes(answer, command, &entry.size);
+    if (entry.data == NULL) {
         sim_json_unfit(answer->json, command, "a command that came as input",
                        "leave \"command\" out of an entry of the node's own");
     }
-    return (struct sim_entry){
-        .kind = SIM_ENTRY_COMMAND, .data = bytes, .size = (uint32_t)(size / 2)};
+    return entry;
 }
 
 struct sim_entry program__entry(const struct program_answer *answer,

@@ -126,7 +126,13 @@ static void print_reads(FILE *out, const struct sim_result *r)
 {
     const struct sim_read_counts *reads = &r->read_counts;
     uint64_t failed = reads->refused + reads->timed_out;
-    if (r->reads + reads->by_way[SIM_WAY_LOG] + failed > 0) {
+    uint64_t by_service = r->reads - reads->by_way[SIM_WAY_LEASE] -
+                          reads->by_way[SIM_WAY_READ_INDEX] -
+                          reads->by_way[SIM_WAY_FOLLOWER];
+    if (by_service > 0) {
+        print_counts(out, "reads", 1, (const char *const[]){"by its service"},
+                     &by_service);
+    } else if (r->reads + reads->by_way[SIM_WAY_LOG] + failed > 0) {
         print_counts(out, "reads", SIM_WAY_COUNT,
                      (const char *const[]){"by lease", "by ReadIndex",
                                            "by followers", "by the log"},

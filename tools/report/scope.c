@@ -3,6 +3,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "sim/node/traits.h"
 #include "sim/rules/rules.h"
 #include "tools/cli/json_tree.h"
 #include "tools/load/node.h"
@@ -29,12 +30,21 @@ static bool has_feature(const struct sim_node_type *type, uint32_t feature)
 }
 
 /* Every node gets raftsim's state machine, and raftsim answers the clients from
- * that. Only raft/ is known to have neither of its own. */
+ * that, unless the node's own service does. Only raft/ is known to have neither
+ * of its own. */
+static uint32_t replaced_parts(const struct sim_node_type *type)
+{
+    struct sim_traits traits = sim_traits_of(type);
+    if (node_is_builtin(type->name) && !program_is_type(type)) {
+        return 0;
+    }
+    return (traits.serves_writes ? 0u : SCOPE_ANSWERS) |
+           (traits.serves_reads ? 0u : SCOPE_STATE_MACHINE);
+}
+
 struct scope scope_of(const struct sim_node_type *type)
 {
-    uint32_t replaced = node_is_builtin(type->name) && !program_is_type(type)
-                            ? 0u
-                            : SCOPE_ANSWERS | SCOPE_STATE_MACHINE;
+    uint32_t replaced = replaced_parts(type);
     return (struct scope){
         .untested = replaced |
                     (has_feature(type, SIM_FEATURE_READS) ? 0u : SCOPE_READS),
@@ -48,7 +58,10 @@ struct scope scope_of_run(const struct sim_node_type *type,
 {
     struct scope scope = scope_of(type);
     scope.untested |= result->reads == 0 ? SCOPE_READS : 0u;
-    scope.untested |= result->applies_inferred ? SCOPE_APPLY_ORDER : 0u;
+    /* A service shows its state machine, and the order, only in its reads. */
+    if (!sim_traits_of(type).serves_reads || result->reads == 0) {
+        scope.untested |= result->applies_inferred ? SCOPE_APPLY_ORDER : 0u;
+    }
     scope.rules_off =
         result->rules_off != 0 ? result->rules_off : scope.rules_off;
     return scope;
@@ -60,12 +73,16 @@ const char *scope_limit(enum sim_property property,
 {
     uint32_t untested = scope_of_run(type, result).untested;
     bool is_inferred = (untested & SCOPE_APPLY_ORDER) != 0;
-    if (property == SIM_STATE_MACHINE_SAFETY && is_inferred) {
+    struct sim_traits traits = sim_traits_of(type);
+    if (property == SIM_STATE_MACHINE_SAFETY && result->applies_inferred) {
         return "for its log; raftsim applies the entries";
     }
     if (property == SIM_EXACTLY_ONCE &&
         !has_feature(type, SIM_FEATURE_SESSIONS)) {
         return "for its log; raftsim drops repeated commands";
+    }
+    if (property == SIM_LINEARIZABILITY && traits.serves_writes) {
+        return traits.serves_reads ? NULL : "for its writes; raftsim reads";
     }
     if (property == SIM_LINEARIZABILITY && (untested & SCOPE_READS) != 0 &&
         (untested & SCOPE_ANSWERS) != 0) {
@@ -119,8 +136,11 @@ void scope_add_untested(struct sim_text *text, const struct scope *scope)
                      parts[i].words, left == 0 ? "." : "");
     }
     if ((scope->untested & SCOPE_STATE_MACHINE) != 0) {
-        sim_text_put(text, " raftsim puts the entries into a state machine of "
-                           "its own, and answers the clients from that.");
+        sim_text_add(text,
+                     " raftsim puts the entries into a state machine of "
+                     "its own, and answers the %s from that.",
+                     (scope->untested & SCOPE_ANSWERS) != 0 ? "clients"
+                                                            : "reads");
     }
 }
 

@@ -32,7 +32,10 @@ static const struct help_line inputs[] = {
               "and their results."},
     {"read", "With the feature `reads`: a client wants to read, by a lease if "
              "`lease` is true. Reject it now, or put its `id` into `ready` or "
-             "`refused`, now or later."},
+             "`refused`, now or later. For a `service`, it has the string "
+             "`key` instead."},
+    {"write", "With a `service`: a client sets the string `key` to `value`, "
+              "a string of hexadecimal digits."},
     {"change",
      "With `members`: change to the object `members`. Unless `joint` is true, "
      "at most one voter differs. It is repeated until the log has them."},

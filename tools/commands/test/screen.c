@@ -221,7 +221,8 @@ void test_add_reason(struct sim_text *text, const struct test_verdict *verdict,
     }
 }
 
-/* Returns the runs of a topic's floor for a node that supports every size. */
+/* Returns the runs of a topic's floor for a node that supports every size, and
+ * has no service of its own. */
 static uint64_t whole_floor(const struct test_verdict *verdict, uint32_t topic)
 {
     uint64_t runs = 0;
@@ -229,7 +230,8 @@ static uint64_t whole_floor(const struct test_verdict *verdict, uint32_t topic)
          i++) {
         struct test_scenario scenario =
             test_scenario_at(test_first_place(topic) + i);
-        if (scenario.name != NULL && (scenario.needs & verdict->lacks) == 0) {
+        if (scenario.name != NULL &&
+            (scenario.needs & (verdict->lacks | SIM_FEATURE_SERVICE)) == 0) {
             runs += test_floor_seeds(&scenario);
         }
     }

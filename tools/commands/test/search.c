@@ -4,6 +4,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/faults/asks.h"
+#include "sim/node/traits.h"
 #include "tools/cli/input.h"
 #include "tools/cli/shipped.h"
 #include "tools/cli/wall_clock.h"
@@ -54,6 +55,8 @@ static bool can_run(const struct test *test, uint64_t place)
     struct program_limits limits = program_limits(test->type);
     return scenario.name != NULL &&
            (scenario.needs & test->verdict.lacks) == 0 &&
+           ((scenario.needs & SIM_FEATURE_SERVICE) == 0 ||
+            sim_traits_of(test->type).serves_writes) &&
            (limits.max_nodes == 0 || scenario.min_nodes <= limits.max_nodes) &&
            (scenario.max_nodes == 0 || scenario.max_nodes >= limits.min_nodes);
 }

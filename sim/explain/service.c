@@ -1,0 +1,253 @@
+/* What the answers of a node's own service rest on, in words and as a rule.
+ *
+ * No rule of sim/rules/ is about them, because a service may answer rightly in
+ * ways that raftsim cannot see. They are only looked at after the history has
+ * proved one of them wrong. */
+#include <inttypes.h>
+#include <string.h>
+
+#include "sim/explain/internal.h"
+#include "sim/model/kv.h"
+
+static const struct sim_history_operation *
+operation_of(const struct why_walk *walk, uint32_t number)
+{
+    return sim_history_get(sim_clients_history(walk->clients), number);
+}
+
+static bool is_read(const struct sim_history_operation *operation)
+{
+    return operation->request.kind == SIM_HISTORY_READ;
+}
+
+static uint64_t value_of(const struct sim_history_operation *operation)
+{
+    return is_read(operation) ? operation->result.value
+                              : operation->request.value;
+}
+
+/* Returns the step in which the service answered, or REC_NONE. */
+static uint32_t find_result(const struct sim_recorder *rec,
+                            const struct sim_history_operation *operation)
+{
+    for (size_t i = rec->n_results; i > 0; i--) {
+        const struct rec_result *result = &rec->results[i - 1];
+        const struct rec_record *r = sim_rec_get(rec, result->record);
+        if (r->time_us < operation->invoked_us) {
+            break;
+        }
+        if (r->time_us <= operation->returned_us &&
+            r->node == operation->result.node &&
+            result->client == operation->client &&
+            result->is_read == is_read(operation)) {
+            return result->record;
+        }
+    }
+    return REC_NONE;
+}
+
+/* Returns the entry that writes the operation's value, or SIM_NO_TIP. */
+static sim_tip find_entry(const struct why_walk *walk,
+                          const struct sim_history_operation *operation)
+{
+    const struct sim_log_tree *tree = walk->rec->tree;
+    uint32_t size;
+    const uint8_t *value =
+        sim_clients_value(walk->clients, value_of(operation), &size);
+    for (sim_tip tip = 1; size > 0 && tip < sim_log_tree_count(tree); tip++) {
+        struct sim_entry entry = sim_log_tree_entry(tree, tip);
+        struct sim_command command;
+        if (sim_command_decode(entry.data, entry.size, &command) &&
+            command.value_size == size &&
+            memcmp(command.value, value, size) == 0) {
+            return tip;
+        }
+    }
+    return SIM_NO_TIP;
+}
+
+/* Returns the first step in which a node commits the entry, or REC_NONE. */
+static uint32_t find_commit(const struct sim_recorder *rec, sim_tip entry)
+{
+    uint64_t index = sim_log_tree_position(rec->tree, entry).index;
+    for (uint32_t at = 0; at < rec->n_records; at++) {
+        const struct rec_record *r = sim_rec_get(rec, at);
+        if (r->kind == REC_STEP && r->view.commit_index >= index &&
+            sim_log_tree_contains(rec->tree, r->tip, entry)) {
+            return at;
+        }
+    }
+    return REC_NONE;
+}
+
+/* Returns the step in which another node has won the latest term, if that is
+ * later than the term of `record`; else REC_NONE. */
+static uint32_t find_successor(const struct sim_recorder *rec, uint32_t record)
+{
+    uint64_t term = sim_rec_get(rec, record)->view.hard_state.term;
+    uint32_t found = REC_NONE;
+    for (uint32_t at = 0; at < record; at++) {
+        const struct rec_record *r = sim_rec_get(rec, at);
+        if (r->kind == REC_STEP && r->view.role == SIM_LEADER &&
+            r->view.hard_state.term > term) {
+            term = r->view.hard_state.term;
+            found = at;
+        }
+    }
+    return found;
+}
+
+/* Returns whether the operation read a value whose only write was refused. */
+static bool reads_refused(const struct why_walk *walk,
+                          const struct sim_history_operation *read)
+{
+    const struct sim_history *history = sim_clients_history(walk->clients);
+    bool was_refused = false;
+    for (uint32_t id = sim_history_next(history, 0);
+         is_read(read) && id < sim_history_count(history);
+         id = sim_history_next(history, id + 1)) {
+        const struct sim_history_operation *write = operation_of(walk, id);
+        if (!is_read(write) && write->request.value == read->result.value) {
+            if (write->outcome != SIM_HISTORY_FAILED) {
+                return false;
+            }
+            was_refused = true;
+        }
+    }
+    return was_refused;
+}
+
+void why__rest_on_result(struct why_walk *walk, uint32_t number, uint32_t cost)
+{
+    const struct sim_recorder *rec = walk->rec;
+    const struct sim_history_operation *operation = operation_of(walk, number);
+    uint32_t record = find_result(rec, operation);
+    sim_tip entry = find_entry(walk, operation);
+    if (record == REC_NONE) {
+        return;
+    }
+    why__rest_on_number(walk, 0, REC_OF_RESULT, record, number);
+    why__rest_on(walk, cost + 1, REC_OF_ROLE, find_successor(rec, record));
+    uint32_t first =
+        entry == SIM_NO_TIP ? REC_NONE : sim_rec_first_with(rec, entry);
+    if (first != REC_NONE) {
+        why__rest_on_entry(walk, cost + 1, sim_rec_get(rec, first)->node, entry,
+                           first);
+    }
+}
+
+/* --- words ---------------------------------------------------------------- */
+
+static void add_entry(const struct why_walk *walk, const struct why_fact *fact,
+                      struct sim_text *text)
+{
+    const struct sim_recorder *rec = walk->rec;
+    const struct sim_history_operation *operation =
+        operation_of(walk, fact->number);
+    sim_tip entry = find_entry(walk, operation);
+    if (entry == SIM_NO_TIP) {
+        return;
+    }
+    uint32_t committed = find_commit(rec, entry);
+    sim_text_add(text, "; v%" PRIu64 " is %s, which %s", value_of(operation),
+                 sim_words_place(sim_log_tree_position(rec->tree, entry)).text,
+                 committed <= fact->record ? "is committed"
+                 : committed == REC_NONE   ? "is never committed"
+                                           : "is not committed yet");
+    if (reads_refused(walk, operation)) {
+        sim_text_put(text, ", although its write was refused");
+    }
+}
+
+void why__words_of_result(const struct why_walk *walk,
+                          const struct why_fact *fact, struct sim_text *text)
+{
+    const struct sim_recorder *rec = walk->rec;
+    const struct rec_record *r = sim_rec_get(rec, fact->record);
+    const struct sim_history_operation *operation =
+        operation_of(walk, fact->number);
+    uint32_t successor = find_successor(rec, fact->record);
+    sim_text_add(text, "answers the %s of client %" PRIu32 " with ",
+                 is_read(operation) ? "read" : "write", operation->client);
+    if (!is_read(operation) || value_of(operation) == 0) {
+        sim_text_put(text, is_read(operation) ? "no value" : "OK");
+    } else {
+        sim_text_add(text, "v%" PRIu64, value_of(operation));
+    }
+    sim_text_add(text, ", as %s in term %" PRIu64 " (committed %" PRIu64 ")",
+                 sim_role_name(r->view.role), r->view.hard_state.term,
+                 r->view.commit_index);
+    if (successor != REC_NONE) {
+        const struct rec_record *elected = sim_rec_get(rec, successor);
+        sim_text_add(text, ", though %" PRIu32 " has won term %" PRIu64,
+                     (uint32_t)elected->node, elected->view.hard_state.term);
+    }
+    add_entry(walk, fact, text);
+}
+
+/* --- the rule ------------------------------------------------------------- */
+
+/* Returns whether the value was told to a client, and was still not committed
+ * when the last operation began. A node may show a commit a little late. */
+static bool is_premature(const struct why_walk *walk,
+                         const struct sim_history_operation *operation,
+                         const struct sim_history_operation *last)
+{
+    const struct sim_recorder *rec = walk->rec;
+    sim_tip entry = find_entry(walk, operation);
+    if (entry == SIM_NO_TIP || !operation->result.by_service) {
+        return false;
+    }
+    uint32_t committed = find_commit(rec, entry);
+    return committed == REC_NONE ||
+           (committed > find_result(rec, operation) &&
+            sim_rec_get(rec, committed)->time_us > last->invoked_us);
+}
+
+const char *why__rule_of_service(const struct why_walk *walk,
+                                 const struct sim_linearizability *found)
+{
+    const struct sim_history_operation *last =
+        operation_of(walk, found->window[found->n_window - 1]);
+    const char *rule = NULL;
+    if (walk->rec->n_results == 0) {
+        return NULL;
+    }
+    for (size_t i = 0; i < found->n_window; i++) {
+        const struct sim_history_operation *operation =
+            operation_of(walk, found->window[i]);
+        if (reads_refused(walk, operation)) {
+            return "A write that is refused must never take effect. If the "
+                   "server cannot know that, its answer has to count as "
+                   "unknown.";
+        }
+        if (!is_premature(walk, operation, last)) {
+            continue;
+        }
+        if (!is_read(operation)) {
+            return "A server answers a write with OK only after its entry is "
+                   "committed (paper, 5.3). Until then, another leader may "
+                   "replace the entry.";
+        }
+        rule = "A read returns only what is committed (paper, 5.3). Until "
+               "then, another leader may replace the entry.";
+    }
+    uint32_t record = find_result(walk->rec, last);
+    if (rule != NULL || record == REC_NONE || !is_read(last)) {
+        return rule;
+    }
+    if (sim_rec_get(walk->rec, record)->view.role != SIM_LEADER) {
+        return "A follower answers a read only after it has asked the leader "
+               "how far it has to apply the log for that (dissertation, 6.4). "
+               "If reads may be stale on purpose, give raftsim only the write.";
+    }
+    if (find_successor(walk->rec, record) != REC_NONE) {
+        return "A leader answers a read only after a majority has confirmed "
+               "that it still leads (dissertation, 6.4). If reads may be stale "
+               "on purpose, give raftsim only the write.";
+    }
+    return "A leader answers a read only after it has committed an entry of "
+           "its "
+           "own term, from a state machine that has applied each committed "
+           "entry once and in order (dissertation, 6.4).";
+}

@@ -1,0 +1,312 @@
+/* The writes and reads that a program's own service answers.
+ *
+ * The value of a write is its whole command. So each value is unique, a program
+ * that shows its log can name the value as the entry's command, and a value
+ * that is read tells to which key it was written. */
+#include <stdlib.h>
+
+#include "sim/base/hash.h"
+#include "sim/base/text.h"
+#include "sim/clients/clients.h"
+#include "sim/model/kv.h"
+#include "tools/cli/terminal.h"
+#include "tools/load/program_internal.h"
+
+/* An overloaded node gets one call of a client in so many election timeouts. */
+#define SHED_TIMEOUTS 16u
+
+/* A kind of call is written wrongly if it has never worked in the run, and has
+ * gone wrong so often at one node over so many election timeouts. Calls may
+ * fail for long under faults. Empty reads end a run with a violation, so they
+ * have to be noticed within the shortest scenario. */
+#define DOUBT_CALLS 3u
+#define FAILED_TIMEOUTS 30u
+#define EMPTY_TIMEOUTS 2u
+
+#define REASON_SIZE 160
+
+static uint64_t hash_of_key(const struct sim_command *command)
+{
+    struct sim_hash hash = {0};
+    sim_hash_bytes(&hash, command->key, command->key_size);
+    return sim_hash_value(&hash);
+}
+
+/* --- calls ---------------------------------------------------------------- */
+
+bool program__is_call(const struct sim_input *input)
+{
+    return (input->kind == SIM_INPUT_PROPOSAL && input->proposal.to_service) ||
+           (input->kind == SIM_INPUT_READ && input->read.to_service);
+}
+
+/* Returns whether the node may still have work to do for a call. */
+static bool is_pending(const struct program_request *request)
+{
+    return request->is_unanswered ||
+           (request->is_call && request->kind == SIM_INPUT_PROPOSAL &&
+            request->outcome == SIM_OUTCOME_UNKNOWN);
+}
+
+/* Each retry is a new write. If they came faster than a slow leader commits, it
+ * would never catch up, and would seem to stall. */
+static bool is_buried(const struct program_node *node,
+                      const struct sim_input *input, uint64_t tag)
+{
+    uint64_t recent_us = SHED_TIMEOUTS * node->options.election_timeout_min_us;
+    const struct program_request *last = NULL; /* of this client and kind */
+    size_t n_pending = 0;
+    for (size_t i = node->n_requests; i > 0; i--) {
+        const struct program_request *request = &node->requests[i - 1];
+        if (!request->is_call) {
+            continue;
+        }
+        if (request->asked_us + recent_us < input->now_us ||
+            request->term != node->hard_state.term ||
+            request->led != (node->role == SIM_LEADER)) {
+            break;
+        }
+        n_pending += is_pending(request);
+        if (last == NULL && request->kind == input->kind &&
+            sim_clients_number(request->tag) == sim_clients_number(tag)) {
+            last = request;
+        }
+    }
+    return last != NULL && is_pending(last) &&
+           (n_pending >= PROGRAM_BACKLOG ||
+            node->log.n_entries >= node->log.applied + PROGRAM_BACKLOG);
+}
+
+static struct sim_output *add_result(struct program_node *node, uint64_t tag,
+                                     enum sim_outcome outcome, bool is_read)
+{
+    struct sim_output *output =
+        sim_answers_add(&node->answers, SIM_OUTPUT_RESULT);
+    output->result.tag = tag;
+    output->result.outcome = outcome;
+    output->result.is_read = is_read;
+    output->result.reason = "";
+    return output;
+}
+
+bool program__sheds_call(struct program_node *node,
+                         const struct sim_input *input)
+{
+    uint64_t tag = 0;
+    sim_input_asks(input, &tag);
+    if (!is_buried(node, input, tag)) {
+        return false;
+    }
+    bool is_read = input->kind == SIM_INPUT_READ;
+    if (!is_read) {
+        sim_answers_accept(&node->answers, tag,
+                           (struct sim_position){node->hard_state.term, 0});
+    }
+    add_result(node, tag, SIM_OUTCOME_REFUSED, is_read)->result.reason =
+        "by raftsim, because the node has a backlog";
+    return true;
+}
+
+void program__put_call(struct program_node *node, const struct sim_input *input,
+                       struct program_request *request)
+{
+    bool is_read = input->kind == SIM_INPUT_READ;
+    const uint8_t *bytes = is_read ? input->read.data : input->proposal.data;
+    uint32_t size = is_read ? input->read.size : input->proposal.size;
+    struct sim_command command = {.key_size = 0};
+    sim_command_decode(bytes, size, &command);
+    char *key =
+        sim_format("%.*s", (int)command.key_size, (const char *)command.key);
+    sim_json_put_text(&node->line, "key", key);
+    if (!is_read) {
+        sim_json_put_bytes(&node->line, "value", bytes, size);
+    }
+    free(key);
+    *request = (struct program_request){.tag = request->tag,
+                                        .kind = input->kind,
+                                        .is_call = true,
+                                        .is_unanswered = true,
+                                        .outcome = SIM_OUTCOME_UNKNOWN,
+                                        .asked_us = input->now_us,
+                                        .term = node->hard_state.term,
+                                        .led = node->role == SIM_LEADER,
+                                        .key = hash_of_key(&command)};
+}
+
+/* --- mistakes in the code that calls the service -------------------------- */
+
+/* Ends the command with exit code 2. */
+static void give_up(struct program_node *node, char *problem)
+{
+    program__print_problem(node->program, problem);
+    free(problem);
+    program_child_abandon(&node->child);
+}
+
+/* Counts a call that went wrong, and returns whether that has lasted. */
+static bool has_lasted(const struct program_answer *answer,
+                       struct program_doubt *doubt, uint64_t n_timeouts)
+{
+    const struct program_node *node = answer->node;
+    uint64_t now_us = answer->input->now_us;
+    if (doubt->count == 0 || doubt->term != node->hard_state.term) {
+        *doubt = (struct program_doubt){.term = node->hard_state.term,
+                                        .since_us = now_us,
+                                        .applied = node->log.applied};
+    }
+    return ++doubt->count >= DOUBT_CALLS &&
+           now_us - doubt->since_us >=
+               n_timeouts * node->options.election_timeout_min_us;
+}
+
+static bool has_applied_write(const struct program_log *log, uint64_t key)
+{
+    struct sim_command command;
+    for (size_t i = 0; i < log->applied && i < log->n_entries; i++) {
+        if (sim_command_decode(log->entries[i].data, log->entries[i].size,
+                               &command) &&
+            hash_of_key(&command) == key) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void doubt_write(const struct program_answer *answer,
+                        const struct sim_output *output)
+{
+    struct program_node *node = answer->node;
+    if (output->result.outcome != SIM_OUTCOME_OK && node->role == SIM_LEADER &&
+        has_lasted(answer, &node->failed_writes, FAILED_TIMEOUTS) &&
+        node->log.applied >= node->failed_writes.applied + DOUBT_CALLS) {
+        give_up(node, sim_format("the leader commits writes, but none has been "
+                                 "answered with OK. The last one failed with: "
+                                 "%s. Let the write wait for the server's "
+                                 "answer, and pass its OK on.",
+                                 output->result.reason));
+    }
+}
+
+static void doubt_read(const struct program_answer *answer,
+                       const struct program_request *request,
+                       const struct sim_output *output)
+{
+    struct program_node *node = answer->node;
+    if (output->result.value != NULL ||
+        !has_applied_write(&node->log, request->key)) {
+        return;
+    }
+    if (output->result.outcome == SIM_OUTCOME_OK) {
+        if (has_lasted(answer, &node->empty_reads, EMPTY_TIMEOUTS)) {
+            give_up(node, sim_format("no read has returned a value, although "
+                                     "writes of its key are committed. Let the "
+                                     "write and the read use the key that they "
+                                     "are given, and the same store."));
+        }
+    } else if (node->role == SIM_LEADER && node->served->writes > 0 &&
+               has_lasted(answer, &node->failed_reads, FAILED_TIMEOUTS)) {
+        give_up(node, sim_format("writes work, but no read has returned a "
+                                 "value. The leader's last one failed with: "
+                                 "%s. Let the read return the value that the "
+                                 "server answers.",
+                                 output->result.reason));
+    }
+}
+
+/* --- results -------------------------------------------------------------- */
+
+/* Bytes that are not a write count as a value that no client wrote. */
+static void take_value(const struct program_answer *answer,
+                       const struct sim_json_value *value,
+                       const struct program_request *request,
+                       struct sim_output *output)
+{
+    struct sim_command command;
+    uint32_t size;
+    const uint8_t *bytes = program__bytes(answer, value, &size);
+    if (bytes == NULL || size == 0) {
+        sim_json_unfit(answer->json, value, "the value of a write",
+                       "leave \"value\" out if the key has none");
+        return;
+    }
+    if (!sim_command_decode(bytes, size, &command)) {
+        command = (struct sim_command){.value = bytes, .value_size = size};
+    } else if (hash_of_key(&command) != request->key) {
+        give_up(answer->node,
+                sim_format("a read returned a value that was written to "
+                           "another key, %.*s. Let the write and the read use "
+                           "the key that they are given.",
+                           (int)command.key_size, (const char *)command.key));
+    }
+    output->result.value = command.value_size > 0 ? command.value : bytes;
+    output->result.size = command.value_size;
+}
+
+static const char *reason_of(const struct program_answer *answer,
+                             const struct sim_json_value *item)
+{
+    const struct sim_json_value *value =
+        program__member(answer->json, item, "reason");
+    if (value == NULL || sim_json_string(value) == NULL) {
+        return "";
+    }
+    char *reason = sim_format("%.*s", REASON_SIZE, sim_json_string(value));
+    terminal_make_plain(reason, TERMINAL_ONE_LINE);
+    return sim_answers_own(&answer->node->answers, reason);
+}
+
+static void take_result(const struct program_answer *answer,
+                        const struct sim_json_value *item)
+{
+    static const struct help_line keys[] = {{"id", ""},     {"outcome", ""},
+                                            {"value", ""},  {"leader", ""},
+                                            {"reason", ""}, {NULL, NULL}};
+    const char *const outcomes[] = {sim_outcome_name(SIM_OUTCOME_OK),
+                                    sim_outcome_name(SIM_OUTCOME_UNKNOWN),
+                                    sim_outcome_name(SIM_OUTCOME_REFUSED)};
+    struct program_node *node = answer->node;
+    struct sim_json *json = answer->json;
+    const struct sim_json_value *outcome =
+        program__member(json, item, "outcome");
+    const struct sim_json_value *value = program__member(json, item, "value");
+    uint64_t id = program__number(json, item, "id");
+    if (id == 0 || id > node->n_requests ||
+        !node->requests[id - 1].is_unanswered || outcome == NULL) {
+        sim_json_unfit(json, item, "the result of a call that is waiting",
+                       "give its \"id\" and an \"outcome\", once");
+        return;
+    }
+    program__refuse_unknown(json, item, keys);
+    struct program_request *request = &node->requests[id - 1];
+    bool is_read = request->kind == SIM_INPUT_READ;
+    request->is_unanswered = false;
+    request->outcome =
+        (enum sim_outcome)program__word(json, outcome, outcomes, 3);
+    struct sim_output *output =
+        add_result(node, request->tag, request->outcome, is_read);
+    output->result.leader = program__node(
+        json, program__member(json, item, "leader"), node->options.n_nodes);
+    output->result.reason = reason_of(answer, item);
+    if (is_read && request->outcome == SIM_OUTCOME_OK && value != NULL) {
+        take_value(answer, value, request, output);
+    }
+    if (is_read && node->served->values == 0) {
+        doubt_read(answer, request, output);
+    } else if (!is_read && node->served->writes == 0) {
+        doubt_write(answer, output);
+    }
+}
+
+void program__take_results(const struct program_answer *answer)
+{
+    struct program_node *node = answer->node;
+    const struct sim_input *input = answer->input;
+    if (input->kind == SIM_INPUT_PROPOSAL && input->proposal.to_service) {
+        sim_answers_accept(&node->answers, input->proposal.tag,
+                           (struct sim_position){node->hard_state.term, 0});
+    }
+    PROGRAM_FOR_EACH(item, answer->json, answer->top, "results")
+    {
+        take_result(answer, item);
+    }
+}
