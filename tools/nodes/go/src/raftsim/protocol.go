@@ -15,6 +15,7 @@ const (
 	// A command has a header of 32 bytes and a key of up to 8, and then at most two
 	// values: four digits for each byte of a value.
 	commandDigits = 80
+	headerDigits  = 64
 )
 
 type input struct {
@@ -28,6 +29,8 @@ type input struct {
 	from     int
 	packet   *packet
 	Command  string
+	Key      string
+	Value    string
 	Sync     uint64
 	Lease    bool
 	Members  Members
@@ -65,6 +68,7 @@ type answer struct {
 	Rejected interface{} `json:"rejected,omitempty"`
 	Ready    []uint64    `json:"ready,omitempty"`
 	Refused  []refusal   `json:"refused,omitempty"`
+	Results  []result    `json:"results,omitempty"`
 	Store    [][]Change  `json:"store,omitempty"`
 	Sync     uint64      `json:"sync,omitempty"`
 	Deadline int64       `json:"deadline_us,omitempty"`
@@ -110,8 +114,10 @@ func (o *Options) declaration() map[string]interface{} {
 			shows = append(shows, word)
 		}
 	}
+	features, service := splitFeatures(o.Features)
 	declared := map[string]interface{}{
-		"features":        o.Features,
+		"features":        features,
+		"service":         service,
 		"assumes":         append([]string{"ticks", "late_messages"}, o.Assumes...),
 		"shows":           shows,
 		"storage":         "files",

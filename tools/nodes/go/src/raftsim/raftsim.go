@@ -52,8 +52,8 @@ type Options struct {
 	More map[string]interface{} // further keys of the declaration
 }
 
-// Raft is how raftsim reaches the code under test. State and Propose are
-// required. All but State run in a goroutine of their own, and may block.
+// Raft is how raftsim reaches the code under test. State is required, and Propose
+// or Put. All but State run in a goroutine of their own, and may block.
 // A result of false rejects the request.
 type Raft struct {
 	// State is called at the end of each step, when all goroutines are blocked.
@@ -62,6 +62,13 @@ type Raft struct {
 
 	// Propose offers a client's command. It is text, to be stored as it is.
 	Propose func(command string) bool
+
+	// Put and Get, with the features "put" and "get", send a client's request to this
+	// node, whatever its role, and return what the server answers. The value is the
+	// entry's command. After an error but ErrRefused, the write may still take effect,
+	// so Put must not send it twice. Get returns "" if the key has no value.
+	Put func(key, value string) error
+	Get func(key string) (string, error)
 
 	// Serve gets what another node gave to Call or Send. It returns the reply to
 	// a Call, or nil for none.

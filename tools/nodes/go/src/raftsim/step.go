@@ -142,6 +142,7 @@ func (n *Node) run(options Options, start func(*Node) Raft) {
 }
 
 func (n *Node) checkRaft() {
+	n.checkService()
 	r, features := &n.raft, n.options.Features
 	for _, part := range []struct {
 		name    string
@@ -214,8 +215,14 @@ func (n *Node) deliver(in *input) *bool {
 		if n.raft.Snapshot != nil {
 			go n.raft.Snapshot(in.Index, in.KeepFrom)
 		}
+	case "write":
+		go n.put(in)
 	case "read":
-		go n.read(in)
+		if n.raft.Get != nil {
+			go n.get(in)
+		} else {
+			go n.read(in)
+		}
 	case "command":
 		request = func() bool { return n.raft.Propose(in.Command) }
 	case "change":

@@ -1,0 +1,69 @@
+package raftsim
+
+import (
+	"errors"
+	"fmt"
+)
+
+// ErrRefused is for Put, if the write can never take effect. raftsim checks that.
+var ErrRefused = errors.New("refused")
+
+// keyOfReads takes raftsim's own reads through the log, if there is only Put.
+const keyOfReads = "reads"
+
+// result is what the Raft's service told a client.
+type result struct {
+	ID      uint64 `json:"id"`
+	Outcome string `json:"outcome"`
+	Value   string `json:"value,omitempty"`
+	Leader  int    `json:"leader,omitempty"`
+	Reason  string `json:"reason,omitempty"`
+}
+
+// splitFeatures returns the features of the protocol, and the calls of the service.
+func splitFeatures(words []string) (features, service []string) {
+	for _, word := range words {
+		if call := map[string]string{"put": "write", "get": "read"}[word]; call != "" {
+			service = append(service, call)
+		} else {
+			features = append(features, word)
+		}
+	}
+	return features, service
+}
+
+func (n *Node) checkService() {
+	r, features := &n.raft, n.options.Features
+	if (r.Put != nil) != has(features, "put") || (r.Get != nil) != has(features, "get") {
+		Fail(`the functions Put and Get of the raftsim.Raft go with "put" and "get" in Options.Features`)
+	}
+	if r.Propose == nil && r.Put != nil {
+		r.Propose = func(command string) bool {
+			return n.step.shown.state.Leads && !errors.Is(r.Put(keyOfReads, command), ErrRefused)
+		}
+	}
+}
+
+func (n *Node) put(in *input) {
+	n.addResult(in, "Put", "", n.raft.Put(in.Key, in.Value))
+}
+
+func (n *Node) get(in *input) {
+	value, err := n.raft.Get(in.Key)
+	if err == nil && value != "" && len(known(value)) < headerDigits {
+		Fail(`Get returned %.80q. Return the value that Put was given, or "" if the server says that `+
+			"the key has none. Return an error if the server refuses, fails or does not answer", value)
+	}
+	n.addResult(in, "Get", value, err)
+}
+
+func (n *Node) addResult(in *input, name, value string, err error) {
+	r := result{ID: in.ID, Outcome: "ok", Value: value}
+	if err != nil {
+		r = result{ID: in.ID, Outcome: "unknown", Reason: fmt.Sprintf("%s returned %q", name, err)}
+	}
+	if errors.Is(err, ErrRefused) {
+		r.Outcome, r.Leader = "refused", n.step.shown.state.Leader
+	}
+	n.step.answer.Results = append(n.step.answer.Results, r)
+}
