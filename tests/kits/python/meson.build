@@ -1,4 +1,4 @@
-foreach name : ['observer', 'parts']
+foreach name : ['observer', 'parts', 'service']
   test('kit_python_' + name, python, args: [files('run.py'), 'test_' + name + '.py'],
     suite: 'unit',
   )

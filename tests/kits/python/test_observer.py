@@ -136,9 +136,8 @@ def short(answer):
         entry.get("command", entry["term"]) for entry in answer.get("append", [])]
 
 
-LOST = ("the log in state() has lost its first {} entries, as by a snapshot. The kit "
-        "needs the whole log: in start(), turn compaction off, or set its threshold to "
-        "10**9.")
+LOST = ("the log in state() has lost its first {} entries, as by a snapshot. Define "
+        "snapshot(self) to return the index and term of the last entry that is gone.")
 
 
 class Logs(Table):
@@ -169,6 +168,59 @@ class Logs(Table):
 
     def run_row(self, *steps):
         return short(answer_to(watch(), steps))
+
+
+def after(index, term=1, **state):
+    """Returns a step whose log comes after a snapshot."""
+    return step(**state) | {"snapshot": (index, term)}
+
+
+WHOLE = after(0, -1, log=LONG, commit=6)
+SHIFTED = ("snapshot() says that 4 entries come before the log in state(), but that has "
+           "lost {}. If your indexes begin at 0, add 1.")
+
+
+class Snapshots(Table):
+    """The snapshot's index, the change of the log, and the commit index."""
+
+    ROWS = {
+        "its own": (WHOLE, after(4, log=LONG[4:] + [C], commit=6), (4, 9, ["0c"], 6)),
+        "the log goes on": (WHOLE, after(4, log=LONG[4:], commit=6),
+                            after(4, log=LONG[4:7] + [C], commit=7), (None, 8, ["0c"], 7)),
+        "a leader's": (WHOLE, after(20, 2, log=[C], commit=20), (20, 21, ["0c"], 20)),
+        "it is recovered": (after(20, 2, log=[C]), (20, 21, ["0c"], 20)),
+        "the log is cut first": (
+            WHOLE, after(0, log=LONG[4:], commit=6, busy=True), (None, None, [], 6)),
+        "the index is set first": (
+            WHOLE, after(20, 2, log=LONG, commit=20, busy=True), (None, None, [], 6)),
+        "the commit index is set first": (
+            WHOLE, after(0, log=LONG, commit=20, busy=True), (None, None, [], 6)),
+        "both are set": (
+            WHOLE, after(4, log=LONG[4:], commit=6, busy=True), (4, 9, [], 6)),
+        "committed entries are lost": (
+            WHOLE, after(2, log=[], commit=6), (2, 3, [], 2)),
+        "indexes from 0": (WHOLE, after(4, log=LONG[5:], commit=6),
+                           mistake(SHIFTED.format(5))),
+        "a placeholder": (WHOLE, after(4, log=LONG[3:], commit=6),
+                          mistake(SHIFTED.format(3))),
+        "the whole log": (WHOLE, after(4, log=LONG, commit=6), mistake(SHIFTED.format(0))),
+        "no snapshot is -1": (after(-1), mistake("the index from snapshot() is -1.")),
+        "another term": (WHOLE, after(4, 2, log=LONG[4:], commit=6), finding(
+            "its snapshot has the term 2, but ends with an entry of term 1")),
+    }
+    nodes = [1, 2, 3]
+
+    def run_row(self, *steps):
+        positions = (each["snapshot"] for each in steps)
+        watcher = watch(snapshot=lambda _: next(positions), nodes=self.nodes)
+        answer = answer_to(watcher, steps)
+        return answer.get("snapshot", {}).get("index"), *short(answer), answer["commit"]
+
+
+class SnapshotsAlone(Table):
+    ROWS = {"entries that were never shown": (
+        WHOLE, after(10, log=[C], commit=10), (10, 9, [1, 1, "0c"], 10))}
+    nodes, run_row = [2], Snapshots.run_row
 
 
 class ChangesInPlace(Table):

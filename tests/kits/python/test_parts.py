@@ -43,6 +43,15 @@ class Declarations(Table):
         "a method is missing": (node_class(entry=None), "", mistake(
             "Mine lacks a method. Write 'def entry(self, entry): return the term and the "
             "command of an element of the log'.")),
+        "write() in place of propose()": (
+            node_class(propose=None, write=nothing), "service", ["write"]),
+        "read() alone": (node_class(read=nothing), "", mistake(
+            "Mine lacks a method. Write 'def write(self, key, value): return True")),
+        "write() without a key": (node_class(write=lambda self, value: 0), "", mistake(
+            "raftsim calls Mine.write(), which takes other arguments. Rename it, or")),
+        "snapshots": (node_class(snapshot=nothing), "features", ["snapshots"]),
+        "compact() alone": (node_class(compact=nothing), "", mistake(
+            "Mine lacks a method. Write 'def snapshot(self): return the index and term")),
         "an object": (node_class()(), "", mistake(
             "run() takes a class that is derived from raftsim.Node, and not an object: "
             "write 'raftsim.run(MyNode)'.")),
@@ -158,5 +167,5 @@ class Proposals(Table):
         proposals = module("proposals").Proposals(observer)
         with mock.patch("sys.stderr"):
             for _ in range(calls):
-                proposals.ended(error)
+                proposals.ended(None, error)
         return proposals.check()

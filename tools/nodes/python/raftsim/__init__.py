@@ -7,8 +7,8 @@ locks, threads, sockets and files. What is built on those is Python's own code.
 
 from . import bytecode, environment  # noqa: F401
 from .life import run
-from .node import Node
+from .node import Node, Refused
 
-__all__ = ["Node", "run"]
+__all__ = ["Node", "Refused", "run"]
 
 environment.install()

@@ -1,11 +1,12 @@
 """Checks the user's class, and says what raftsim needs to know of it."""
 
+import inspect
 import os
 import re
 from typing import Any
 
 from . import problems
-from .node import Node
+from .node import Node, defines
 from .pipe import Json
 
 # Many short runs find more than a few long ones, and few Rafts that are written for
@@ -18,7 +19,15 @@ METHODS = {
     "state": "(self): return role, term, vote, log, number_of_committed_entries",
     "entry": "(self, entry): return the term and the command of an element of the log",
     "propose": "(self, command): give the command to this node, which is the leader",
+    "write": "(self, key, value): return True if the server answers OK",
+    "read": "(self, key): return the value that the server answers",
+    "snapshot": "(self): return the index and term of the entry before the log",
+    "compact": "(self): take a snapshot",
 }
+
+# The optional methods: how many arguments each takes, and which other one it needs.
+OPTIONAL = {"write": (2, ""), "read": (1, "write"), "snapshot": (0, ""),
+            "compact": (0, "snapshot")}
 
 
 def timeouts_us(kind: type[Node]) -> list[int]:
@@ -33,17 +42,34 @@ def timeouts_us(kind: type[Node]) -> list[int]:
     return [round(seconds * 1e6) for seconds in timeouts]
 
 
+def check_methods(kind: type[Node]) -> None:
+    needed = ["start", "state", "entry"] + ["propose"] * (not defines(kind, "write"))
+    for name, (n_arguments, other) in OPTIONAL.items():
+        if not defines(kind, name):
+            continue
+        needed += [other] if other else []
+        try:
+            inspect.signature(getattr(kind, name)).bind(kind, *[""] * n_arguments)
+        except TypeError:
+            problems.mistake(f"raftsim calls {kind.__name__}.{name}(), which takes other "
+                             f"arguments. Rename it, or write 'def {name}{METHODS[name]}'.")
+    for name in needed:
+        if not defines(kind, name):
+            problems.mistake(
+                f"{kind.__name__} lacks a method. Write 'def {name}{METHODS[name]}'.")
+
+
 def declare(kind: Any) -> Json:
     if not (isinstance(kind, type) and issubclass(kind, Node)):
         problems.mistake("run() takes a class that is derived from raftsim.Node, and not "
                          "an object: write 'raftsim.run(MyNode)'.")
-    for name, rest in METHODS.items():
-        if getattr(kind, name) is getattr(Node, name):
-            problems.mistake(f"{kind.__name__} lacks a method. Write 'def {name}{rest}'.")
+    check_methods(kind)
     stem = kind.name or os.path.basename(problems.GLUE).removesuffix(".py")
     return {"name": re.sub("[^A-Za-z0-9.]", "-", stem).strip("-")[:32] or "python",
             "assumes": ["ticks", "late_messages"],
-            "offers": [], "opaque_messages": True,
+            "features": ["snapshots"] * defines(kind, "snapshot"),
+            "service": [name for name in ("write", "read") if defines(kind, name)],
+            "offers": ["snapshots", "reads"], "opaque_messages": True,
             "shows": ["role", "log", "commit"] + ["vote"] * kind.shows_vote,
             "calls": True, "segment_size": kind.segment_size,
             "storage": "files", "election_timeout_us": timeouts_us(kind),

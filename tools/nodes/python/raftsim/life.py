@@ -23,6 +23,7 @@ from .preload import preload
 from .process import process
 from .proposals import Proposals
 from .scheduler import Signal, scheduler
+from .service import Service
 from .threads import threads
 
 # Start-up may sleep so long, and so many election timeouts more.
@@ -68,6 +69,7 @@ class Life:
         machine.begin()
         self.observer = Observer(node)
         self.proposals = Proposals(self.observer)
+        self.service = Service(self.proposals)
         traffic.after_write = self.after_write
 
     def run(self) -> NoReturn:
@@ -139,6 +141,8 @@ class Life:
             self.proposals.propose(event["command"])
         elif kind == "command":
             self.answer["rejected"] = 0
+        elif kind in ("write", "read", "snapshot"):
+            self.service.take(event)
         elif not (traffic.has_sent and traffic.has_heard):
             self.check_peers()
         if scheduler.spinning:
@@ -158,6 +162,7 @@ class Life:
             traffic.told.clear()
             self.n_quiet_steps = 0
         self.observer.report(answer)
+        self.service.report(answer)
         if machine.write_back is not None and scheduler.has_run:
             machine.write_back()
         answer["deadline_us"] = self.deadline_us() - scheduler.ahead_us

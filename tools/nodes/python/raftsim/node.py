@@ -12,10 +12,14 @@ from .busy import compile_file
 from .problems import GLUE
 
 
+class Refused(Exception):
+    """write() raises it if the write can never take effect. raftsim checks that."""
+
+
 class Node:
     """One server of the Raft. Each start of a node makes a new object, in a new process.
 
-    Define election_timeout, start(), state(), entry() and propose().
+    Define election_timeout, start(), state(), entry(), and propose() or write().
     """
 
     # The Raft's shortest and longest election timeout, in seconds.
@@ -68,6 +72,27 @@ class Node:
         be 'async def'."""
         raise NotImplementedError
 
+    def write(self, key: str, value: str) -> Any:
+        """Sends a client's write to this node, whatever its role, once. Returns True if
+        the server answers OK. After False, None or an exception, the write may still
+        take effect. May block, or be 'async def'."""
+        raise NotImplementedError
+
+    def read(self, key: str) -> Any:
+        """Sends a client's read to this node, whatever its role. Returns the value, or
+        "" if the server says that the key has none, and raises an exception if the
+        server gives no such answer. May block, or be 'async def'."""
+        raise NotImplementedError
+
+    def snapshot(self) -> tuple[int, int]:
+        """Returns how many entries come before the log in state(), and the term of the
+        last of them. It is called right after state(), and must only read."""
+        return 0, 0
+
+    def compact(self) -> Any:
+        """Takes a snapshot of what is applied. May do nothing, block, or be
+        'async def'."""
+
     def address(self, node: int) -> Address | list[Address]:
         """Returns the host and port on which a node listens, or a list of several. Any
         host name works."""
@@ -99,3 +124,7 @@ class Node:
         if class_name not in found:
             raise LookupError(f"there is no object of a class {class_name}")
         return found[class_name]
+
+
+def defines(kind: type[Node], method: str) -> bool:
+    return getattr(kind, method) is not getattr(Node, method)

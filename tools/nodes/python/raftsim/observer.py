@@ -1,4 +1,4 @@
-"""Turns what state() and entry() return into the keys of an answer."""
+"""Turns what state(), entry() and snapshot() return into the keys of an answer."""
 
 import enum
 import operator
@@ -7,7 +7,7 @@ from typing import Any, NoReturn
 
 from . import problems
 from .addresses import addresses
-from .node import Node
+from .node import Node, defines
 from .pipe import Json
 from .scheduler import scheduler
 
@@ -33,10 +33,12 @@ def common_length(a: list[Any], b: list[Any]) -> int:
 class Observer:
     def __init__(self, node: Node) -> None:
         self.node = node
+        self.compacts = defines(type(node), "snapshot")
         self.roles: dict[Any, str] = {}
         self.votes = self.names_of_nodes()
         # These are what raftsim was told last.
         self.role, self.term, self.vote, self.commit = "follower", 0, 0, 0
+        self.snapshot = (0, 0)  # the index and term of the entry before `log`
         self.log: list[Json] = []
         self.applied = 0
         self.elements: list[Any] = []  # the Raft's own, of which `log` was made
@@ -64,7 +66,10 @@ class Observer:
         """Tells whether the user's file has yet to show a "state", "vote", "leader",
         "entry" or "command" correctly. A log proves that an election was read."""
         return (self.node.first_start and what not in self.shown
-                and not (what in ("vote", "leader") and self.log))
+                and not (what in ("vote", "leader") and self.last_index()))
+
+    def last_index(self) -> int:
+        return self.snapshot[0] + len(self.log)
 
     def may_be_in_first_election(self) -> bool:
         return self.is_untried("leader") and self.vote in (0, self.node.me)
@@ -172,24 +177,84 @@ class Observer:
         self.shown.add("command")
         return {"term": term, "command": found[1]}
 
+    def read_snapshot(self) -> tuple[int, int]:
+        """Returns what snapshot() says. Before the first one, its term does not count."""
+        is_mistake = self.is_untried("state")
+        try:
+            index, term = self.node.snapshot()
+        except Exception as error:
+            self.refuse_error(is_mistake, "snapshot()", error,
+                              "Write: return last_included_index, last_included_term")
+        index = self.whole_number(
+            index, "state", "the index from snapshot()", "It is the number of entries "
+            "before the log. If your indexes begin at 0, add 1.", "its snapshot ends at")
+        return index, index and self.whole_number(
+            term, "entry", "the term from snapshot()", "Terms begin at 0: add 1.",
+            "its snapshot has the term")
+
+    def is_half_compacted(self, snapshot: tuple[int, int], elements: list[Any]) -> bool:
+        """Tells whether only one of the log and the snapshot has moved on."""
+        old = self.elements
+        if snapshot == self.snapshot:
+            return len(elements) < len(old) and elements == old[len(old) - len(elements):]
+        return bool(old) and elements[:len(old)] == old
+
+    def move_snapshot(self, snapshot: tuple[int, int], elements: list[Any],
+                      answer: Json) -> None:
+        """Drops the entries that a new snapshot covers, or all if they differ from it."""
+        index, term = snapshot
+        covered = index - self.snapshot[0]
+        is_in_log = 0 < covered <= len(self.log) and self.log[covered - 1]["term"] == term
+        if covered > 0 and index <= self.commit:
+            self.check_own_snapshot(index, term, elements)
+        answer["snapshot"] = {"index": index, "term": term}
+        if len(self.node.nodes) == 1 and index > self.last_index() and "state" in self.shown:
+            # Alone, a node can append, commit and drop an entry within one step.
+            answer.update(truncate=self.last_index() + 1,
+                          append=[{"term": term}] * (index - self.last_index()))
+        self.log = self.log[covered:] if is_in_log else []
+        self.elements = self.elements[covered:] if is_in_log else []
+        self.snapshot = snapshot
+
+    def check_own_snapshot(self, index: int, term: int, elements: list[Any]) -> None:
+        """Checks a snapshot of entries that the node has committed. At the first one, a
+        log that is off by one, or whole, is a mistake in counting."""
+        def begins_after(count: int) -> bool:
+            rest = self.log[count:]
+            return [self.entry_of(element) for element in elements[:len(rest)]] == rest
+
+        if self.node.first_start and not self.snapshot[0]:
+            for count in 0, index - 1, index + 1:
+                if count <= self.commit and begins_after(count) and (
+                        not begins_after(index) or count < index
+                        and any("command" in entry for entry in self.log[count:index])):
+                    problems.mistake(
+                        f"snapshot() says that {index} entries come before the log in "
+                        f"state(), but that has lost {count}. If your indexes begin at 0, "
+                        "add 1. Leave a placeholder and older entries out of the log.")
+        logged = self.log[index - self.snapshot[0] - 1]["term"]
+        if term != logged:
+            problems.invalid(f"its snapshot has the term {term}, but ends with an entry "
+                             f"of term {logged}")
+
     def read_log(self, elements: list[Any], may_compact: bool, answer: Json) -> None:
+        before = self.snapshot[0]
+        applied = max(self.applied - before, 0)
         same = common_length(self.elements, elements)
         # An element that was changed in place still equals itself.
-        if self.applied < same and not isinstance(elements[same - 1], tuple):
-            for i in {self.applied, same - 1}:
+        if applied < same and not isinstance(elements[same - 1], tuple):
+            for i in {applied, same - 1}:
                 if self.entry_of(elements[i]) != self.log[i]:
                     same = 0
-        if same == len(elements) == len(self.log):
-            return
         tail = [self.entry_of(element) for element in elements[same:]]
         first = same + common_length(self.log[same:], tail)
-        if first == 0 and self.applied > 1:
+        if first == 0 and self.applied > 1 and not self.compacts:
             self.check_compaction(tail, may_compact)
-        if first < len(self.log):
-            answer["truncate"] = first + 1
+        if first < len(self.log) or "snapshot" in answer and "append" not in answer:
+            answer["truncate"] = before + first + 1
         self.log[same:], self.elements = tail, elements
         if first < len(self.log):
-            answer["append"] = self.log[first:]
+            answer["append"] = answer.get("append", []) + self.log[first:]
 
     def check_compaction(self, new: list[Json], may_compact: bool) -> None:
         """Dropping a committed prefix must not be taken for the loss of it."""
@@ -199,8 +264,23 @@ class Observer:
             if new[:len(rest)] == rest and (rest or may_be_all and dropped >= 5):
                 problems.mistake(
                     f"the log in state() has lost its first {dropped} entries, as by a "
-                    "snapshot. The kit needs the whole log: in start(), turn compaction "
-                    "off, or set its threshold to 10**9.")
+                    "snapshot. Define snapshot(self) to return the index and term of the "
+                    "last entry that is gone.")
+
+    def read_entries(self, elements: list[Any], commit: int, may_compact: bool,
+                     answer: Json) -> int:
+        """Reads the snapshot and the log, and returns how much of them is committed. A
+        thread that is held up while it changes both leaves raftsim with the old ones."""
+        if self.compacts:
+            snapshot = self.read_snapshot()
+            if scheduler.unfinished and self.is_half_compacted(snapshot, elements):
+                return self.commit
+            if scheduler.unfinished and commit > snapshot[0] + len(elements):
+                commit = self.commit  # it may be that of a snapshot which is yet to come
+            if snapshot != self.snapshot:
+                self.move_snapshot(snapshot, elements, answer)
+        self.read_log(elements, may_compact, answer)
+        return max(min(commit, self.last_index()), self.snapshot[0])
 
     def hide_half_changes(self, role: str, term: int, vote: int,
                           answers: bool) -> tuple[str, int]:
@@ -253,13 +333,13 @@ class Observer:
             "begin at 0, add 1.", self.change_of("commit index", self.commit))
         # A follower that answers, and commits nothing, has no reason for a snapshot.
         may_compact = role == "leader" or commit > self.commit or not told
-        self.read_log(self.elements_of(state[3]), may_compact, answer)
+        shown = self.read_entries(self.elements_of(state[3]), commit, may_compact, answer)
         if self.term <= 1 and self.node.first_start:
             self.check_first(term, commit)
             self.check_numbering(role, term, state[2], vote, told)
         self.role, vote = self.hide_half_changes(role, term, vote, vote in told)
         self.vote = self.vote_given(self.role, term, vote)
-        self.term, self.commit = term, min(commit, len(self.log))
+        self.term, self.commit = term, shown
         self.shown.add("state")
 
     def report(self, answer: Json) -> None:

@@ -1,0 +1,166 @@
+A Raft's own service and snapshots: what its writes and reads return is the history that is checked.
+What the Python kit makes of each returned value is tested in tests/kits/python.
+
+  $ if /usr/bin/python3 -S -c 'import sys; assert sys.version_info >= (3, 11)' 2>/dev/null; then
+  >   mkdir .bin; ln -s /usr/bin/python3 .bin; PATH=$PWD/.bin:$PATH
+  > fi
+  $ cp ../tests/python/*_raft.py ../tests/python/store.py ../tests/python/compacting.py .
+  $ run() { raftsim run "$@" --node "${node:-./store.py}" 2>&1 | unnamed; }
+  $ explain() {
+  >   raftsim explain "${1:-deposed.json}" "${@:2}" --node "${node:-./store.py}" 2>&1 | unwrap >story
+  >   pick -o 'The rule [^.(]*' <story
+  > }
+  $ says() { pick -o "$1" <story | sed 's/[0-9][0-9]*/N/g' | sort -u; }
+  $ mistake() { # SED...
+  >   sed -i "$@" store.py; refused run "${scenario:-calm.json}" | sed -n "s/^raftsim: --node '[^']*': //p"
+  > }
+  $ clients='"workload": {"clients": 6, "rate": "60/s", "keys": 1, "timeout": "40ms",
+  >   "operations": {"set": 2, "compare_and_set": 1, "read": 5, "read_log": 1}}'
+  $ scenario "$clients" >calm.json
+  $ scenario "$clients"', "faults": [{"when": {"leader_elected": "any"}, "after": "150ms",
+  >   "isolate": "it"}]' | sed 's/"1s"/"1400ms"/' >deposed.json
+
+## A correct service passes, although it has no sessions and calls writes failed that commit later
+
+  $ scenario "$clients"', "faults": [{"when": {"leader_elected": "any"}, "after": "100ms",
+  >   "clog": {"from": "rest", "to": "it"}, "for": "450ms"}]' >late.json
+  $ run late.json --trace trace | pick 'Linearizability|by its service|^AS EXP|Not tested' | sed 's/ [0-9][0-9,]*\( \|$\)/ N\1/'
+  reads N by its service
+  holds Linearizability (dissertation, 6.3 and 6.4) N
+  AS EXPECTED
+  $ pick -o 'answers the write of client .*' <trace | sed 's/client [0-9]*/a client/' | sort -u
+  answers the write of a client: ok
+  answers the write of a client: unknown (write() returned False, not True)
+
+## A stale read at a deposed leader
+
+  $ DEFECT=deposed_read explain
+  The rule A leader answers a read only after a majority has confirmed that it still leads
+  $ says 'answers the read of client [0-9]+ with [a-z0-9 ]*, as leader [^;]*, though [0-9] has won term [0-9]' | sed 's/no value/vN/'
+  answers the read of client N with vN, as leader in term N (committed N), though N has won term N
+
+## A read at a follower
+
+  $ DEFECT=follower_read explain
+  The rule A follower answers a read only after it has asked the leader how far it has to apply the log for that
+
+## A dirty read
+
+  $ DEFECT=dirty_read explain
+  The rule A read returns only what is committed
+  $ says 'v[0-9]+ is entry [0-9]+ of term [0-9]+, which is never committed'
+  vN is entry N of term N, which is never committed
+
+## OK before the commit
+
+  $ DEFECT=early_ok explain
+  The rule A server answers a write with OK only after its entry is committed
+  $ says 'answers the write of client [0-9]+ with OK[^;]*; [^,]*, which is never committed'
+  answers the write of client N with OK, as leader in term N (committed N); vN is entry N of term N, which is never committed
+
+## Without read(), reads may be stale, and a lost write is still found
+
+  $ sed -i 's/def read(/def stale(/' store.py
+  $ DEFECT=follower_read run calm.json | unwrap | pick -o 'for its writes; raftsim reads|AS EXPECTED'
+  for its writes; raftsim reads
+  AS EXPECTED
+  $ DEFECT=early_ok explain
+  The rule A server answers a write with OK only after its entry is committed
+
+## A write that is called refused must not take effect
+
+  $ sed -i 's/^        return Connection(self.clients).call(\[key, value\]) .*/        done = Connection(self.clients).call([key, value]) == {"ok": True}\
+  >         if len(self.raft.log) % 3 == 0:\
+  >             raise raftsim.Refused\
+  >         return done/' store.py
+  $ explain calm.json
+  The rule A write that is refused must never take effect
+  $ says 'although its write was refused'
+  although its write was refused
+
+## Mistakes in write() and read() accuse no Raft
+
+  $ mistake 's/return reply\["value"\]/return reply.get("value")/'
+  read() returned None. Return the value that write() was given, or "" if the server says that the key has none. Raise an exception if the server refuses, fails or does not answer.
+  $ cp ../tests/python/store.py .; mistake 's/call(\[key\])/call(["k"])/'
+  no read has returned a value, although writes of its key are committed. Let the write and the read use the key that they are given, and the same store.
+  $ sed 's/"keys": 1/"keys": 4/' calm.json >keys.json
+  $ cp ../tests/python/store.py .; scenario=keys.json mistake 's/call(\[key/call(["k"/'
+  a read returned a value that was written to another key, k2. Let the write and the read use the key that they are given.
+
+## So do a write and a read that never work (long)
+
+  $ mistake 's/return Connection(self.clients).call(\[key, value/Connection(self.clients).call([key, value/'
+  $ cp ../tests/python/store.py .; mistake 's/reply\["value"\]/reply["val"]/'
+
+## write() and read() may be async
+
+  $ sed -i -e 's/^import threading/import asyncio, threading/; s/def \(start\|write\|read\)(/async &/' \
+  >   -e 's/self.raft.serve()/threading.Thread(target=self.raft.serve).start()/' \
+  >   -e 's/Connection(self.clients).call(\(\[[a-z, ]*\]\))/await asyncio.to_thread(Connection(self.clients).call, \1)/' store.py
+  $ run calm.json | pick -o 'by its service|^AS EXP.*'
+  by its service
+  AS EXPECTED
+
+## A slow leader is not buried by retries, each of which is a new write (long)
+
+  $ scenario '"workload": {"clients": 12, "rate": "max", "timeout": "5ms"}, "disk": {"fsync": "30ms"},
+  >   "expect": {"progress_within": "10s"}' >slow.json
+  $ run slow.json --trace trace | pick '^AS EXP|Progress' | sed 's/ [0-9]*$//'
+  $ pick -o 'refused \(by raftsim.*' <trace | uniq
+
+## A Python Raft takes, sends and recovers snapshots
+
+  $ node=./compacting.py
+  $ scenario '"workload": {"clients": 3, "rate": "40/s", "keys": 8, "timeout": "100ms",
+  >   "operations": {"set": 1, "read": 1}}, "snapshots": {"every": 4}, "faults": [
+  >   {"when": {"leader_elected": "any"}, "isolate": "a follower", "for": "300ms"},
+  >   {"at": "900ms", "crash": "all", "for": "10ms"}],
+  >   "expect": {"snapshots_at_least": 4, "installs_at_least": 1}' | sed 's/"1s"/"1600ms"/' >snapshots.json
+  $ run snapshots.json | tail -n 1
+  AS EXPECTED
+  $ DEFECT=image_not_loaded run snapshots.json | pick '^FAILED'
+  FAILED: linearizability was violated
+  [1]
+
+## 'raftsim test' finds each defect of the service in its first runs (long)
+
+  $ for defect in deposed_read follower_read dirty_read early_ok; do
+  >   DEFECT=$defect raftsim test -j 1 --runs 15 --node ./store.py 2>&1 | pick -o '^replication UNSAFE'
+  > done
+
+## The service of a Raft in Go
+
+  $ command -v go >/dev/null || exit 80
+  $ mkdir store; cp ../tests/nodes/go/go.mod ../tests/nodes/go/raft/*.go store
+  $ cat >store/store.go <<'END'
+  > package raft
+  > import ("errors"; "os"; "raftsim"; "strings"; "time")
+  > func (s *Server) commitCommand(command string) error {
+  >     if !s.Submit(command) { return raftsim.ErrRefused }
+  >     index, term := len(s.log)-1, s.term
+  >     for i := 0; i < 30 && s.commit < index; i++ { time.Sleep(10 * time.Millisecond) }
+  >     if s.commit < index || s.term != term { return errors.New("failed") }
+  >     return nil
+  > }
+  > func (s *Server) put(key, value string) error { return s.commitCommand(key + "=" + value) }
+  > func (s *Server) get(key string) (string, error) {
+  >     if len(os.Args) == 1 || !s.leads {
+  >         if err := s.commitCommand(""); err != nil { return "", err }
+  >     }
+  >     for i := s.commit; i > 0; i-- {
+  >         if strings.HasPrefix(s.log[i].Command, key+"=") { return valueOf(s.log[i].Command), nil }
+  >     }
+  >     return "", nil
+  > }
+  > func valueOf(command string) string { return command[strings.Index(command, "=")+1:] }
+  > END
+  $ sed -i -e 's/Propose: s.Submit/Put: s.put, Get: s.get/; s/s.log\[i\].Command/valueOf(&)/' \
+  >   -e 's/uint64(index), command)/uint64(index), valueOf(command))/' \
+  >   -e 's/Options{/&Features: []string{"put", "get"}, /' store/raftsim.go
+  $ raftsim build-go store -o go-store 2>&1 | without_build_notices
+  $ node=./go-store run deposed.json | pick -o 'by its service|^AS EXP.*'
+  by its service
+  AS EXPECTED
+  $ node='./go-store stale' explain
+  The rule A leader answers a read only after a majority has confirmed that it still leads

@@ -1,0 +1,52 @@
+"""What the kit makes of what write() and read() return or raise."""
+
+from kit import Table, mistake, module
+
+service = module("service")
+Refused = module("node").Refused
+
+UNCLEAR = ("Return the value that write() was given, or \"\" if the server says that the "
+           "key has none. Raise an exception if the server refuses, fails or does not "
+           "answer.")
+
+
+def ending(thing):
+    return (None, thing) if isinstance(thing, BaseException) else (thing, None)
+
+
+class Writes(Table):
+    ROWS = {
+        "True": (True, "ok"),
+        "False": (False, "unknown"),
+        "None": (None, "unknown"),
+        "an exception": (RuntimeError("not the leader"), "unknown"),
+        "a certain refusal": (Refused(), "refused"),
+        "a text": ("ERROR", mistake(
+            "write() returned 'ERROR'. Return True if that is the server's OK, and False "
+            "otherwise.")),
+        "a status": (1, mistake("write() returned 1.")),
+        "a reply": ({"ok": False}, mistake("write() returned {'ok': False}.")),
+    }
+
+    def run_row(self, thing):
+        return service.result_of_write(*ending(thing))["outcome"]
+
+
+class Reads(Table):
+    ROWS = {
+        "a value": ("cmd0ax", ("ok", "0a")),
+        "a line of bytes": (b"VALUE cmd0ax\r\n", ("ok", "0a")),
+        "no value": ("", ("ok", None)),
+        "a dict without the key": (KeyError("k0"), ("ok", None)),
+        "a reply without a value": (KeyError("value"), ("unknown", None)),
+        "a timeout": (TimeoutError(), ("unknown", None)),
+        "None": (None, mistake(f"read() returned None. {UNCLEAR}")),
+        "False": (False, mistake("read() returned False.")),
+        "an error text": ("NOT_LEADER", mistake("read() returned 'NOT_LEADER'.")),
+        "a reply": ({"v": "cmd0ax"}, mistake("read() returned {'v': 'cmd0ax'}.")),
+        "two values": ("cmd0ax cmd0bx", mistake("read() returned 'cmd0ax cmd0bx'.")),
+    }
+
+    def run_row(self, thing):
+        result = service.result_of_read("k0", *ending(thing))
+        return result["outcome"], result.get("value")

@@ -1,0 +1,32 @@
+import raftsim
+from store_raft import Store
+from threaded_raft import Connection
+
+import threading
+
+
+class Served(raftsim.Node):
+    election_timeout = 1.5, 3.0
+
+    def start(self):
+        self.raft = Store(self.me, {node: self.address(node) for node in self.nodes})
+        self.clients = "127.0.0.1", 8000 + self.me
+        threading.Thread(target=self.raft.serve_clients, args=(self.clients,)).start()
+        self.raft.serve()
+
+    def state(self):
+        raft = self.raft
+        return raft.role, raft.term, raft.vote, raft.log, raft.commit
+
+    def entry(self, entry):
+        return entry[0], entry[1]
+
+    def write(self, key, value):
+        return Connection(self.clients).call([key, value]) == {"ok": True}
+
+    def read(self, key):
+        reply = Connection(self.clients).call([key]) or {}
+        return reply["value"]
+
+
+raftsim.run(Served)

@@ -1,0 +1,67 @@
+"""Runs a method of the user's class that may block: in a thread, or in the Raft's loop."""
+
+import inspect
+import threading
+from collections.abc import Callable
+from typing import Any
+
+from . import problems
+from .libraries import event_loops
+from .threads import threads
+
+# Gets what the method has returned, and what it has raised.
+Ended = Callable[[Any, BaseException | None], None]
+
+# asyncio does not keep its tasks alive.
+tasks: set[Any] = set()
+
+
+def can_call(method: Any) -> bool:
+    return (not inspect.iscoroutinefunction(method)
+            or any(loop.is_running() for loop in event_loops))
+
+
+def no_loop(name: str) -> str:
+    return (f"{name}() is 'async def', but no event loop runs. Write 'def {name}', or "
+            "run the loop in start()")
+
+
+def call(node: Any, name: str, arguments: tuple[str, ...], ended: Ended) -> None:
+    method = getattr(node, name)
+
+    def end(result: Any, error: BaseException | None) -> None:
+        if isinstance(error, (NameError, TypeError)) and problems.is_in_glue(error):
+            problems.raised(f"{name}()", error)
+        if inspect.iscoroutine(result):
+            problems.mistake(f"{name}() returned a coroutine. Write 'async def {name}', "
+                             "and await the call in it.")
+        ended(result, error)
+
+    def in_thread() -> None:
+        try:
+            result = method(*arguments)
+        except Exception as error:
+            end(None, error)
+        else:
+            end(result, None)
+
+    async def in_loop() -> None:
+        try:
+            result = await method(*arguments)
+        except BaseException as error:  # a cancelled future raises no Exception
+            end(None, error)
+        else:
+            end(result, None)
+
+    def start_task(loop: Any) -> None:
+        task = loop.create_task(in_loop())
+        tasks.add(task)
+        task.add_done_callback(tasks.remove)
+
+    if not can_call(method):
+        problems.mistake(no_loop(name) + ".")
+    if inspect.iscoroutinefunction(method):
+        loop = next(loop for loop in event_loops if loop.is_running())
+        loop.call_soon_threadsafe(start_task, loop)
+    else:
+        threads.start(threading.Thread(target=in_thread, daemon=True))

@@ -1,0 +1,100 @@
+"""Hands clients' writes and reads to write() and read(), and reports what they return.
+
+Only True, a value and "" are answers. Whatever might also be the sign of a failure is
+unknown, or a mistake, because a wrong answer would accuse the Raft.
+"""
+
+import reprlib
+import sys
+from typing import Any
+
+from . import methods, problems
+from .node import Refused, defines
+from .observer import COMMAND, word_of
+from .pipe import Json
+from .proposals import Proposals
+
+
+def failure(name: str, error: BaseException) -> Json:
+    return {"outcome": "refused" if isinstance(error, Refused) else "unknown",
+            "reason": f"{name}() raised {problems.describe(error)}"}
+
+
+def result_of_write(returned: Any, error: BaseException | None) -> Json:
+    if error is not None:
+        return failure("write", error)
+    if returned is True:
+        return {"outcome": "ok"}
+    if returned is not None and returned is not False:
+        problems.mistake(f"write() returned {reprlib.repr(returned)}. Return True if "
+                         "that is the server's OK, and False otherwise.")
+    return {"outcome": "unknown", "reason": f"write() returned {returned}, not True"}
+
+
+def result_of_read(key: str, returned: Any, error: BaseException | None) -> Json:
+    if isinstance(error, KeyError) and error.args == (key,):
+        return {"outcome": "ok"}
+    if error is not None:
+        return failure("read", error)
+    text = returned.decode("latin-1") if isinstance(returned, bytes) else returned
+    if isinstance(text, str) and not text:
+        return {"outcome": "ok"}
+    found = COMMAND.findall(text) if isinstance(text, str) else []
+    if len(found) != 1:
+        problems.mistake(
+            f"read() returned {reprlib.repr(returned)}. Return the value that write() "
+            "was given, or \"\" if the server says that the key has none. Raise an "
+            "exception if the server refuses, fails or does not answer.")
+    return {"outcome": "ok", "value": found[0]}
+
+
+class Service:
+    def __init__(self, proposals: Proposals) -> None:
+        self.proposals, self.node = proposals, proposals.node
+        self.results: list[Json] = []
+        self.is_compacting = False
+
+    def take(self, event: Json) -> None:
+        """Takes the input "write", "read" or "snapshot"."""
+        name = event["input"]
+        if name == "snapshot":
+            self.compact()
+        elif not methods.can_call(getattr(self.node, name)):
+            self.add(event, {"outcome": "refused", "reason": methods.no_loop(name)})
+        elif name == "write":
+            self.write(event)
+        else:
+            methods.call(self.node, name, (event["key"],), lambda *ending: self.add(
+                event, result_of_read(event["key"], *ending)))
+
+    def write(self, event: Json) -> None:
+        leads = self.proposals.observer.role == "leader"
+
+        def ended(returned: Any, error: BaseException | None) -> None:
+            self.add(event, result_of_write(returned, error))
+            if leads:
+                self.proposals.count(error)
+
+        if leads:
+            self.proposals.check()
+        methods.call(self.node, "write", (event["key"], word_of(event["value"])), ended)
+
+    def compact(self) -> None:
+        def ended(_: Any, error: BaseException | None) -> None:
+            self.is_compacting = False
+            if isinstance(error, AttributeError) and problems.is_in_glue(error):
+                problems.raised("compact()", error)
+            if error is not None:
+                print("compact() raised", repr(error), file=sys.stderr)
+
+        if (defines(type(self.node), "compact") and not self.is_compacting
+                and methods.can_call(self.node.compact)):
+            self.is_compacting = True
+            methods.call(self.node, "compact", (), ended)
+
+    def add(self, event: Json, result: Json) -> None:
+        self.results.append({"id": event["id"], **result})
+
+    def report(self, answer: Json) -> None:
+        if self.results:
+            answer["results"], self.results = self.results, []
