@@ -46,15 +46,18 @@ class Compacting(Store):
 
     def save(self, kept=None):
         log = self.log
-        with open("state.new", "w") as file:
-            json.dump([self.term, self.vote, self.image, log.base, log.base_term,
-                       log.entries], file)
-            file.flush()
-            os.fsync(file.fileno())
-        os.replace("state.new", "state")
-        folder = os.open(".", os.O_RDONLY)
-        os.fsync(folder)
-        os.close(folder)
+        try:
+            with open("state.new", "w") as file:
+                json.dump([self.term, self.vote, self.image, log.base, log.base_term,
+                           log.entries], file)
+                file.flush()
+                os.fsync(file.fileno())
+            os.replace("state.new", "state")
+            folder = os.open(".", os.O_RDONLY)
+            os.fsync(folder)
+            os.close(folder)
+        except OSError:  # only a restart can tell what is on the disk now
+            os._exit(1)
 
     def term_at(self, index):
         return self.log[index - 1][0] if index > self.log.base else self.log.base_term

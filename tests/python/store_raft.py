@@ -26,9 +26,8 @@ class Store(Raft):
 
     def attend(self, connection):
         with connection, connection.makefile("rwb") as file:
-            for line in file:
-                file.write(json.dumps(self.execute(*json.loads(line))).encode() + b"\n")
-                file.flush()
+            reply = self.execute(*json.loads(file.readline()))
+            file.write(json.dumps(reply).encode() + b"\n")
 
     def advance_commit(self):
         super().advance_commit()
