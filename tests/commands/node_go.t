@@ -82,6 +82,7 @@ Two candidates ask at once, and a voter lets go of its mutex between the check a
   system: list 101 <nil>
   system: errors readlink copy: invalid argument chmod missing: no such file or directory
   system: blocking socket true 1048576 <nil>
+  system: dial to itself <nil> dial tcp 127.0.0.1:7001: connect: connection refused
   system: hosts [127.0.0.1/8] [127.0.0.1] <nil>
   AS EXPECTED (--node './odd system')
 

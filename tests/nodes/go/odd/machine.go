@@ -161,6 +161,11 @@ func systemSockets(n *raftsim.Node) {
 	echoed, err := io.Copy(io.Discard, os.NewFile(uintptr(fd), "socket"))
 	show("blocking socket", listener.Addr().String() == n.Address(n.ID), echoed, err)
 
+	_, open := net.Dial("tcp", n.Address(n.ID))
+	listener.Close()
+	_, closed := net.Dial("tcp", n.Address(n.ID))
+	show("dial to itself", open, closed)
+
 	own, err := net.InterfaceAddrs()
 	hosts, _ := net.LookupHost("raft-2")
 	show("hosts", own, hosts, err)

@@ -9,7 +9,11 @@ func (k *kernel) connect(fd int, d *descriptor, to endpoint) errno {
 	}
 	k.hasActed, d.dialed, d.wantsPort = true, to, false
 	for ; d.promise == nil; k.await() {
-		if _, err := k.ask("connect", fd, to.node, to.port); !isUnderWay(err) || !d.blocks(0) {
+		_, err := k.ask("connect", fd, to.node, to.port)
+		if isUnderWay(err) && k.has(fd, writable) { // to the node itself, before the poller knows the socket
+			_, err = k.ask("connect", fd, to.node, to.port)
+		}
+		if !isUnderWay(err) || !d.blocks(0) {
 			return err
 		}
 	}
