@@ -120,7 +120,7 @@ A follower whose disk hangs acknowledges what it has not stored.
   crashes passed
   disks passed
   unsynced UNSAFE
-  In this run, a crash lost what was written without fsync
+  In this run, the power failed, which loses what was written without fsync, and closes no connection
 
 ## The state machine gets each entry once, in order
 

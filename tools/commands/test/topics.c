@@ -81,7 +81,8 @@ const struct test_topic test_topics[] = {
     {.name = "little-memory", .needs = SIM_FEATURE_FAILED_ALLOCATIONS},
     {.name = "unsynced",
      .needs = SIM_FEATURE_FILES,
-     .note = "In this run, a crash lost what was written without fsync."},
+     .note = "In this run, the power failed, which loses what was written "
+             "without fsync, and closes no connection."},
     {.name = "follow-up"},
     {.name = "swarms"},
 };
