@@ -13,6 +13,7 @@ from typing import Any
 
 from . import prints, refusals
 from .chance import entropy, serial_hash, serial_id
+from .clock import wall
 from .scheduler import scheduler
 from .semaphores import SemLock
 from .threads import quiet_rlock, threads
@@ -22,7 +23,11 @@ event_loops: list[Any] = []
 
 
 def adjust_logging(logging: Any) -> None:
-    """Logging changes no run: it takes no turns at locks, and no room on the disk."""
+    """Logging changes no run: it takes no time, no turns at locks, and no room on the
+    disk."""
+    logging.time = types.SimpleNamespace(**vars(time))
+    logging.time.time = lambda: wall.read_us() / 1e6
+    logging.time.time_ns = lambda: wall.read_us() * 1000
     logging._lock = quiet_rlock()
     logging.Handler.createLock = lambda handler: setattr(handler, "lock", quiet_rlock())
     logging.FileHandler._open = lambda handler: prints.stream()
