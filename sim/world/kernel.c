@@ -385,10 +385,10 @@ void sim_kernel_start(struct sim_kernel *kernel, uint64_t seed)
 
 bool sim_kernel_end_step(struct sim_kernel *kernel, bool is_seen)
 {
-    kernel->is_starting = kernel->is_in_step = false;
-    if (is_seen) {
+    if (is_seen || (kernel->is_starting && kernel->life == 1)) {
         sim_fs_settle(kernel->fs);
     }
+    kernel->is_starting = kernel->is_in_step = false;
     return packets__flush(kernel, false);
 }
 

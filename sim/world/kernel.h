@@ -136,7 +136,8 @@ void sim_kernel_begin_step(struct sim_kernel *kernel);
 void sim_kernel_move_day(struct sim_kernel *kernel, int64_t moved_us);
 
 /* Sends what the step has written. If the step `is_seen` in another way, a
- * crash cannot take it back. Returns whether anything was sent. */
+ * crash cannot take it back. That also holds for the first start, in which a
+ * program may set its machine up. Returns whether anything was sent. */
 bool sim_kernel_end_step(struct sim_kernel *kernel, bool is_seen);
 
 /* Ends the process. If that is during a step, nothing of the step remains.
