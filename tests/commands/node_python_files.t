@@ -6,7 +6,8 @@ The files of the Python kit: their calls, the real files below them, and storage
   $ export PYTHONPATH=$(cd ../tests/python && pwd) PYTHONDONTWRITEBYTECODE=1
 
 `lives` runs code in a node that is not a Raft: its first argument in the first life, and its
-second one after each crash. `$early` runs before the lives.
+second one after each crash. `$early` runs before the lives, `$setup` in the first start, and
+`$observes` in state().
 
   $ cat >.node.py <<'END'
   > import raftsim
@@ -16,6 +17,7 @@ second one after each crash. `$early` runs before the lives.
   > class Lives(raftsim.Node):
   >     election_timeout = 0.15, 0.3
   >     def start(self):
+  >         exec(os.environ["setup"] if self.first_start else "")
   >         self.listener = socket.create_server(self.address(self.me))
   >         time.sleep(0.001)
   >         exec(os.environ["first" if self.first_start else "later"], globals())
@@ -35,7 +37,7 @@ second one after each crash. `$early` runs before the lives.
   >  "expect": {"progress_within": "never"}}
   > END
   $ whole() {
-  >   first=$1 later=$2 early=$early observes=$observes RAFTSIM_PRINTS=1 \
+  >   first=$1 later=$2 early=$early setup=$setup observes=$observes RAFTSIM_PRINTS=1 \
   >     raftsim run "${plan:-.once.json}" --node "${python:-python3} .node.py" "${@:3}" 2>&1
   > }
   $ lives() {
@@ -43,11 +45,23 @@ second one after each crash. `$early` runs before the lives.
   > }
   $ checks() { lives 'import file_checks; file_checks.main(); import file_functions' '' | unwrap; }
 
-`stored` runs raftsim with a storage of tests/python/storages.py in the Raft with threads.
+`verdict` runs a scenario with a storage of tests/python/storages.py in the Raft with threads.
 
   $ sed 's/^from threaded_raft.*/&\nimport os, storages, threaded_raft\
   > threaded_raft.Storage = getattr(storages, os.environ["STORAGE"])/' ../tests/python/threaded.py >.stored.py
-  $ stored() { STORAGE=$1 raftsim "${@:2}" --node 'python3 .stored.py' 2>&1; }
+  $ cat >.power.json <<'END'
+  > {"description": "x", "nodes": 3, "duration": "1s", "expect": {"progress_within": "20s"},
+  >  "workload": {"clients": 1, "rate": "20/s", "timeout": "150ms", "sessions": false},
+  >  "disk": {"loses_unsynced": true, "unfinished_writes": "any order"},
+  >  "nemeses": [{"when": {"writing": "any"}, "odds": "15%", "crash": "it", "for": "1ms"}]}
+  > END
+  $ verdict() {
+  >   for seed in ${seeds:-1 2 3}; do
+  >     STORAGE=$1 raftsim run "$2" --portable --seed $seed --node 'python3 .stored.py' >.out 2>&1 ||
+  >       { echo "$1: $(sed -n 's/^FAILED: \(.*\) (--node.*/\1/p' .out)" | sed 's/[a-z_]* was/a property was/'; return; }
+  >   done
+  >   echo "$1 passes"
+  > }
 
 ## Files, maps and databases behave as on Linux, and each function is translated or refused
 
@@ -81,6 +95,17 @@ second one after each crash. `$early` runs before the lives.
   $ find * -newermt 2000-01-01 -perm -u+r | sort | unwrap
   config empty moved old old/deep old/deep/one replaced
 
+## What start() sets up survives a power failure, even at that moment
+
+  $ touch stale
+  $ setup='os.remove("stale"); os.mkdir("etc"); Path("etc/config").write_text("kept")'
+  $ for at in 0s 1s; do
+  >   lives 'Path("log").touch()' 'print(Path("etc/config").read_text(), *Path().glob("[a-z]*"))' \
+  >     --set disk.loses_unsynced=true --set disk.unfinished_writes=lost --set faults.0.at=$at \
+  >     --seeds 5..6 -q
+  > done | uniq -c
+        4 kept etc
+
 ## A run is alike in any real folder
 
   $ code='db = sqlite3.connect(os.path.abspath("data/db")); db.execute("create table t (x)")
@@ -92,7 +117,7 @@ second one after each crash. `$early` runs before the lives.
 ## What is not translated is refused by name
 
   $ lives 'os.symlink("a", "b")' ''
-  os.symlink() cannot be simulated; it is used in .node.py:10 in start. In start(), replace it by os.link() or shutil.copy().
+  os.symlink() cannot be simulated; it is used in .node.py:11 in start. In start(), replace it by os.link() or shutil.copy().
   $ lives 'import _io; _io._RawIOBase.__subclasses__()[0]("file", "w")' '' | cut -d';' -f1
   The original open(), which would change a real file, cannot be simulated
   $ lives 'import _sqlite3; _sqlite3.connect("file")' '' | cut -d';' -f1
@@ -105,7 +130,7 @@ second one after each crash. `$early` runs before the lives.
 
   $ echo 7 >state
   $ lives 'Path("state").write_text(Path("state").read_text())' ''
-  your Raft reads and writes state in .node.py:10 in start, which exists on the real disk. Each node must begin without state. Delete the file, or hide it in start(): 'if self.first_start: os.remove(...)'.
+  your Raft reads and writes state in .node.py:11 in start, which exists on the real disk. Each node must begin without state. Delete the file, or hide it in start(): 'if self.first_start: os.remove(...)'.
 
 ## A killed process keeps the changes of a map, in their order
 
@@ -135,3 +160,47 @@ The count at the start of the file is written after the byte that it counts.
   >     --set 'disk.unfinished_writes=any order'
   > done | sort -u
   ('ok',) (0.0,)
+
+## Syncing the wrong file is found, and a correct Raft with sqlite3 passes
+
+  $ verdict SyncsWrongFile .power.json
+  SyncsWrongFile: a property was violated
+  $ seeds=1 verdict Sqlite .power.json
+  Sqlite passes
+
+## What a power failure does to other storages is found (long)
+
+  $ for storage in RenamesUnsynced NoFolderSync NoFlush SegmentsUnsorted MappedNoFlush \
+  >     SqliteNormal SqliteJournalReturns TrustsLastLine; do
+  >   verdict $storage test/unsynced
+  > done
+  RenamesUnsynced: a property was violated
+  NoFolderSync: a property was violated
+  NoFlush: a property was violated
+  SegmentsUnsorted: a property was violated
+  MappedNoFlush: a property was violated
+  SqliteNormal: a property was violated
+  SqliteJournalReturns: a property was violated
+  TrustsLastLine: the program crashed
+
+## What a kill or an error does to them is found (long)
+
+  $ for storage in TruncatesOnlyCopy RewritesAtStart IgnoresSyncError SqliteOneThread; do
+  >   verdict $storage test/files
+  > done
+  TruncatesOnlyCopy: a property was violated
+  RewritesAtStart: a property was violated
+  IgnoresSyncError: a property was violated
+  SqliteOneThread: the program crashed
+
+## Their correct twins pass the same runs (long)
+
+  $ for storage in Whole Journal Segments Mapped Sqlite SqliteRollback; do
+  >   verdict $storage test/unsynced; verdict $storage test/files
+  > done | uniq
+  Whole passes
+  Journal passes
+  Segments passes
+  Mapped passes
+  Sqlite passes
+  SqliteRollback passes

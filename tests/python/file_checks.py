@@ -87,6 +87,8 @@ def check_streams():
     with open("raw", "a+") as file:
         assert file.tell() == 3 and file.seek(1) == 1 and file.read() == "23"
         assert isinstance(file.buffer.raw, io.FileIO) and file.name == "raw"
+    open("dropped", "w").write("flushed")
+    assert Path("dropped").read_text() == "flushed"
     with tempfile.TemporaryFile(dir=".") as one, tempfile.TemporaryFile(dir=".") as other:
         one.write(b"1")
         one.flush()
@@ -180,11 +182,13 @@ def check_sqlite_threads():
 
 
 def check_sqlite_files():
-    main = database("main.db")
+    main = database("main.db", check_same_thread=False)
     main.executescript("""attach 'attached.db' as other; create table other.t (x); begin;
         insert into main.t values (1); insert into other.t values (2); commit;
         vacuum; vacuum into 'vacuumed.db'""")
-    main.backup(sqlite3.Connection("backup.db"))
+    main.execute("update main.t set x = 3")
+    threading.Timer(0.01, main.commit).start()
+    main.backup(sqlite3.Connection("backup.db"), sleep=0.02)
     shutil.copy("main.db", "copied.db")
     for name in "attached", "vacuumed", "backup", "copied":
         assert count(sqlite3.connect(f"file:{name}.db?mode=ro", uri=True)) == [(1,)]

@@ -23,6 +23,9 @@ from .vfs import layer
 
 FIRST_RETRY_US, LONGEST_RETRY_US = 1000, 100_000
 
+# These have had no effect if they find the database locked.
+REPEATABLE = "execute", "executemany", "executescript", "commit"
+
 
 class Disk:
     def __init__(self) -> None:
@@ -81,6 +84,7 @@ def run(connection: "Connection", name: str, method: Callable[[], Any]) -> Any:
             left_us = layer.slept_us - waited_us
             if (getattr(error, "sqlite_errorcode", 0) & 0xFF != sqlite3.SQLITE_BUSY
                     or left_us <= 0 or scheduler.current is scheduler.observer
+                    or name not in REPEATABLE
                     or name == "executescript" and len(layer.calls) > n_calls):
                 raise
         finally:
@@ -157,6 +161,17 @@ class Connection(RealConnection):
     def executescript(self, script: str) -> Any:
         return Connection.cursor(self).executescript(script)
 
+    def backup(self, target: Any, *, progress: Any = None, sleep: float = 0.25,
+               **options: Any) -> None:
+        def after_step(status: int, *pages: int) -> None:
+            if progress is not None:
+                progress(status, *pages)
+            if status in (sqlite3.SQLITE_BUSY, sqlite3.SQLITE_LOCKED):
+                time.sleep(sleep)
+
+        copy = super().backup
+        run(self, "backup", lambda: copy(target, progress=after_step, **options))
+
     def blobopen(self, *arguments: Any, **options: Any) -> Any:
         if not (options.get("readonly") or self.in_transaction):
             refuse("Writing a blob outside a transaction", "Execute BEGIN before it.")
@@ -166,7 +181,7 @@ class Connection(RealConnection):
 def install() -> None:
     with closing(RealConnection(":memory:")) as first:
         vfs.install(first)
-    for name in "commit", "rollback", "close", "backup":
+    for name in "commit", "rollback", "close":
         setattr(Connection, name, waiting(RealConnection, name))
     for name in ("execute", "executemany", "executescript", "fetchone", "fetchmany",
                  "fetchall", "__next__", "close"):

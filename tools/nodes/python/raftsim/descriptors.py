@@ -171,6 +171,8 @@ def control(number: int, command: int, argument: Any = 0) -> Any:
 
 
 def ioctl(number: int, request: int, argument: Any = 0, mutate_flag: bool = True) -> Any:
+    if request == getattr(fcntl, "FICLONE", None):  # as on ext4
+        raise error(errno.EOPNOTSUPP)
     if request != termios.FIONREAD:
         problems.mistake(f"ioctl() with the request {request:#x} is not simulated"
                          f"{problems.here()}. In start(), replace that call.")

@@ -58,6 +58,8 @@ def os_open(path: Any, flags: int, mode: int = 0o777, *, dir_fd: Any = None) -> 
         raise error(errno.ENOENT, path)
     sent = flags & SAME_FLAGS | (0o200000 if flags & os.O_DIRECTORY else 0)
     number = machine.call("open", -1, paths.name(full), sent, path=path)[0]
+    if flags & os.O_CREAT and paths.is_setup():
+        paths.set_up.append(full)
     table.add(number, OpenFile(flags, full))
     if flags & os.O_TRUNC:
         mapping.show_change(number, 0, 0)

@@ -18,6 +18,7 @@ from .machine import machine
 from .node import Node
 from .observer import Observer
 from .patching import replace
+from .paths import paths
 from .pipe import Json, pipe
 from .preload import preload
 from .process import process
@@ -219,6 +220,7 @@ class Life:
             self.observer.refuse(self.node.first_start,
                                  "state() never returned anything but None", advice)
         self.starting = False
+        paths.end_start()
         return state
 
     def check_peers(self) -> None:

@@ -7,6 +7,7 @@ import errno
 import functools
 import os
 import stat
+import sys
 from collections.abc import Iterator
 from contextlib import suppress
 from os import chdir as real_chdir
@@ -21,7 +22,7 @@ from typing import Any
 from . import problems
 from .descriptors import FIRST, Description, status, table
 from .machine import error, machine
-from .patching import replace
+from .patching import is_library, replace
 from .scheduler import scheduler
 
 # On the node's disk. A folder in it tells later lives that a real file was removed.
@@ -36,6 +37,24 @@ class Paths:
         self.read_outside: set[str] = set()
         self.read_early: set[str] = set()  # by imports, before the life
         self.provided_early: list[str] = []
+        self.starting = True  # until the first answer
+        self.set_up: list[str] = []
+
+    def is_setup(self) -> bool:
+        """Tells whether start() itself makes a file, such as a configuration. That
+        becomes durable, as a deployment's would be."""
+        frame = sys._getframe(1)
+        while self.starting and frame.f_back and is_library(frame.f_code.co_filename):
+            frame = frame.f_back
+        code = frame.f_code
+        return code.co_name == "start" and code.co_filename == problems.GLUE
+
+    def end_start(self) -> None:
+        self.starting = False
+        for path in self.set_up:
+            with suppress(OSError):
+                sync(path)
+                sync(os.path.dirname(path))
 
     def short(self, path: str) -> str:
         """Returns a relative path if possible, so that runs are alike in any folder."""
@@ -175,9 +194,10 @@ def like(path: Any, name: str) -> Any:
 
 def mkdir(path: Any, mode: int = 0o777, *, dir_fd: int | None = None) -> None:
     full = absolute(path, dir_fd)
-    if paths.real(full) or scheduler.idle is None and paths.is_simulated(full):
+    provides = scheduler.idle is None or paths.is_setup()
+    if paths.real(full) or provides and paths.is_simulated(full):
         raise error(errno.EEXIST, path)
-    if scheduler.idle is None:
+    if provides:
         paths.provide(full)
     else:
         machine.call("mkdir", -1, paths.name(full), path=path)
@@ -213,16 +233,15 @@ def adopt(path: str) -> None:
     elif real:
         with open(real_open(path, os.O_RDONLY), "rb") as file, open(path, "wb") as copy:
             copy.write(file.read())
-            copy.flush()
-            os.fsync(copy.fileno())
-        sync_folder_of(path)
+        sync(path)
+        sync(os.path.dirname(path))
     for name in listdir(path) if is_folder(really(path)) and os.path.isdir(path) else ():
         adopt(f"{path}/{name}")
     paths.hide(path)
 
 
-def sync_folder_of(path: str) -> None:
-    number = os.open(os.path.dirname(path), os.O_RDONLY)
+def sync(path: str) -> None:
+    number = os.open(path, os.O_RDONLY)
     try:
         os.fsync(number)
     finally:

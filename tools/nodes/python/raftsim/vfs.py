@@ -16,7 +16,7 @@ from typing import Any
 
 from . import problems
 from .chance import entropy
-from .paths import absolute, paths, sync_folder_of
+from .paths import absolute, paths, sync
 from .scheduler import scheduler
 
 # The numbers of sqlite3.h.
@@ -86,7 +86,7 @@ class Handle:
         self.later(os.fsync)
         if self.syncs_folder:
             self.syncs_folder = False
-            self.later(lambda _: sync_folder_of(self.path))
+            self.later(lambda _: sync(os.path.dirname(self.path)))
 
     def file_size(self, size: Any) -> None:
         size[0] = len(self.image.data)
@@ -197,7 +197,7 @@ class Layer:
             self.images[path] = None
             self.calls.append(lambda: remove(path))
             if syncs_folder:
-                self.calls.append(lambda: sync_folder_of(path))
+                self.calls.append(lambda: sync(os.path.dirname(path)))
 
     def access(self, name: bytes, flags: int, result: Any) -> None:
         result[0] = self.exists(absolute_of(name))
