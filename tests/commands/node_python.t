@@ -54,9 +54,11 @@ The distribution's Python starts several times as fast as one behind a script of
   short.json
   threaded_raft.py
 
-## So does that of Python 3.13 (long)
+## So does that of the newest Python (long)
 
-  $ python=$(PYENV_VERSION=3.13 python3.13 -c 'import sys; print(sys.executable)' 2>/dev/null) || exit 80
+  $ python=$(for version in 3.{30..12}; do
+  >   PYENV_VERSION=$version python$version -c 'import sys; print(sys.executable)' 2>/dev/null && break
+  > done) || exit 80
   $ checks "$python" $all
   files holds machine holds clocks holds busy_loops holds chance holds threads holds tcp holds udp holds full_buffers holds closing holds epoll holds imports holds addresses holds http holds asyncio holds recovery holds AS EXPECTED
 

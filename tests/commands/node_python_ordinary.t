@@ -26,7 +26,7 @@ tests/python/ordinary.
   $ imports() { { kit imports.py "$@"; EARLY=1 kit imports.py "$@"; } | grep -Ev '^(imported|missing):' | uniq; }
   $ same_with() {
   >   newer=$(PYENV_VERSION=$1 "python$1" -c 'import sys; print(sys.executable)' 2>/dev/null) || exit 80
-  >   for script in language.py grpc_probes.py; do kit $script | diff - <(python=$newer kit $script); done
+  >   for script in language.py grpc_probes.py; do kit $script >usual; python=$newer kit $script | diff usual -; done
   >   python=$newer imports
   >   raftsim run test/unsynced --portable --node "$newer ../tests/python/threaded.py" 2>&1 | tail -n 1 | unnamed
   > }
@@ -70,7 +70,7 @@ tests/python/ordinary.
 
 ## The newest Python after 3.15 works (long)
 
-  $ same_with "$(compgen -c python3. | sed -En 's/^python(3\.(1[6-9]|[2-9][0-9]))$/\1/p' | sort | tail -n 1 | grep . || echo none)"
+  $ same_with "$(for version in 3.{30..16}; do type python$version &>/dev/null && break; done; echo $version)"
   end: all were tried
   AS EXPECTED
 

@@ -1,6 +1,8 @@
 """The modules time and datetime, on the node's clock."""
 
 import datetime
+import gc
+import sys
 import time
 from collections.abc import Callable
 from typing import Any
@@ -91,6 +93,15 @@ class Datetime(datetime.datetime, metaclass=AnyDatetime):
         return cls.now(datetime.timezone.utc).replace(tzinfo=None)
 
 
+def replace_today() -> None:
+    """From Python 3.15 on, date.today() reads the real clock. A subclass in the place of
+    date would not be a base of datetime, so the class itself is changed."""
+    methods = gc.get_referents(vars(datetime.date))[0]
+    methods["_real_today"] = methods["today"]  # caches may still point to it
+    methods["today"] = classmethod(lambda cls: cls.fromtimestamp(seconds()))
+    getattr(sys, "_clear_internal_caches")()
+
+
 def install() -> None:
     # A function in C does not become a method when a class stores it, as
     # logging.Formatter does. A staticmethod behaves alike.
@@ -105,3 +116,5 @@ def install() -> None:
         replace(time, **{name: fixed(monotonic), name + "_ns": fixed(monotonic_ns)})
     Datetime.__name__ = Datetime.__qualname__ = Datetime.__module__ = "datetime"
     replace(datetime, datetime=Datetime)
+    if sys.version_info >= (3, 15):
+        replace_today()
