@@ -82,11 +82,50 @@ The distribution's Python starts several times as fast as one behind a script of
 ## A missing fsync and a race are found
 
   $ finds no_fsync unsynced
-  FAILED: durable_before_acknowledged was violated (--node ../tests/python/threaded.py)
+  FAILED: committed_on_quorum was violated (--node ../tests/python/threaded.py)
   [1]
-  $ finds race partitions
-  FAILED: log_matching was violated (--node ../tests/python/threaded.py)
+  $ coups=$(for n in {0..15}; do echo "{\"at\": \"$((60 * n))ms\", \"expire_timer\": $((n % 3 + 1))}"; done)
+  $ scenario '"workload": {"clients": 6, "sessions": false, "timeout": "50ms"},
+  >   "faults": ['"$(paste -sd, <<<"$coups")]" >coups.json
+  $ DEFECT=race run coups.json --seeds 1..3 -q | pick -o '[a-z_]* was violated' | uniq
+  log_matching was violated
   [1]
+
+## A thread that dies of a refusal, and a read that takes a part for the whole, are found
+
+A follower is killed for a while, and falls behind.
+
+  $ scenario '"nodes": 2, "workload": {"clients": 2, "sessions": false}, "faults": [
+  >   {"at": "0s", "expire_timer": 1}, {"at": "50ms", "crash": 2, "for": "300ms"}],
+  >   "expect": {"progress_within": "1s"}' >killed.json
+  $ run killed.json | tail -n 1
+  AS EXPECTED (--node ../tests/python/threaded.py)
+  $ DEFECT=never_refused run killed.json | pick '^FAILED'
+  FAILED: progress was violated (--node ../tests/python/threaded.py)
+  [1]
+  $ sed 's/^    election_timeout.*/&\n    segment_size = 1/' $threaded >bytes.py
+  $ DEFECT=whole_message node=./bytes.py run killed.json | pick -o 'crashed: JSON[A-Za-z]*' | uniq
+  crashed: JSONDecodeError
+  [3]
+
+## A strict comparison with a deadline holds after a sleep until it
+
+  $ changed 's/time.monotonic/time.time/g; s/ >= self.deadline/ > self.deadline/
+  >   s/^ *time.sleep(min.*/&; self.turns += 1; assert self.turns < 100/; s/^class Raft:/&\n    turns = 0/'
+  $ node=./mine.py run first-election | tail -n 1
+  AS EXPECTED (--node ./mine.py)
+
+## The time of day does not go back at a restart, though a start skips its sleeps
+
+  $ changed 's/^        self.me, self.addresses = .*/&\
+  >         open("stamps", "a").write(f"{time.time()} "); time.sleep(30)\
+  >         open("stamps", "a").write(f"{time.time()} ")\
+  >         stamps = open("stamps").read().split(); print(len(stamps), stamps == sorted(stamps))/'
+  $ scenario '"nodes": 1, "workload": {"clients": 0},
+  >   "faults": [{"at": "500ms", "crash": 1, "for": "1ms"}]' >again.json
+  $ RAFTSIM_PRINTS=1 node=./mine.py run again.json | pick -o '[0-9] (True|False)$'
+  2 True
+  4 True
 
 ## Other planted defects are found, and the Raft without them passes (long)
 
@@ -225,9 +264,9 @@ It logs them at once, and commits one at a time.
   0
   [1]
   $ RAFTSIM_PRINTS=1 node=./mine.py run first-election >shown
-  $ pick -m 2 'saves|too' <shown
-  [3 1.588048] saves
-  [3 1.588048] ERROR:root:too
+  $ pick -m 2 'saves|too' <shown | sed 's/\.[0-9]*]/]/'
+  [3 1] saves
+  [3 1] ERROR:root:too
   $ [ "$(pick '^hash' <shown)" = "$(run first-election | pick '^hash')" ]
 
 ## An exception is a finding, unless it is one of the network
@@ -349,5 +388,15 @@ Its text does not tell causes apart.
   A child process cannot be simulated; it is used in mine.py:10 in start
   $ starts 'import multiprocessing; multiprocessing.Process().start()' | cut -d. -f1,2
   A child process cannot be simulated; it is used in mine.py:9 in start
+  $ starts 'import socket as s; s.socket(s.AF_UNIX).bind("here")'
+  sockets of AF_UNIX are not simulated in mine.py:9 in start. Configure your Raft for TCP or UDP.
+  $ starts 'import socket as s; s.socket(type=s.SOCK_RAW)' | cut -d' ' -f1-6
+  sockets of SOCK_RAW are not simulated
+  $ starts 'import socket as s; s.socket().recv(1, s.MSG_OOB)' | cut -d' ' -f1-6
+  the flag MSG_OOB is not simulated
+  $ starts 'import os; os.eventfd(0)' | cut -d';' -f1
+  os.eventfd() cannot be simulated
+  $ starts 'import socket; udp = socket.socket(type=2)\n        while 1: udp.sendto(b"", ("", 7))'
+  a loop in mine.py:10 in start has sent 10,000 datagrams without waiting. Let it sleep. If it should already, look for an exception that it catches after the send.
   $ starts 'import _socket; _socket.socket()'
   A real socket, as for TLS, cannot be simulated; it is used in mine.py:9 in start. Turn TLS off, and use the module socket.
