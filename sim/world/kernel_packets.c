@@ -314,11 +314,15 @@ static void take_data(struct sim_kernel *kernel, struct stream_end *end,
         end->state = END_OPEN;
         sockets__queue(listener, end);
     }
-    bool is_new = take_bytes(end, header);
-    if (is_new && end->file == NULL) {
-        packets__reset(kernel, end);
+    /* Data that will never be read, after close() or a full shutdown(). */
+    if (header->offset > end->peer->arrived &&
+        (end->file == NULL ||
+         (end->is_shut && end->file->reads_nothing && !end->is_local))) {
+        fail(end, LINUX_ECONNRESET);
+        packets__owe(kernel, end);
         return;
     }
+    bool is_new = take_bytes(end, header);
     end->peer->has_ended = end->peer->has_ended || header->is_last;
     end->is_full = end->is_full && !sockets__has_room(end);
     kernel__notice(end->file, is_new);

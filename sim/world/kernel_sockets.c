@@ -105,6 +105,15 @@ int64_t sockets__setsockopt(struct sim_kernel *kernel,
     struct open_file *file = file_of(kernel, arguments);
     int64_t name = name_of_option(arguments);
     int64_t value = arguments[3].number;
+    bool is_of_tcp = name / OPTION_LEVEL == LINUX_TCP_NODELAY / OPTION_LEVEL;
+    if ((is_of_tcp && file->kind != OPEN_STREAM) || name == LINUX_SO_TYPE ||
+        name == LINUX_SO_ERROR || name == LINUX_SO_ACCEPTCONN) {
+        return -LINUX_ENOPROTOOPT;
+    }
+    if (name == LINUX_SO_KEEPALIVE || name == LINUX_SO_REUSEADDR ||
+        name == LINUX_SO_REUSEPORT || name == LINUX_TCP_NODELAY) {
+        value = value != 0;
+    }
     if (name >= LINUX_TCP_KEEPIDLE && name <= LINUX_TCP_KEEPCNT &&
         (value < 1 || value > INT16_MAX)) {
         return -LINUX_EINVAL;

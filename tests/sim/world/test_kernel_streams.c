@@ -274,3 +274,35 @@ Test(kernel_streams, any_calls_and_crashes_leave_machines_that_work)
         pair_free(pair);
     }
 }
+
+Test(kernel_streams, data_after_a_full_shutdown_resets_the_connection)
+{
+    enum { SHUT_BOTH = 2 };
+    struct pair *pair = connected(1, 0);
+    cr_assert_eq(call(pair, 1, "shutdown", CLIENT, SHUT_BOTH), 0);
+    pass(pair, SECOND_US);
+    cr_assert_eq(call(pair, 2, "write", SERVER, "a"), 1);
+    pass(pair, SECOND_US);
+    cr_assert_eq(call(pair, 1, "read", CLIENT, 9), RESET);
+    pass(pair, SECOND_US);
+    cr_assert_eq(call(pair, 2, "write", SERVER, "b"), BROKEN_PIPE);
+    pair_free(pair);
+}
+
+Test(kernel_streams, options_fit_their_socket_and_flags_are_0_or_1)
+{
+    enum { SOCKET = 1, TYPE = 3, KEEPALIVE = 9, TCP = 6, NODELAY = 1 };
+    enum { NO_SUCH_OPTION = -92 };
+    struct pair *pair = pair_new(1);
+    int stream = (int)call(pair, 1, "socket", 1);
+    int datagrams = (int)call(pair, 1, "socket", 2);
+    cr_assert_eq(call(pair, 1, "setsockopt", stream, TCP, NODELAY, 1), 0);
+    cr_assert_eq(call(pair, 1, "setsockopt", datagrams, TCP, NODELAY, 1),
+                 NO_SUCH_OPTION);
+    cr_assert_eq(call(pair, 1, "setsockopt", stream, SOCKET, TYPE, 2),
+                 NO_SUCH_OPTION);
+    call(pair, 1, "setsockopt", stream, SOCKET, KEEPALIVE, 5);
+    call(pair, 1, "getsockopt", stream, SOCKET, KEEPALIVE);
+    cr_assert_eq(pair->reply.values[0].number, 1);
+    pair_free(pair);
+}
