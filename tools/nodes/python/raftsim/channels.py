@@ -100,6 +100,7 @@ class Channel(Description):
     """A pipe or a socket."""
 
     node = 0  # at the other end, if that is reached by an address
+    listens = False
 
     def __init__(self, flags: int) -> None:
         super().__init__(flags)
@@ -111,6 +112,8 @@ class Channel(Description):
         return self.limits.get(event) or None
 
     def take(self, number: int, call: Call, waits: bool = True) -> list[Any]:
+        if self.listens != (call[0] == "accept"):
+            return machine.call(*call)  # it fails, and no event would say so
         reply = retry(number, call, POLLIN, self.patience(POLLIN, waits))
         if reply[0] < 0:
             raise error(-reply[0])
@@ -120,6 +123,8 @@ class Channel(Description):
             waits: bool = True) -> int:
         """Sends to the peer, or `to` a node and a port. If the descriptor blocks, it
         sends all, unless an error comes between."""
+        if self.listens:
+            raise error(errno.EPIPE)
         name, node = ("send", to[0]) if to else ("write", self.node)
         seconds, n_sent = self.patience(POLLOUT, waits), 0
         data = repeatable(data) if node else data

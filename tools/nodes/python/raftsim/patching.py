@@ -1,9 +1,10 @@
 """Replaces names of the standard library, and tells libraries from the user's code."""
 
 import functools
+import gc
 import os
 import sys
-from types import SimpleNamespace
+from types import FunctionType, SimpleNamespace
 from typing import Any
 
 LIBRARY_FOLDERS = (os.path.dirname(os.__file__) + os.sep,
@@ -23,9 +24,16 @@ def replace(owner: object, **replacements: Any) -> None:
             setattr(owner, name, new)
 
 
+def current(value: Any) -> Any:
+    while id(value) in _replaced:  # it may have been replaced twice
+        value = _replaced[id(value)][1]
+    return value
+
+
 def rebind() -> None:
-    """Mends each 'from time import monotonic' that has run before replace(), and the
-    modules in C behind os and io. Only the importer keeps their originals."""
+    """Mends each 'from time import monotonic' or 'def close(unlink=os.unlink)' that has
+    run before replace(), and the modules in C behind os and io. Only the importer keeps
+    their originals."""
     importer: Any = sys.modules["_frozen_importlib_external"]
     importer._os = SimpleNamespace(**vars(importer._os))
     importer._io = SimpleNamespace(**vars(importer._io))
@@ -38,8 +46,12 @@ def rebind() -> None:
         if in_python and not in_kit or name in ("posix", "_io"):
             names = vars(module)
             for key, value in list(names.items()):
-                while id(value) in _replaced:  # it may have been replaced twice
-                    names[key] = value = _replaced[id(value)][1]
+                if id(value) in _replaced:
+                    names[key] = current(value)
+    for thing in gc.get_objects():
+        if type(thing) is FunctionType and thing.__defaults__:
+            if not str(thing.__module__).startswith(f"{__package__}."):
+                thing.__defaults__ = tuple(map(current, thing.__defaults__))
 
 
 @functools.cache

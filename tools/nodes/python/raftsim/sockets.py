@@ -202,6 +202,7 @@ class Socket:
 
     def listen(self, backlog: int = 128) -> None:
         machine.call("listen", self.opened(), max(backlog, 0))
+        self.end.listens = True
         traffic.ports.append(self.getsockname()[1])
 
     def accept(self) -> tuple["Socket", Address]:
