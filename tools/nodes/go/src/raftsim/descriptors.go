@@ -29,7 +29,8 @@ type descriptor struct {
 
 	entries []syscall.Dirent // of a folder, not yet read; nil before it is listed
 
-	port      int  // its own, if that is known
+	port      int // its own, if that is known
+	listens   bool
 	wantsPort bool // it was bound to port 0, and has none yet
 	dialed    endpoint
 	promise   *promise
@@ -117,8 +118,37 @@ func (k *kernel) callDescriptor(trap uintptr, fd int, d *descriptor, a [6]uintpt
 	}
 	if a[1] == syscall.TCGETS || a[1] == syscall.TIOCGWINSZ { // ioctl is left
 		return 0, syscall.ENOTTY
+	} else if a[1] == syscall.TIOCINQ {
+		size, err := k.ask("unread", fd)
+		*at[int32](a[2]) = int32(size)
+		return 0, err
 	}
 	return refuseCall("request", a[1])
+}
+
+type pollRequest struct {
+	fd               int32
+	wanted, happened uint16
+}
+
+// poll does not wait. Libraries use it so to see whether a connection has ended.
+func (k *kernel) poll(requests []pollRequest) (count uintptr, _ errno) {
+	const invalid = 0x20
+	for i, request := range requests {
+		happened, fd := invalid, int(request.fd)-firstDescriptor
+		if request.fd <= 2 {
+			happened = 0
+		} else if fd >= 0 && fd < len(k.descriptors) && k.descriptors[fd] != nil {
+			if happened = syscall.EPOLLIN | syscall.EPOLLOUT; k.descriptors[fd].kind != file {
+				happened = k.events[fd]
+			}
+			happened &= int(request.wanted) | syscall.EPOLLERR | syscall.EPOLLHUP
+		}
+		if requests[i].happened = uint16(happened); happened != 0 {
+			count++
+		}
+	}
+	return count, 0
 }
 
 // control is fcntl. A process's own record locks never conflict.
@@ -159,9 +189,10 @@ func (d *descriptor) blocks(flags uintptr) bool {
 
 // take makes a call that needs something to have arrived, unless it would give EAGAIN.
 func (k *kernel) take(fd int, d *descriptor, flags uintptr, name string, arguments ...interface{}) (uintptr, errno) {
+	isMistake := d.listens != (name == "accept") || d.flags&syscall.O_ACCMODE == syscall.O_WRONLY
 	for ; ; k.await() {
 		result, err := uintptr(0), syscall.EAGAIN
-		if d.kind == file || k.has(fd, readable) && d.promise == nil {
+		if d.kind == file || isMistake || k.has(fd, readable) && d.promise == nil {
 			result, err = k.ask(name, arguments...)
 		}
 		if err != syscall.EAGAIN || !d.blocks(flags) {

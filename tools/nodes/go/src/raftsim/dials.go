@@ -8,13 +8,11 @@ func (k *kernel) connect(fd int, d *descriptor, to endpoint) errno {
 			"of Node.Address, or set Options.NodeOfPort or NodeOfHost", to.port)
 	}
 	k.hasActed, d.dialed, d.wantsPort = true, to, false
-	for ; d.promise == nil; k.await() {
-		_, err := k.ask("connect", fd, to.node, to.port)
-		if isUnderWay(err) && k.has(fd, writable) { // to the node itself, before the poller knows the socket
-			_, err = k.ask("connect", fd, to.node, to.port)
-		}
-		if !isUnderWay(err) || !d.blocks(0) {
+	for d.promise == nil {
+		if _, err := k.ask("connect", fd, to.node, to.port); !isUnderWay(err) || !d.blocks(0) {
 			return err
+		} else if !k.has(fd, writable) {
+			k.await()
 		}
 	}
 	return 0

@@ -105,6 +105,10 @@ func (k *kernel) call(trap uintptr, a [6]uintptr) (uintptr, errno) {
 		return k.socket(a[0], a[1], a[2])
 	case syscall.SYS_PIPE2:
 		return k.pipe(at[[2]int32](a[0]), a[1])
+	case syscall.SYS_PPOLL:
+		if a[2] != 0 && at[syscall.Timespec](a[2]).Nano() == 0 {
+			return k.poll(unsafe.Slice(at[pollRequest](a[0]), a[1]))
+		}
 	case syscall.SYS_SENDFILE, syscall.SYS_SPLICE, sysCopyRange, sysPidfdOpen:
 		if name := libraryCall(); !strings.HasPrefix(name, "syscall.") && !strings.HasPrefix(name, "unix.") {
 			return 0, syscall.EINVAL // packages io, net and os then do without

@@ -101,7 +101,9 @@ func (k *kernel) callSocket(trap uintptr, fd int, d *descriptor, a [6]uintptr) (
 	}
 	switch trap {
 	case syscall.SYS_BIND:
-		if port := at[address](a[1]).port(); port != 0 {
+		if k.peer(fd, d); d.port != 0 || d.wantsPort {
+			return 0, syscall.EINVAL
+		} else if port := at[address](a[1]).port(); port != 0 {
 			return k.ask("bind", fd, port)
 		}
 		if d.wantsPort = true; d.kind == datagrams { // a stream that dials must not take the port of Node.Address
@@ -109,7 +111,9 @@ func (k *kernel) callSocket(trap uintptr, fd int, d *descriptor, a [6]uintptr) (
 		}
 	case syscall.SYS_LISTEN:
 		k.choosePort(fd, d)
-		return k.ask("listen", fd, a[1])
+		_, err := k.ask("listen", fd, a[1])
+		d.listens = d.listens || err == 0
+		return 0, err
 	case syscall.SYS_ACCEPT4:
 		other, err := k.take(fd, d, 0, "accept", fd)
 		if err == 0 {

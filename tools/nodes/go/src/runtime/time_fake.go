@@ -127,7 +127,9 @@ func simPollOpen(fd uintptr, pd *pollDesc) {
 	for uintptr(len(sim.polled)) <= fd {
 		sim.polled = append(sim.polled, nil)
 	}
-	sim.polled[fd] = pd
+	if sim.polled[fd] = pd; pd != nil {
+		pd.wg.Store(pdReady) // a dial to the node itself has ended before this
+	}
 }
 
 // The rest is declared and explained in raftsim/runtime.go.
