@@ -1,0 +1,91 @@
+#!/usr/bin/env python3
+"""Where a Raft behind a kit does not get what Linux gives. Run, it prints the table for
+tools/manual/machine.md."""
+
+from typing import NamedTuple
+
+ACCUSATION, MISS, REFUSAL = "accusation", "miss", "refusal"
+PYTHON, GO, BOTH = ("python",), ("go",), ("python", "go")
+REFUSED = "refused"
+HEAD = """\
+[Probes](../../tests/probes/table.txt) compare each kit with Linux. An *accusation* can
+fail correct code, a *miss* can pass wrong code, and a *refusal* does not run it.
+
+| kit | difference | effect |
+|---|---|---|"""
+
+
+class Difference(NamedTuple):
+    kits: tuple[str, ...]
+    effect: str
+    text: str
+    # The probes that show it, with those of the kit's results that differ, as run.py
+    # prints them. No probe can show what needs faults, or is up to chance on Linux.
+    probes: dict[str, str] = {}
+
+
+DIFFERENCES = [
+    # Files.
+    Difference(BOTH, MISS, "Creating a file or a folder makes its missing parents.",
+               {"creating_in_a_missing_folder": "ok, ok"}),
+    Difference(PYTHON, MISS, "So do `rename` and `link`, and so does creating a file in "
+               "an open folder that was removed.",
+               {"naming_in_a_missing_folder": "ok, ok",
+                "removed_folder_stays_empty": "ok, ok"}),
+    Difference(PYTHON, MISS, "`.`, `..` and a final `/` are removed from a path before "
+               "it is followed, so `file/` and `missing/../file` work.",
+               {"wrong_dots_in_a_path": "6 bytes, 1 links, 6 bytes, 1 links, ok",
+                "slash_after_a_file": "ok, ok, ok, ok"}),
+    Difference(PYTHON, MISS, "Owners, permissions and times that are set are not kept.",
+               {"permissions_are_kept": "'0o100644'"}),
+    Difference(GO, MISS, "Owners, permissions and times that are set are not kept.",
+               {"permissions_are_kept": "-rw-r--r--"}),
+    Difference(BOTH, ACCUSATION, "A file cannot grow beyond 256 MiB: `EFBIG`."),
+    Difference(BOTH, MISS, "Synced data never changes, reads never fail, and a sector "
+               "that is overwritten is never torn."),
+    Difference(BOTH, MISS, "While a node starts, an `fsync` takes no time and does not "
+               "fail."),
+    Difference(BOTH, REFUSAL, "There are no symbolic links.",
+               {"symbolic_links": REFUSED}),
+
+    # Sockets.
+    Difference(BOTH, MISS, "Any number is accepted as a socket option.",
+               {"unknown_option": "ok"}),
+    Difference(BOTH, ACCUSATION, "`TCP_USER_TIMEOUT` has no effect, so a write to a "
+               "silent peer fails only after 15 minutes."),
+    Difference(BOTH, MISS, "TCP has no congestion control, Nagle's algorithm or delayed "
+               "acknowledgements, and the wait for a retransmission doubles only twice."),
+    Difference(BOTH, MISS, "Only a cut or a power failure loses a keep-alive."),
+    Difference(BOTH, MISS, "Descriptors and free ports do not run out."),
+    Difference(GO, MISS, "While a node starts, a dial to another node succeeds at once, "
+               "and connects when that listens."),
+    Difference(GO, REFUSAL, "`Socketpair`, `Dup3`, `mmap`, `epoll`, and a `poll` that "
+               "waits are not simulated.",
+               {"pair_of_streams": REFUSED, "pair_of_datagrams": REFUSED,
+                "duplicate_replaces_a_descriptor": REFUSED}),
+
+    # The process.
+    Difference(BOTH, REFUSAL, "There are no child processes or named Unix sockets."),
+    Difference(BOTH, MISS, "Computing takes no time, and threads switch only where they "
+               "block or lock, so races between other statements are not found."),
+    Difference(PYTHON, ACCUSATION, "A `while` loop is taken for a busy wait after 30,000 "
+               "turns, or 3 million if it counts, and goes on only with the next event."),
+    Difference(GO, ACCUSATION, "While only timers fire, a message can leave up to a "
+               "sixteenth of the election timeout late."),
+    Difference(PYTHON, ACCUSATION, "A class without a base gets the base `Ordered`, "
+               "which gives its objects a hash that repeats.",
+               {"bases_of_a_plain_class": "['Ordered']"}),
+]
+
+
+def main() -> None:
+    rows: dict[tuple[str, str], list[str]] = {}
+    for difference in DIFFERENCES:
+        rows.setdefault((difference.text, difference.effect), []).extend(difference.kits)
+    print(HEAD)
+    for (text, effect), kits in rows.items():
+        print(f"| {kits[0].title() if len(kits) == 1 else 'both'} | {text} | {effect} |")
+
+
+if __name__ == "__main__":
+    main()
