@@ -156,3 +156,6 @@ Node 1 wins the first election with some seeds, so the replay itself or the sear
   $ command -v go >/dev/null || exit 80
   $ cp ../tests/released/go-failure.json .
   $ raftsim replay go-failure.json --node ../tests/nodes/go/raft 2>&1 | pick -o '^STILL FAILING|raftsim has changed'
+  STILL FAILING
+  raftsim has changed
+  [1]
