@@ -96,9 +96,12 @@ class Datetime(datetime.datetime, metaclass=AnyDatetime):
 def replace_today() -> None:
     """From Python 3.15 on, date.today() reads the real clock. A subclass in the place of
     date would not be a base of datetime, so the class itself is changed."""
+    def today(kind: Any) -> Any:
+        return kind.fromtimestamp(seconds())
+
     methods = gc.get_referents(vars(datetime.date))[0]
     methods["_real_today"] = methods["today"]  # caches may still point to it
-    methods["today"] = classmethod(lambda cls: cls.fromtimestamp(seconds()))
+    methods["today"] = classmethod(today)
     getattr(sys, "_clear_internal_caches")()
 
 
