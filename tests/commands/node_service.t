@@ -91,7 +91,9 @@ What the Python kit makes of each returned value is tested in tests/kits/python.
 ## So do a write and a read that never work (long)
 
   $ mistake 's/return Connection(self.clients).call(\[key, value/Connection(self.clients).call([key, value/'
+  the leader commits writes, but none has been answered with OK. The last one failed with: write() returned None, not True. Let the write wait for the server's answer, and pass its OK on.
   $ cp ../tests/python/store.py .; mistake 's/reply\["value"\]/reply["val"]/'
+  writes work, but no read has returned a value. The leader's last one failed with: read() raised KeyError in store.py:29 in read: 'val'. Let the read return the value that the server answers.
 
 ## write() and read() may be async
 
@@ -102,12 +104,48 @@ What the Python kit makes of each returned value is tested in tests/kits/python.
   by its service
   AS EXPECTED
 
+## A server may forward writes and reads to another one
+
+  $ sed -i -e 's/^    def state(self):/    def address(self, node):\
+  >         return [("127.0.0.1", 9000 + node), ("127.0.0.1", 8000 + node)]\n\n&/' \
+  >   -e 's/self.address(node) for/self.address(node)[0] for/' \
+  >   -e 's/Connection(self.clients)/Connection(self.address(self.me % 3 + 1)[1])/' store.py
+  $ run deposed.json | pick -o 'by its service|^AS EXP.*'
+
+## Any program can have a service, and its results need no entries
+
+  $ cat >alone.py <<'END'
+  > import json, sys
+  > values = {}
+  > for event in map(json.loads, sys.stdin):
+  >     answer = {"role": "leader", "term": 1, "vote": 1}
+  >     if event["input"] == "start":
+  >         answer = {"role": "follower", "term": 0, "vote": 0, "deadline_us": 1}
+  >         if "life" not in event:
+  >             answer = {"declare": {"service": sys.argv[1].split(","), "storage": sys.argv[2]}}
+  >     elif event["input"] != "timer":
+  >         if event["input"] == "write":
+  >             (values.setdefault if "once" in sys.argv else values.__setitem__)(event["key"], event["value"])
+  >         result = {"id": event["id"], "outcome": "ok", "value": values.get(event["key"])}
+  >         answer["results"] = [result] * (1 + ("twice" in sys.argv))
+  >     print(json.dumps(answer))
+  > END
+  $ alone() { node="python3 alone.py $*" run calm.json --set nodes=1; }
+  $ alone write,read immediate | pick -o 'by its service|^AS EXP.*'
+  $ alone write,read immediate once | pick '^FAILED'
+  $ alone write,read immediate twice | unwrap | pick -o '/results/1: .* once;' | sed 's/: .* is/: ... is/'
+  $ refused alone read immediate
+  $ refused alone write raftsim
+
 ## A slow leader is not buried by retries, each of which is a new write (long)
 
   $ scenario '"workload": {"clients": 12, "rate": "max", "timeout": "5ms"}, "disk": {"fsync": "30ms"},
   >   "expect": {"progress_within": "10s"}' >slow.json
   $ run slow.json --trace trace | pick '^AS EXP|Progress' | sed 's/ [0-9]*$//'
+  holds Progress (paper, 5.6)
+  AS EXPECTED
   $ pick -o 'refused \(by raftsim.*' <trace | uniq
+  refused (by raftsim, because the node has a backlog)
 
 ## A Python Raft takes, sends and recovers snapshots
 
@@ -115,7 +153,8 @@ What the Python kit makes of each returned value is tested in tests/kits/python.
   $ scenario '"workload": {"clients": 3, "rate": "40/s", "keys": 8, "timeout": "100ms",
   >   "operations": {"set": 1, "read": 1}}, "snapshots": {"every": 4}, "faults": [
   >   {"when": {"leader_elected": "any"}, "isolate": "a follower", "for": "300ms"},
-  >   {"at": "900ms", "crash": "all", "for": "10ms"}],
+  >   {"after": "0s", "propose": {"to": "leader", "key": "old"}},
+  >   {"at": "900ms", "crash": "all", "for": "10ms"}, {"at": "950ms", "read": {"to": 1, "key": "old"}}],
   >   "expect": {"snapshots_at_least": 4, "installs_at_least": 1}' | sed 's/"1s"/"1600ms"/' >snapshots.json
   $ run snapshots.json | tail -n 1
   AS EXPECTED
@@ -126,8 +165,13 @@ What the Python kit makes of each returned value is tested in tests/kits/python.
 ## 'raftsim test' finds each defect of the service in its first runs (long)
 
   $ for defect in deposed_read follower_read dirty_read early_ok; do
-  >   DEFECT=$defect raftsim test -j 1 --runs 15 --node ./store.py 2>&1 | pick -o '^replication UNSAFE'
+  >   DEFECT=$defect raftsim test --runs 15 --node ./store.py >out 2>&1
+  >   pick -o '^replication UNSAFE' <out
   > done
+  replication UNSAFE
+  replication UNSAFE
+  replication UNSAFE
+  replication UNSAFE
 
 ## The service of a Raft in Go
 

@@ -191,6 +191,11 @@ static void take_service(struct program *program, struct sim_json *json,
     uint32_t served = read_flags(json, object, "service", calls);
     program->traits.serves_writes = (served & WRITE) != 0;
     program->traits.serves_reads = (served & READ) != 0;
+    /* Its results leave at once, and would not wait for raftsim's storing. */
+    if (served != 0 && program->traits.storage == SIM_STORAGE_LENT) {
+        sim_json_refuse(json, program__member(json, object, "service"),
+                        "a service needs its own \"storage\"");
+    }
     if (!program->traits.serves_reads) {
         return;
     }
@@ -326,8 +331,8 @@ static void take_object(struct program *program, struct sim_json *json,
         (type->assumes & SIM_ASSUMES_FIRST_ENTRY) != 0) {
         type->bootstrap = program__write_members;
     }
-    take_service(program, json, object);
     take_storage(program, json, object);
+    take_service(program, json, object);
     take_calls(program, json, object);
     take_shown(program, json, object);
     take_timeouts(program, json, object);

@@ -186,7 +186,8 @@ class Snapshots(Table):
     ROWS = {
         "its own": (WHOLE, after(4, log=LONG[4:] + [C], commit=6), (4, 9, ["0c"], 6)),
         "the log goes on": (WHOLE, after(4, log=LONG[4:], commit=6),
-                            after(4, log=LONG[4:7] + [C], commit=7), (None, 8, ["0c"], 7)),
+                            after(4, log=LONG[4:7] + [C], commit=7),
+                            (None, 8, ["0c"], 7)),
         "a leader's": (WHOLE, after(20, 2, log=[C], commit=20), (20, 21, ["0c"], 20)),
         "it is recovered": (after(20, 2, log=[C]), (20, 21, ["0c"], 20)),
         "the log is cut first": (
@@ -203,7 +204,8 @@ class Snapshots(Table):
                            mistake(SHIFTED.format(5))),
         "a placeholder": (WHOLE, after(4, log=LONG[3:], commit=6),
                           mistake(SHIFTED.format(3))),
-        "the whole log": (WHOLE, after(4, log=LONG, commit=6), mistake(SHIFTED.format(0))),
+        "the whole log": (WHOLE, after(4, log=LONG, commit=6),
+                          mistake(SHIFTED.format(0))),
         "no snapshot is -1": (after(-1), mistake("the index from snapshot() is -1.")),
         "another term": (WHOLE, after(4, 2, log=LONG[4:], commit=6), finding(
             "its snapshot has the term 2, but ends with an entry of term 1")),

@@ -21,7 +21,9 @@ class PySyncObj(raftsim.Node):
         return f"127.0.0.1:{9000 + node}"
 
     def start(self) -> None:
-        settings = SyncObjConf(journalFile="journal", connectionRetryTime=0.5,
+        """It compacts only when raftsim asks."""
+        settings = SyncObjConf(journalFile="journal", fullDumpFile="dump", useFork=False,
+                               connectionRetryTime=0.5,
                                logCompactionMinEntries=10**9, logCompactionMinTime=10**9)
         self.raft = Store(self.node_id(self.me), map(self.node_id, self.peers), settings)
 
@@ -31,6 +33,13 @@ class PySyncObj(raftsim.Node):
         return (("follower", "candidate", "leader")[raft._SyncObj__raftState],
                 raft._getTerm(), raft._SyncObj__votedForNodeId,
                 raft._SyncObj__raftLog[1:], raft.raftCommitIndex - 1)
+
+    def snapshot(self) -> tuple[int, int]:
+        _, index, term = self.raft._SyncObj__raftLog[0]
+        return index - 1, term
+
+    def compact(self) -> None:
+        self.raft.forceLogCompaction()
 
     def entry(self, entry: tuple[bytes, int, int]) -> tuple[int, bytes]:
         return entry[2], entry[0]

@@ -51,8 +51,9 @@ def check_methods(kind: type[Node]) -> None:
         try:
             inspect.signature(getattr(kind, name)).bind(kind, *[""] * n_arguments)
         except TypeError:
-            problems.mistake(f"raftsim calls {kind.__name__}.{name}(), which takes other "
-                             f"arguments. Rename it, or write 'def {name}{METHODS[name]}'.")
+            problems.mistake(
+                f"raftsim calls {kind.__name__}.{name}(), which takes other arguments. "
+                f"Rename it, or write 'def {name}{METHODS[name]}'.")
     for name in needed:
         if not defines(kind, name):
             problems.mistake(

@@ -1,4 +1,4 @@
-"""Runs a method of the user's class that may block: in a thread, or in the Raft's loop."""
+"""Runs a method of the user's class that may block, in a thread or the Raft's loop."""
 
 import inspect
 import threading

@@ -208,7 +208,8 @@ class Observer:
         if covered > 0 and index <= self.commit:
             self.check_own_snapshot(index, term, elements)
         answer["snapshot"] = {"index": index, "term": term}
-        if len(self.node.nodes) == 1 and index > self.last_index() and "state" in self.shown:
+        is_alone = len(self.node.nodes) == 1
+        if is_alone and covered > len(self.log) and "state" in self.shown:
             # Alone, a node can append, commit and drop an entry within one step.
             answer.update(truncate=self.last_index() + 1,
                           append=[{"term": term}] * (index - self.last_index()))
@@ -230,8 +231,8 @@ class Observer:
                         and any("command" in entry for entry in self.log[count:index])):
                     problems.mistake(
                         f"snapshot() says that {index} entries come before the log in "
-                        f"state(), but that has lost {count}. If your indexes begin at 0, "
-                        "add 1. Leave a placeholder and older entries out of the log.")
+                        f"state(), but that has lost {count}. If your indexes begin at "
+                        "0, add 1. Leave a placeholder and older entries out of the log.")
         logged = self.log[index - self.snapshot[0] - 1]["term"]
         if term != logged:
             problems.invalid(f"its snapshot has the term {term}, but ends with an entry "
