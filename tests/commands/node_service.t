@@ -111,6 +111,8 @@ What the Python kit makes of each returned value is tested in tests/kits/python.
   >   -e 's/self.address(node) for/self.address(node)[0] for/' \
   >   -e 's/Connection(self.clients)/Connection(self.address(self.me % 3 + 1)[1])/' store.py
   $ run deposed.json | pick -o 'by its service|^AS EXP.*'
+  by its service
+  AS EXPECTED
 
 ## Any program can have a service, and its results need no entries
 
@@ -132,10 +134,18 @@ What the Python kit makes of each returned value is tested in tests/kits/python.
   > END
   $ alone() { node="python3 alone.py $*" run calm.json --set nodes=1; }
   $ alone write,read immediate | pick -o 'by its service|^AS EXP.*'
+  by its service
+  AS EXPECTED
   $ alone write,read immediate once | pick '^FAILED'
+  FAILED: linearizability was violated
+  [1]
   $ alone write,read immediate twice | unwrap | pick -o '/results/1: .* once;' | sed 's/: .* is/: ... is/'
+  /results/1: ... is waiting; give its "id" and an "outcome", once;
+  [3]
   $ refused alone read immediate
+  raftsim: --node 'python3 alone.py read immediate': /declare/service: "read" needs "write", and takes the place of the features "reads" and "leases"
   $ refused alone write raftsim
+  raftsim: --node 'python3 alone.py write raftsim': /declare/service: a service needs its own "storage"
 
 ## A slow leader is not buried by retries, each of which is a new write (long)
 
