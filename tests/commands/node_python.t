@@ -110,9 +110,10 @@ A follower is killed for a while, and falls behind.
 
 ## A strict comparison with a deadline holds after a sleep until it
 
-  $ changed 's/time.monotonic/time.time/g; s/ >= self.deadline/ > self.deadline/
+  $ changed 's/random.uniform(.*/1 + self.me/; s/ >= self.deadline/ > self.deadline/
   >   s/^ *time.sleep(min.*/&; self.turns += 1; assert self.turns < 100/; s/^class Raft:/&\n    turns = 0/'
-  $ node=./mine.py run first-election | tail -n 1
+  $ scenario '"workload": {"clients": 0}' >idle.json
+  $ node=./mine.py run idle.json | tail -n 1
   AS EXPECTED (--node ./mine.py)
 
 ## The time of day does not go back at a restart, though a start skips its sleeps

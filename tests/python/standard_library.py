@@ -275,7 +275,7 @@ def check_epoll():
     one.close()
     again = socket.socketpair()
     again[1].send(b"the number is the same")
-    assert not selector.select(0)
+    assert not selector.select(0) and selector.fileno() != epoll.fileno()
 
 
 def check_imports():

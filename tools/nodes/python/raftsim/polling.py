@@ -5,15 +5,15 @@ comes from a real one, such as standard input.
 """
 
 import errno
+import os
 import select
 import selectors
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from select import (EPOLLET, EPOLLONESHOT, POLLERR, POLLHUP, POLLIN, POLLNVAL, POLLOUT,
                     POLLPRI)
-from typing import Any, NoReturn
+from typing import Any
 
-from . import problems
 from .descriptors import FIRST, number_of, table
 from .machine import Readiness, error, machine
 from .patching import replace
@@ -84,17 +84,20 @@ class Epoll:
     def __init__(self, sizehint: int = -1, flags: int = 0) -> None:
         self.interests: dict[int, Interest] = {}  # the keys are raftsim's numbers
         self.changed = Signal()
-        self.closed = False
+        self.closed, self.number = False, 0
 
-    def forget_closed(self) -> None:
+    def check_open(self) -> None:
         if self.closed:
             raise ValueError("I/O operation on closed epoll object")
+
+    def forget_closed(self) -> None:
         for number in [number for number, interest in self.interests.items()
                        if machine.readiness.get(number) is not interest.state]:
             del self.interests[number]
 
     def control(self, file: Any, is_new: bool, mask: int | None) -> None:
         number = number_of(file) - FIRST
+        self.check_open()
         self.forget_closed()
         if number < -FIRST:
             raise ValueError("file descriptor cannot be a negative integer (-1)")
@@ -143,18 +146,23 @@ class Epoll:
                         break
             return bool(found)
 
-        if self.closed:
-            self.forget_closed()
+        self.check_open()
         scheduler.wait(look, self, None if timeout is None or timeout < 0 else timeout)
         scheduler.poll()
         return found
 
-    def fileno(self) -> NoReturn:
-        problems.mistake(f"epoll.fileno() is not simulated{problems.here()}. Register "
-                         "the sockets with one selector.")
+    def fileno(self) -> int:
+        """It is always ready, so a loop that waits for it is a busy one."""
+        self.check_open()
+        if not self.number:
+            self.number, writing = os.pipe()
+            os.close(writing)
+        return self.number
 
     def close(self) -> None:
-        self.closed = True
+        if self.number:
+            os.close(self.number)
+        self.closed, self.number = True, 0
 
     def __enter__(self) -> "Epoll":
         return self
