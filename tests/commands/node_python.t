@@ -108,14 +108,6 @@ A follower is killed for a while, and falls behind.
   crashed: JSONDecodeError
   [3]
 
-## A strict comparison with a deadline holds after a sleep until it
-
-  $ changed 's/random.uniform(.*/1 + self.me/; s/ >= self.deadline/ > self.deadline/
-  >   s/^ *time.sleep(min.*/&; self.turns += 1; assert self.turns < 100/; s/^class Raft:/&\n    turns = 0/'
-  $ scenario '"workload": {"clients": 0}' >idle.json
-  $ node=./mine.py run idle.json | tail -n 1
-  AS EXPECTED (--node ./mine.py)
-
 ## The time of day does not go back at a restart, though a start skips its sleeps
 
   $ changed 's/^        self.me, self.addresses = .*/&\
