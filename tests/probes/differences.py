@@ -59,10 +59,11 @@ DIFFERENCES = [
     Difference(BOTH, MISS, "Descriptors and free ports do not run out."),
     Difference(GO, MISS, "While a node starts, a dial to another node succeeds at once, "
                "and connects when that listens."),
-    Difference(GO, REFUSAL, "`Socketpair`, `Dup3`, `mmap`, `epoll`, and a `poll` that "
-               "waits are not simulated.",
+    Difference(GO, REFUSAL, "`Socketpair`, `Dup3`, `mmap`, `epoll`, `sendmsg`, "
+               "`recvmsg` and a `poll` that waits are not simulated.",
                {"pair_of_streams": REFUSED, "pair_of_datagrams": REFUSED,
-                "duplicate_replaces_a_descriptor": REFUSED}),
+                "duplicate_replaces_a_descriptor": REFUSED,
+                "packets_with_control_messages": REFUSED}),
 
     # The process.
     Difference(BOTH, REFUSAL, "There are no child processes or named Unix sockets."),

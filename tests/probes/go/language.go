@@ -147,6 +147,26 @@ var language = map[string]func() []any{
 		size, from, err := server.ReadFrom(make([]byte, 2))
 		return []any{tooLarge, size, kind(err), from.String() == client.LocalAddr().String()}
 	},
+	"buffers_are_joined": func() []any {
+		near, far := connected()
+		count, err := (&net.Buffers{[]byte("ab"), nil, []byte("c")}).WriteTo(near)
+		near.Close()
+		return []any{count, kind(err), string(must(io.ReadAll(far)))}
+	},
+	"connection_from_a_file": func() []any {
+		near, far := connected()
+		file := must(near.File())
+		again := must(net.FileConn(file))
+		near.Close()
+		file.Close()
+		go func() { again.Write([]byte("a")); again.Close() }()
+		return []any{string(must(io.ReadAll(far))), again.RemoteAddr().String() == far.LocalAddr().String()}
+	},
+	"packets_with_control_messages": func() []any {
+		server := must(net.ListenPacket("udp", "127.0.0.1:0")).(*net.UDPConn)
+		size, _, err := server.WriteMsgUDP(one(), nil, server.LocalAddr().(*net.UDPAddr))
+		return []any{size, kind(err)}
+	},
 	"pipes_block": func() []any {
 		reader, writer, _ := os.Pipe()
 		go func() { writer.Write(make([]byte, 200000)); writer.Close() }()
@@ -261,6 +281,15 @@ var language = map[string]func() []any{
 		releasing := make(chan bool, 1)
 		time.AfterFunc(short, func() { releasing <- true; first.Close() })
 		return []any{kind(syscall.Flock(int(other.Fd()), syscall.LOCK_EX)), len(releasing)}
+	},
+	"working_folder_changes": func() []any {
+		home := must(os.Getwd())
+		defer os.Chdir(home)
+		os.Mkdir("inner", 0o700)
+		os.Chdir("inner")
+		os.WriteFile("a", one(), 0o600)
+		return []any{must(filepath.Rel(home, must(os.Getwd()))), second(os.Stat(home + "/inner/a")),
+			kind(os.Chdir("a")), second(filepath.EvalSymlinks("../inner/a"))}
 	},
 	"permissions_are_kept": func() []any {
 		os.WriteFile("private", nil, 0o600)

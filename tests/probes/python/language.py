@@ -158,6 +158,42 @@ def sockets_from_descriptors():
 
 
 @probe
+def options_that_are_structures():
+    unused, level = socket.socket(), socket.SOL_SOCKET
+    before = unused.getsockopt(level, socket.SO_LINGER, 8)
+    unused.setsockopt(level, socket.SO_LINGER, struct.pack("ii", 1, 3))
+    unused.setsockopt(level, socket.SO_RCVTIMEO, struct.pack("ll", 2, 0))
+    return (before, unused.getsockopt(level, socket.SO_LINGER, 8),
+            unused.getsockopt(level, socket.SO_RCVTIMEO, 16))
+
+
+@probe
+def files_are_sent():
+    near, far = connected()
+    with near, tempfile.TemporaryFile(dir=".") as file:
+        file.write(b"abcd")
+        file.flush()
+        counts = (near.sendfile(file, 1, 2),
+                  os.sendfile(near.fileno(), file.fileno(), 3, 9))
+    return counts, far.makefile("rb").read()
+
+
+@probe
+def names_of_the_own_host():
+    found = socket.getaddrinfo("127.0.0.1", 80, socket.AF_INET, socket.SOCK_STREAM)
+    near, far = connected()
+    return found, near.getsockname() == far.getpeername(), socket.socket().getsockname()
+
+
+@probe
+def pipes_block():
+    reading, writing = os.pipe()
+    written = blocked(lambda: (os.write(writing, bytes(200_000)), os.close(writing)))
+    with open(reading, "rb") as file:
+        return len(file.read()), written()
+
+
+@probe
 def wrong_addresses():
     return (attempt(socket.socket().bind, ("127.0.0.1", 70000)),
             attempt(socket.socket().bind, "127.0.0.1"))
@@ -305,6 +341,21 @@ def streams_of_asyncio():
 
 
 @probe
+def asyncio_waits_for_a_full_buffer():
+    async def main():
+        near, far = narrow()
+        reader, writer = await asyncio.open_connection(sock=near)
+        writer.write(bytes(900_000))
+        seen = await asyncio.gather(asyncio.wait_for(writer.drain(), SHORT_S),
+                                    return_exceptions=True)
+        far.close()
+        return seen + await asyncio.gather(reader.read(), return_exceptions=True)
+
+    timeout, reset = asyncio.run(main())
+    return timeout, isinstance(reset, ConnectionError)
+
+
+@probe
 def tasks_of_asyncio():
     async def main():
         task = asyncio.create_task(asyncio.sleep(PATIENCE_S))
@@ -429,6 +480,32 @@ def flock_waits():
         order.append("unlocking")
         fcntl.flock(one, fcntl.LOCK_UN)
         return done(), order
+
+
+@probe
+def errors_name_their_files():
+    def words(function, *arguments):
+        try:
+            function(*arguments)
+        except OSError as error:
+            return str(error)
+
+    return (words(open, "missing"), words(os.rename, "missing", "other"),
+            words(os.listdir, "missing"), words(open, ".", "w"),
+            words(os.remove, "missing"))
+
+
+@probe
+def working_folder_changes():
+    home = os.getcwd()
+    os.mkdir("inner")
+    os.chdir("inner")
+    try:
+        pathlib.Path("a").write_text("a")
+        seen = os.path.relpath(os.getcwd(), home), os.listdir()
+    finally:
+        os.chdir(home)
+    return seen, os.listdir(os.path.join(home, "inner"))
 
 
 @probe
