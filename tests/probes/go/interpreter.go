@@ -1,5 +1,5 @@
 // Carries out the steps of ../table.txt, as ../python/interpreter.py does and describes.
-// ../run.py adds steps.txt to a copy of this folder, so there is no argument TABLE.
+// ../run.py fills steps.txt in a copy of this folder, so there is no argument TABLE.
 package main
 
 import (

@@ -4,7 +4,7 @@
 
 #include "sim/world/store.h"
 
-#define CHANGES 4000u
+#define CHANGES UINT64_C(4000)
 
 static void change(struct sim_store *store, enum sim_data_kind kind,
                    const char *key, const char *text, uint64_t sync)
@@ -83,7 +83,7 @@ static uint64_t cost_of(uint64_t count, uint64_t lag)
 
 Test(store, the_cost_grows_with_the_bytes_that_are_added)
 {
-    cr_assert_leq(cost_of(CHANGES, 0), 5 * 10 * CHANGES);
+    cr_assert_leq(cost_of(CHANGES, 0), CHANGES * 10 * 5);
 }
 
 Test(store, the_cost_does_not_grow_with_the_changes_that_wait)
