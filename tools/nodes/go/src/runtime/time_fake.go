@@ -45,15 +45,16 @@ func time_now() (sec int64, nsec int32, mono int64) {
 	return t / 1e9, int32(t % 1e9), sim.read
 }
 
-// SimWait returns how long a timer has to run, so that it ends a microsecond after its
-// deadline by the program's clock.
+// SimWait returns how long a timer has to run, so that it ends at least a microsecond after
+// its deadline by the program's clock. It adds whole microseconds, so that equal timers
+// still end in one step.
 func SimWait(ns int64) int64 {
 	if ns <= 0 || ns > maxWhen/2 {
 		return ns
 	} else if sim.read > faketime {
-		ns += sim.read - faketime
+		ns += (sim.read - faketime) / 1000 * 1000
 	}
-	return ns + 1000
+	return ns + 2000
 }
 
 // SimStack is for package syscall.
