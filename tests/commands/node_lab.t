@@ -155,11 +155,11 @@ clock does not suit timeouts that are constants, so a portable run has none.
 
   $ scenario '"nodes": 3, "clocks": [{"nodes": 3, "rate": "900%"}], "expect": {"progress_within": "5s"}, "faults": [
   >     {"at": "0s", "crash": 3, "for": "600ms"}, {"at": "600ms", "crash": "leader", "for": "1ms"}]' >fast.json
-  $ raftsim run fast.json --node './lab waits-anew' | pick '^FAILED'
-  FAILED: progress was violated (--node './lab waits-anew')
+  $ raftsim run fast.json --seeds 1..4 --node './lab waits-anew' | pick -o 'progress was violated' | uniq
+  progress was violated
   [1]
-  $ raftsim run fast.json --portable --node './lab waits-anew' | tail -n 1
-  AS EXPECTED (--node './lab waits-anew')
+  $ raftsim run fast.json --portable --seeds 1..2 --node './lab waits-anew' | tail -n 1
+  2 of 2 runs as expected (--node './lab waits-anew')
 
 An empty entry is never delivered. On a slow network, it may be the last one when the wait for progress ends.
 

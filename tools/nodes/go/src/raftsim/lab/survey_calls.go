@@ -106,13 +106,19 @@ func (s *survey) deliverLocked(x *exchange) reflect.Value {
 	to, args := x.to, x.locked
 	isKnown, termBefore := s.refresh(to), to.term
 	fits := x.kind == "vote" && x.fits(s.logOf(to.raft))
+	var highest uint64 // before this delivery, during which the other servers get theirs
+	for _, m := range s.members {
+		if m != x.from && m.term > highest {
+			highest = m.term
+		}
+	}
 	reply := to.handle(x.method, x.body)
 	if !isKnown || !s.refresh(to) || to.term == termBefore {
 		return reply
 	}
 	x.term, x.locked = to.term, reflect.Value{}
 	// The sender cannot lead a term that no other server has entered.
-	if s.leader == nil && s.all(func(m *member) bool { return m == x.from || m == to || m.term < x.term })() {
+	if s.leader == nil && highest < x.term {
 		s.campaigns[shapeOf(x.method, args)] = true
 	}
 	if x.kind == "vote" {
