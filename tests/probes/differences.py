@@ -45,6 +45,11 @@ DIFFERENCES = [
                "that is overwritten is never torn."),
     Difference(BOTH, MISS, "While a node starts, an `fsync` takes no time and does not "
                "fail."),
+    Difference(PYTHON, MISS, "The `flush` of a map syncs its whole file. A statement of "
+               "SQLite waits for another's sync, and never finds the database locked by "
+               "it. After an error of the disk, all statements fail."),
+    Difference(PYTHON, ACCUSATION, "Before Python 3.13, `shelve` uses `dbm.dumb`, which "
+               "a kill can corrupt."),
     Difference(BOTH, REFUSAL, "There are no symbolic links.",
                {"symbolic_links": REFUSED}),
 
