@@ -86,8 +86,7 @@ static uint64_t second_us(const struct sim_cluster *cluster)
 
 void cluster__add_kernels(struct sim_cluster *cluster)
 {
-    const struct sim_program *program = cluster->type->program;
-    if (program == NULL || !program->makes_calls) {
+    if (!cluster->traits.makes_calls) {
         return;
     }
     const struct sim_kernel_world world = {
@@ -95,8 +94,8 @@ void cluster__add_kernels(struct sim_cluster *cluster)
         .retry_us = 1 + cluster->scenario->raft.election_timeout_min_us /
                             RETRIES_PER_TIMEOUT,
         .second_us = second_us(cluster),
-        .segment_size = program->segment_size,
-        .has_scratch_files = program->has_scratch_files,
+        .segment_size = cluster->traits.segment_size,
+        .has_scratch_files = cluster->traits.has_scratch_files,
         .now_us = now_us,
         .post = post,
         .is_linked = is_linked,
@@ -135,11 +134,9 @@ bool cluster__end_kernel_step(struct sim_cluster *cluster,
                         before->hard_state.term != after->hard_state.term ||
                         before->commit_index != after->commit_index ||
                         sim_observation_has(seen, SIM_OUTPUT_APPLY));
-    return sim_kernel_end_step(
-        machine->kernel,
-        has_counted || step_of(cluster)->has_replied ||
-            sim_observation_has(seen, SIM_OUTPUT_SEND) ||
-            cluster->type->program->changes(machine->node).count > 0);
+    return sim_kernel_end_step(machine->kernel,
+                               has_counted || step_of(cluster)->is_seen ||
+                                   sim_observation_has(seen, SIM_OUTPUT_SEND));
 }
 
 /* --- events --------------------------------------------------------------- */

@@ -101,6 +101,7 @@ void cluster__take_data(struct sim_cluster *cluster,
         cluster->type->program->changes(machine->node);
     uint64_t completes_us;
     sim_store_change(machine->store, &changes);
+    step_of(cluster)->is_seen |= changes.count > 0;
     if (!cluster__loses_unsynced(cluster) ||
         seen->input->kind == SIM_INPUT_START) {
         sim_store_sync(machine->store, UINT64_MAX);
