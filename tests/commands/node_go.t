@@ -59,6 +59,38 @@ Two candidates ask at once, and a voter lets go of its mutex between the check a
   one_vote_per_term was violated
   [1]
 
+## Defects of storage and of the network are found, and their correct twins pass
+
+  $ build $rafts/sockets
+  $ verdict() { # SCENARIO VARIANT
+  >     run "$1" --node "./raftsim-node rpc $2" --seeds 1..4 --until-failure --json |
+  >         pick -o '"check":"[a-z_.]*|"verdict":"as_expected' | cut -d '"' -f 4 | sed -n '$p'
+  > }
+  $ cuts() { # KEYS_OF_THE_DISK FAULTS
+  >     scenario '"nodes": 3, "workload": {"rate": "50/s", "timeout": "50ms", "value_bytes": 200}, "disk": {'"$1"'}, '"$2"
+  > }
+  $ cuts '' '"faults": [{"at": "500ms", "crash": "a follower", "for": "200ms"}]' >killed.json
+  $ cuts '"loses_unsynced": true' '"faults": [{"at": "500ms", "crash": "all", "for": "1ms"}]' >power.json
+  $ cuts '"loses_unsynced": true, "unfinished_writes": "torn"' \
+  >     '"nemeses": [{"when": {"writing": "any"}, "odds": "30%", "crash": "it", "for": "1ms"}]' |
+  >     sed 's/"1s"/"4s"/' >torn.json
+  $ cuts '' '"faults": [{"at": "400ms", "disk": {"nodes": "all", "fsync_errors": "30%"}, "for": "400ms"}]' >errors.json
+  $ for planted in killed:never-refused power:wrong-file power:unsynced-name torn:keeps-torn errors:syncs-again; do
+  >     echo "${planted#*:}: $(verdict "${planted%:*}.json" "${planted#*:}")"
+  > done
+  never-refused: contract.program_crashed
+  wrong-file: committed_on_quorum.dropped_by_majority
+  unsynced-name: durable_before_acknowledged.term_forgotten
+  keeps-torn: durable_before_acknowledged.term_forgotten
+  syncs-again: committed_on_quorum.dropped_by_majority
+  $ for twin in killed:dials-first power:serial torn:plain errors:plain; do
+  >     echo "$twin: $(verdict "${twin%:*}.json" "${twin#*:}")"
+  > done
+  killed:dials-first: as_expected
+  power:serial: as_expected
+  torn:plain: as_expected
+  errors:plain: as_expected
+
 ## Files are on the simulated disk, and outlast a crash
 
   $ build $rafts/odd -o odd
