@@ -118,6 +118,31 @@ Two candidates ask at once, and a voter lets go of its mutex between the check a
   system: hosts [127.0.0.1/8] [127.0.0.1] <nil>
   AS EXPECTED (--node './odd system')
 
+## The calls of golang.org/x/sys are simulated too, or refused (long)
+
+  $ test -d /usr/share/gocode/src/golang.org/x/sys/unix || exit 80
+  $ mkdir mine && cat >mine/main.go <<'END'
+  > package main
+  > import ("fmt"; "raftsim"; "time"; "golang.org/x/sys/unix")
+  > func main() {
+  >     raftsim.Run(raftsim.Options{}, func(n *raftsim.Node) raftsim.Raft {
+  >         var stat unix.Stat_t
+  >         var day unix.Timeval
+  >         fd, _ := unix.Open("/no/such/folder/file", unix.O_CREAT|unix.O_WRONLY, 0o600)
+  >         unix.Pwrite(fd, []byte("abc"), 2)
+  >         fmt.Println("unix:", unix.Fdatasync(fd), unix.Fstat(fd, &stat), unix.Gettimeofday(&day))
+  >         fmt.Println("unix:", stat.Size, day.Sec == time.Now().Unix())
+  >         unix.Sync()
+  >         return raftsim.Raft{}
+  >     })
+  > }
+  > END
+  $ build mine -o built >/dev/null
+  $ RAFTSIM_PRINTS=1 refused run idle.json --node ./built | pick -o '^unix:.*|the program uses.*'
+  unix: <nil> <nil> <nil>
+  unix: 5 true
+  the program uses unix.Sync or unix.Exit, which raftsim cannot simulate. Use those of package syscall
+
 ## Waits end after their deadline, and the time of day outlasts a crash
 
   $ build $rafts/odd -o odd

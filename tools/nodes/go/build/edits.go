@@ -82,6 +82,7 @@ var edits = []edit{
 	{file: "syscall/asm_linux_amd64.s", old: "TEXT ·gettimeofday(", new: "TEXT ·unusedTimeOfDay("},
 	{file: "syscall/exec_unix.go", old: "\nfunc forkExec(argv0 string, argv []string, attr *ProcAttr) (pid int, err error) {",
 		new: "@ Syscall(SYS_EXECVE, 0, 0, 0);"},
+	{file: "runtime/proc.go", old: "\nfunc entersyscall() {", new: "@ simBypass();"},
 	{file: "os/exec/exec.go", old: "func (c *Cmd) Start() error {", new: "@ syscall.Syscall(syscall.SYS_EXECVE, 0, 0, 0);"},
 	{file: "runtime/netpoll_epoll.go", old: "func netpollinit() {", new: "@ return;"},
 	{file: "runtime/netpoll.go", old: "netpollopen(fd, pd)", new: "0; simPollOpen(fd, pd)"},

@@ -118,8 +118,17 @@ func simTick(pc uintptr) {
 		file, line := funcline(f, pc)
 		print("raftsim: a goroutine keeps running in ", funcname(f), ", ", file, ":", line, "\n")
 	}
-	answer := `{"error":"a goroutine has run for seconds without blocking. ` +
-		`If it polls a variable, the loop needs a lock, a select or a sleep"}` + "\n"
+	simEnd(`{"error":"a goroutine has run for seconds without blocking. ` +
+		`If it polls a variable, the loop needs a lock, a select or a sleep"}` + "\n")
+}
+
+// simBypass stops the calls that golang.org/x/sys makes without package syscall.
+func simBypass() {
+	simEnd(`{"error":"the program uses unix.Sync or unix.Exit, which raftsim cannot simulate. ` +
+		`Use those of package syscall"}` + "\n")
+}
+
+func simEnd(answer string) {
 	write1(sim.answers, stringStructOf(&answer).str, int32(len(answer)))
 	exit(2)
 }
