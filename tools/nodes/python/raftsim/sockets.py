@@ -6,7 +6,7 @@ import socket
 import struct
 from collections.abc import Iterable
 from contextlib import suppress
-from select import POLLIN, POLLOUT
+from select import POLLERR, POLLIN, POLLOUT
 from socket import AF_INET, SOCK_DGRAM, SOCK_STREAM, SOL_SOCKET
 from typing import Any, NoReturn
 
@@ -34,6 +34,7 @@ REFUSED_FLAGS = int(socket.MSG_OOB | socket.MSG_ERRQUEUE | socket.MSG_TRUNC
 LIMITS = {(SOL_SOCKET, socket.SO_RCVTIMEO): POLLIN,
           (SOL_SOCKET, socket.SO_SNDTIMEO): POLLOUT}
 LINGER = SOL_SOCKET, socket.SO_LINGER
+ERROR = SOL_SOCKET, socket.SO_ERROR
 
 
 def refuse(what: str, advice: str = "Configure your Raft for TCP or UDP.") -> NoReturn:
@@ -163,7 +164,9 @@ class Socket:
         if key in self.end.structures or key in LIMITS or key == LINGER:
             data = self.end.structures.get(key, bytes(16 if key in LIMITS else 8))
             return data[:size] if size else int.from_bytes(data[:4], "little")
-        value = machine.call("getsockopt", number, level, option)[1]
+        value = 0  # some Rafts ask for the error at each event
+        if key != ERROR or machine.readiness[number].events & POLLERR:
+            value = machine.call("getsockopt", number, level, option)[1]
         return struct.pack("i", value)[:size] if size else value
 
     def getsockname(self) -> Any:
