@@ -75,7 +75,7 @@ var edits = []edit{
 	{file: "syscall/syscall_linux.go", old: "\nfunc RawSyscall6(", new: "\nfunc RealSyscall6("},
 	{file: "runtime/internal/syscall/syscall_linux.go", old: "_RawSyscall6 syscall.RawSyscall6",
 		new: "_RawSyscall6 syscall.RealSyscall6", until: 22},
-	{file: "syscall/syscall_linux.go", old: "//go:linkname RawSyscall6", new: "//", since: 23},
+	{file: "syscall/syscall_linux.go", old: "//go:linkname RawSyscall6", new: "//go:linkname RealSyscall6", since: 23},
 	{file: "syscall/syscall_linux.go", old: "\nfunc rawSyscallNoError(", new: "\nfunc unusedNoError("},
 	{file: "syscall/asm_linux_" + runtime.GOARCH + ".s", old: "TEXT ·rawSyscallNoError(", new: "TEXT ·unusedNoError("},
 	{file: "syscall/syscall_linux_amd64.go", old: "\nfunc gettimeofday(", new: "\nfunc unusedTimeOfDay("},

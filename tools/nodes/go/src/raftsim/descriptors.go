@@ -74,7 +74,7 @@ func callStandardStream(trap uintptr, a [6]uintptr) (uintptr, errno) {
 	case syscall.SYS_READ:
 		select {}
 	case syscall.SYS_WRITE:
-		syscall.RealSyscall6(trap, 2, uintptr(unsafe.Pointer(at[byte](a[1]))), a[2], 0, 0, 0)
+		realCall(trap, 2, uintptr(unsafe.Pointer(at[byte](a[1]))), a[2], 0, 0, 0)
 		return a[2], 0
 	case syscall.SYS_FSTAT:
 		*at[syscall.Stat_t](a[1]) = syscall.Stat_t{Mode: syscall.S_IFIFO | 0o600, Nlink: 1}

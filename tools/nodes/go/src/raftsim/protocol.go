@@ -169,19 +169,19 @@ type pipe struct {
 
 // open moves the answers out of the way of what the program prints.
 func (p *pipe) open() {
-	p.out, _, _ = syscall.RealSyscall6(syscall.SYS_DUP, 1, 0, 0, 0, 0, 0)
-	syscall.RealSyscall6(syscall.SYS_DUP3, 2, 1, 0, 0, 0, 0)
+	p.out, _, _ = realCall(syscall.SYS_DUP, 1, 0, 0, 0, 0, 0)
+	realCall(syscall.SYS_DUP3, 2, 1, 0, 0, 0, 0)
 	p.line = make([]byte, 1<<14)
 }
 
 // exit ends the process. os.Exit would count as a crash of the Raft.
-func exit(code uintptr) { syscall.RealSyscall6(syscall.SYS_EXIT_GROUP, code, 0, 0, 0, 0, 0) }
+func exit(code uintptr) { realCall(syscall.SYS_EXIT_GROUP, code, 0, 0, 0, 0, 0) }
 
 // transfer reads or writes some bytes. The process ends with raftsim's end of the
 // pipe.
 func transfer(trap, fd uintptr, b []byte) int {
 	for {
-		n, _, err := syscall.RealSyscall6(trap, fd, uintptr(unsafe.Pointer(&b[0])), uintptr(len(b)), 0, 0, 0)
+		n, _, err := realCall(trap, fd, uintptr(unsafe.Pointer(&b[0])), uintptr(len(b)), 0, 0, 0)
 		if err == 0 && n > 0 {
 			return int(n)
 		} else if err != syscall.EINTR {

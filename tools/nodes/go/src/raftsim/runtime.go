@@ -54,8 +54,13 @@ func heapBytes() (now, live uint64)
 //go:linkname isStandard
 func isStandard(function string) bool
 
-// setKernel names what handles all system calls but those of RealSyscall6, and what gives
+// setKernel names what handles all system calls but those of realCall, and what gives
 // the address of a host.
 //
 //go:linkname setKernel
 func setKernel(kernel func(trap uintptr, a [6]uintptr) (uintptr, syscall.Errno), resolve func(host string) [4]byte)
+
+// realCall makes a system call of the real machine.
+//
+//go:linkname realCall syscall.RealSyscall6
+func realCall(trap, a1, a2, a3, a4, a5, a6 uintptr) (r1, r2 uintptr, err syscall.Errno)

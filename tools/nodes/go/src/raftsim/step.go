@@ -52,7 +52,7 @@ func init() {
 	}
 	tick := [2]syscall.Timeval{{Sec: tickSeconds}, {Sec: tickSeconds}}
 	const virtual = 1
-	syscall.RealSyscall6(syscall.SYS_SETITIMER, virtual, uintptr(unsafe.Pointer(&tick)), 0, 0, 0, 0)
+	realCall(syscall.SYS_SETITIMER, virtual, uintptr(unsafe.Pointer(&tick)), 0, 0, 0, 0)
 	n.take(in)
 
 	debug.SetGCPercent(-1)
