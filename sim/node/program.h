@@ -114,8 +114,7 @@ struct sim_program {
     bool hides_log;  /* what it applies stands in for it */
     bool hides_messages;  /* all of them are SIM_MESSAGE_OTHER */
     bool makes_calls;
-    bool has_scratch_files; /* these two: see struct sim_kernel_world */
-    uint32_t segment_size;
+    bool has_scratch_files; /* see struct sim_kernel_world */
     bool serves_writes;   /* it has a service of its own, */
     bool serves_reads;    /* which also reads */
     bool takes_initial;   /* it can be started from /initial */

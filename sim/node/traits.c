@@ -27,7 +27,6 @@ struct sim_traits sim_traits_of(const struct sim_node_type *type)
         .has_files = program->storage == SIM_STORAGE_FILES,
         .makes_calls = program->makes_calls,
         .has_scratch_files = program->has_scratch_files,
-        .segment_size = program->segment_size,
         .hides_messages = program->hides_messages,
         .hides_images = true,
         .refuses_initial_logs = !program->takes_initial,

@@ -54,9 +54,8 @@ struct sim_traits {
     bool has_files;
     /* It makes system calls, and has a time of day (sim/world/kernel.h). */
     bool makes_calls;
-    /* The settings of that kernel; see struct sim_kernel_world. */
+    /* Each of its lives begins without files. */
     bool has_scratch_files;
-    uint32_t segment_size;
     /* The simulator cannot read any of its messages. */
     bool hides_messages;
     /* Its snapshots are in a format that the simulator cannot read. */

@@ -279,6 +279,7 @@ static const struct sim_call_type types[] = {
     {"setsockopt", "knnn", sockets__setsockopt},
     {"getsockopt", "knn", sockets__getsockopt},
     {"unread", "d", sockets__unread},
+    {"segment", "n", sockets__segment},
     {"skip", "n", call_skip},
 };
 
@@ -378,7 +379,7 @@ void sim_kernel_start(struct sim_kernel *kernel, uint64_t seed)
         files__format(kernel);
     }
     kernel->day_us += kernel->skipped_us;
-    kernel->skipped_us = 0;
+    kernel->skipped_us = kernel->segment_size = 0;
     kernel->has_power = kernel->is_starting = true;
     sim_kernel_begin_step(kernel);
 }

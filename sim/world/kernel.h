@@ -98,7 +98,6 @@ struct sim_kernel_world {
     void *context;
     uint64_t retry_us;      /* after which a lost packet is first sent again */
     uint64_t second_us;     /* a second of the programs' clocks */
-    uint32_t segment_size;  /* a read may end after any multiple; 0: 1448 */
     bool has_scratch_files; /* each life begins without files */
 
     uint64_t (*now_us)(void *context);

@@ -183,8 +183,9 @@ struct sim_kernel {
 
     struct open_file **files; /* by descriptor */
     size_t n_files, files_capacity;
-    size_t first_free; /* no descriptor below it is free */
-    uint32_t n_ports;  /* free ones that were given out */
+    size_t first_free;     /* no descriptor below it is free */
+    uint32_t segment_size; /* of the call "segment"; 0: the usual one */
+    uint32_t n_ports;      /* free ones that were given out */
 
     struct sim_fs *fs;
     struct kernel_sync *syncs; /* the first `n_done` have ended */
@@ -269,7 +270,7 @@ int64_t files__write(struct open_file *file, const struct sim_call_value *data);
 kernel_call sockets__socket, sockets__pair, sockets__pipe, sockets__bind,
     sockets__listen, sockets__accept, sockets__connect, sockets__send,
     sockets__recv, sockets__shutdown, sockets__names, sockets__setsockopt,
-    sockets__getsockopt, sockets__unread;
+    sockets__getsockopt, sockets__unread, sockets__segment;
 
 int64_t sockets__read(struct open_file *file, int64_t size, bool peeks);
 int64_t sockets__write(struct open_file *file,

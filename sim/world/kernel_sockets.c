@@ -523,12 +523,23 @@ static int64_t read_datagram(struct open_file *file, size_t size, bool peeks)
     return result;
 }
 
+int64_t sockets__segment(struct sim_kernel *kernel,
+                         const struct sim_call_value *arguments)
+{
+    int64_t size = arguments[0].number;
+    if (size < 1) {
+        return -LINUX_EINVAL;
+    }
+    kernel->segment_size = (uint32_t)(size < INT32_MAX ? size : INT32_MAX);
+    return 0;
+}
+
 /* Returns how much of `size` bytes a read takes, as if the later segments were
  * still under way. */
 static size_t split(struct sim_kernel *kernel, size_t size)
 {
-    size_t segment = kernel->all->world.segment_size;
-    segment = segment == 0 ? SEGMENT_SIZE : segment;
+    size_t segment =
+        kernel->segment_size == 0 ? SEGMENT_SIZE : kernel->segment_size;
     if (size <= segment || !sim_prng_chance(&kernel->prng, SPLIT_PPM)) {
         return size;
     }

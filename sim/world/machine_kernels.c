@@ -94,7 +94,6 @@ void cluster__add_kernels(struct sim_cluster *cluster)
         .retry_us = 1 + cluster->scenario->raft.election_timeout_min_us /
                             RETRIES_PER_TIMEOUT,
         .second_us = second_us(cluster),
-        .segment_size = cluster->traits.segment_size,
         .has_scratch_files = cluster->traits.has_scratch_files,
         .now_us = now_us,
         .post = post,

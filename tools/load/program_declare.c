@@ -46,8 +46,6 @@ const struct help_line program_declaration_keys[] = {
      "with /disk/loses_unsynced, which the topic `unsynced` sets."},
     {"calls", "Boolean: it makes system calls. That needs its own `storage`, "
               "which then applies to its files too."},
-    {"segment_size", "Number: a read from a stream may end after any multiple "
-                     "of so many bytes (default: 1448)."},
     {"scratch_files", "Boolean: each life begins without files, and their "
                       "syncs take no time."},
     {"takes_initial",
@@ -231,10 +229,8 @@ static void take_calls(struct program *program, struct sim_json *json,
                        const struct sim_json_value *object)
 {
     struct sim_program *traits = &program->traits;
-    uint64_t size = program__number_or(json, object, "segment_size", 0);
     traits->makes_calls = program__is_true(json, object, "calls");
     traits->has_scratch_files = program__is_true(json, object, "scratch_files");
-    traits->segment_size = size < UINT32_MAX ? (uint32_t)size : UINT32_MAX;
     if (traits->makes_calls && traits->storage == SIM_STORAGE_LENT) {
         sim_json_refuse(json, program__member(json, object, "calls"),
                         "it needs a \"storage\", such as \"files\"");

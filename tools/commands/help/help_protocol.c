@@ -144,6 +144,8 @@ static const struct help_line calls[] = {
      "0. Reuse, keep-alives, the sizes of buffers and `SO_LINGER` (seconds, or "
      "-1) have an effect."},
     {"getsockopt FD LEVEL NAME", "0; the value."},
+    {"segment SIZE", "0. A read from a stream may now end after any multiple "
+                     "of this size, and not of 1448."},
     {"skip MICROSECONDS", "0. The program has let this time pass during its "
                           "start, so later lives get a later time of day."},
     {NULL, NULL},

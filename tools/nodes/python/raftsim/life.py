@@ -68,6 +68,8 @@ class Life:
         addresses.begin(me, {other: node.address(other) for other in node.nodes})
         scheduler.begin(seed + 1, self.born_us, shortest_us, self.idle)
         machine.begin()
+        if node.segment_size != Node.segment_size:
+            machine.call("segment", node.segment_size)
         self.observer = Observer(node)
         self.proposals = Proposals(self.observer)
         self.service = Service(self.proposals)

@@ -17,6 +17,7 @@ from typing import Any
 from .descriptors import FIRST, number_of, table
 from .machine import Readiness, error, machine
 from .patching import replace
+from .refusals import refusal
 from .scheduler import Signal, scheduler
 
 ALWAYS = POLLERR | POLLHUP | POLLNVAL
@@ -85,6 +86,8 @@ class Epoll:
         self.interests: dict[int, Interest] = {}  # the keys are raftsim's numbers
         self.changed = Signal()
         self.closed, self.number = False, 0
+
+    fromfd = refusal("epoll.fromfd()", "Pass the epoll object instead of its number.")
 
     def check_open(self) -> None:
         if self.closed:
