@@ -144,6 +144,22 @@ static bool has_news_for_peer(const struct stream_end *end)
     return false;
 }
 
+/* Lets an end stop trying. A peer that waits for it has to try from now on, or
+ * it would wait for ever. One that still connects has waited just as long. */
+static void give_up(struct sim_kernels *all, struct stream_end *end)
+{
+    struct stream_end *peer = end->peer;
+    if (end->state != END_GONE) {
+        fail(end, LINUX_ETIMEDOUT);
+    }
+    if (has_news_for_peer(peer)) {
+        plan_retry(all, peer);
+    }
+    if (peer->state == END_CONNECTING) {
+        peer->lost_since_us = end->lost_since_us;
+    }
+}
+
 static void retry(struct sim_kernel *kernel, struct stream_end *end)
 {
     uint64_t patience_s =
@@ -158,8 +174,8 @@ static void retry(struct sim_kernel *kernel, struct stream_end *end)
                patience_s * kernel->all->world.second_us) {
         end->sent = end->arrived;
         packets__owe(kernel, end);
-    } else if (end->state != END_GONE) {
-        fail(end, LINUX_ETIMEDOUT);
+    } else {
+        give_up(kernel->all, end);
     }
 }
 
@@ -216,7 +232,7 @@ static void probe(struct sim_kernel *kernel, struct stream_end *end)
             end->n_probes = 0;
         } else if (++end->n_probes >
                    sockets__option(end->file, LINUX_TCP_KEEPCNT)) {
-            fail(end, LINUX_ETIMEDOUT);
+            give_up(all, end);
         }
     }
     packets__keep_alive(kernel, end);

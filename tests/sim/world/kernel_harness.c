@@ -162,7 +162,7 @@ static void handle(struct pair *pair, struct pending next)
     pair->now_us = next.at_us;
     if (next.from == 0) {
         sim_kernels_ring(pair->kernels, next.alarm);
-    } else if (pair->is_cut ||
+    } else if (pair->is_cut || next.from == pair->mute ||
                !sim_kernel_has_power(kernel_of(pair, next.to)) ||
                sim_prng_chance(&pair->prng, pair->loss_ppm)) {
         sim_kernels_lose(pair->kernels, next.bytes);

@@ -34,6 +34,7 @@ struct pair {
     uint64_t now_us;
     uint32_t loss_ppm; /* as many packets are doubled */
     bool is_cut, is_full;
+    uint32_t mute; /* the node whose packets are all lost, or 0 */
     struct pending *pending;
     size_t n_pending, capacity;
     uint64_t n_wakings[3];

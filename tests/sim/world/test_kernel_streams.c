@@ -188,6 +188,46 @@ Test(kernel_streams, silence_ends_in_the_timeouts_of_linux)
     }
 }
 
+/* The end that waits has lost nothing, so it has no reason of its own to try
+ * again. On Linux it has: nothing is acknowledged. */
+Test(kernel_streams, a_request_that_is_never_answered_times_out)
+{
+    struct pair *pair = pair_new(1);
+    listen_at(pair, 2);
+    int fd = dial(pair);
+    pair->mute = 2;
+    pass(pair, 126 * SECOND_US);
+    cr_expect_eq(call(pair, 1, "read", fd, 9), AGAIN);
+    pass(pair, 2 * SECOND_US);
+    cr_expect_eq(call(pair, 1, "read", fd, 9), TIMED_OUT);
+    pair_free(pair);
+}
+
+Test(kernel_streams, a_writer_learns_that_its_peer_has_given_up)
+{
+    static const uint8_t bytes[400000];
+    for (int row = 0; row < 2; row++) {
+        struct pair *pair = connected(1, 0);
+        if (row == 0) { /* its resets are lost */
+            crash(pair, 1, true, SIM_UNFINISHED_RANDOM);
+            restart(pair, 1);
+            pair->mute = 1;
+            call(pair, 2, "write", SERVER, "a");
+        } else { /* its keep-alives are lost, while the buffer is full */
+            keep_alive(pair);
+            write_bytes(pair, 2, SERVER, bytes, sizeof bytes);
+            pass(pair, SECOND_US);
+            pair->is_cut = true;
+        }
+        pass(pair, 200 * SECOND_US);
+        pair->mute = 0;
+        pair->is_cut = false;
+        pass(pair, SECOND_US);
+        cr_expect_eq(call(pair, 2, "read", SERVER, 9), RESET, "row %d", row);
+        pair_free(pair);
+    }
+}
+
 /* Otherwise a correct Raft would have answered before it wrote. */
 Test(kernel_streams, an_answer_never_outlives_the_write_before_it)
 {
