@@ -57,6 +57,10 @@ void kernel__free_file(struct open_file *file)
     if (file->kind >= OPEN_STREAM) {
         sockets__close(file);
     }
+    for (size_t i = 0; i < file->kernel->n_syncs; i++) {
+        struct kernel_sync *sync = &file->kernel->syncs[i];
+        sync->file = sync->file == file ? NULL : sync->file;
+    }
     sim_fs_release(file->inode);
     free(file);
 }

@@ -270,11 +270,13 @@ int64_t files__open(struct sim_kernel *kernel,
 
 /* --- syncs ---------------------------------------------------------------- */
 
-/* Returns `result`, or gives a ticket that will have it. */
-static int64_t begin_sync(struct sim_kernel *kernel, struct sim_inode *inode,
+/* Syncs a file, or all for NULL. Returns `result`, or gives a ticket that will
+ * have it. */
+static int64_t begin_sync(struct sim_kernel *kernel, struct open_file *file,
                           int64_t result)
 {
     const struct sim_kernel_world *world = &kernel->all->world;
+    struct sim_inode *inode = file != NULL ? file->inode : NULL;
     if (kernel->is_starting || kernel->all->is_alone ||
         world->has_scratch_files) {
         sim_fs_sync_at_once(kernel->fs, inode);
@@ -283,12 +285,24 @@ static int64_t begin_sync(struct sim_kernel *kernel, struct sim_inode *inode,
     kernel->syncs = sim_grow(kernel->syncs, &kernel->syncs_capacity,
                              kernel->n_syncs + 1, sizeof *kernel->syncs);
     kernel->syncs[kernel->n_syncs++] = (struct kernel_sync){
-        ++kernel->last_ticket, result, inode, sim_fs_moment(kernel->fs)};
+        ++kernel->last_ticket, result, inode, file, sim_fs_moment(kernel->fs)};
     sim_fs_hold(inode);
     world->begin_sync(world->context, kernel->node,
                       (uint64_t)kernel->last_ticket);
     kernel__give_number(kernel, kernel->last_ticket);
     return -LINUX_EINPROGRESS;
+}
+
+/* Linux reports lost data once to each opening of the file (fsync(2)). */
+static void spread_error(const struct sim_kernel *kernel,
+                         const struct kernel_sync *sync)
+{
+    for (size_t i = 0; i < kernel->n_files; i++) {
+        struct open_file *file = kernel->files[i];
+        if (file != NULL && file->inode == sync->inode) {
+            file->sync_error = sync->result;
+        }
+    }
 }
 
 void sim_kernel_end_sync(struct sim_kernel *kernel, bool has_failed)
@@ -298,8 +312,13 @@ void sim_kernel_end_sync(struct sim_kernel *kernel, bool has_failed)
     if (has_failed && sync->inode != NULL) {
         sim_fs_fail_sync(kernel->fs, sync->inode, sync->moment);
         sync->result = fail(kernel, "the fsync of", sync->inode);
+        spread_error(kernel, sync);
     } else {
         sim_fs_sync(kernel->fs, sync->inode, sync->moment);
+    }
+    if (sync->file != NULL && sync->file->sync_error != 0) {
+        sync->result = sync->file->sync_error;
+        sync->file->sync_error = 0;
     }
     sim_fs_release(sync->inode);
 }
@@ -307,8 +326,8 @@ void sim_kernel_end_sync(struct sim_kernel *kernel, bool has_failed)
 int64_t files__fsync(struct sim_kernel *kernel,
                      const struct sim_call_value *arguments)
 {
-    struct sim_inode *inode = file_of(kernel, arguments)->inode;
-    return inode == NULL ? -LINUX_EINVAL : begin_sync(kernel, inode, 0);
+    struct open_file *file = file_of(kernel, arguments);
+    return file->inode == NULL ? -LINUX_EINVAL : begin_sync(kernel, file, 0);
 }
 
 int64_t files__sync(struct sim_kernel *kernel,
@@ -406,7 +425,7 @@ static int64_t write_at(struct open_file *file,
     inode->modified_us = kernel->call_us;
     *offset = at + size;
     return (file->flags & LINUX_O_DSYNC) != 0
-               ? begin_sync(kernel, inode, (int64_t)size)
+               ? begin_sync(kernel, file, (int64_t)size)
                : (int64_t)size;
 }
 

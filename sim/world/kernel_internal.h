@@ -136,7 +136,8 @@ struct open_file {
 
     struct sim_inode *inode;
     size_t offset;
-    int64_t lock; /* of flock() */
+    int64_t lock;       /* of flock() */
+    int64_t sync_error; /* it has not heard of a failed sync of its inode */
 
     uint32_t port;                 /* 0: it has none yet */
     uint32_t peer_node, peer_port; /* of datagrams */
@@ -160,6 +161,7 @@ struct kernel_sync {
     int64_t ticket;
     int64_t result; /* of its call; the error once it has failed */
     struct sim_inode *inode;
+    struct open_file *file; /* NULL: it is closed, or the sync is of all */
     uint64_t moment;
 };
 

@@ -257,6 +257,23 @@ Test(kernel_files, a_sync_after_a_failed_one_succeeds_without_its_data)
     pair_free(pair);
 }
 
+/* Otherwise a thread would promise data that another's fsync has lost. */
+Test(kernel_files, a_failed_sync_is_told_once_to_each_opening_of_the_file)
+{
+    struct pair *pair = pair_new(1);
+    int log = durable(pair, "log", "a");
+    int same = open_file(pair, "log", CREATE);
+    int other = durable(pair, "other", "a");
+    call(pair, 1, "write", same, "b");
+    cr_expect_eq(sync_file(pair, log, true), IO_ERROR);
+    cr_expect_eq(sync_file(pair, open_file(pair, "log", CREATE), false), 0);
+    cr_expect_eq(sync_file(pair, other, false), 0);
+    cr_expect_eq(sync_file(pair, same, false), IO_ERROR);
+    cr_expect_eq(sync_file(pair, same, false), 0);
+    cr_expect_eq(sync_file(pair, log, false), 0);
+    pair_free(pair);
+}
+
 Test(kernel_files, a_full_disk_takes_only_what_fits_into_the_last_block)
 {
     static const uint8_t bytes[5000];
