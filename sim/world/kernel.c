@@ -416,7 +416,9 @@ void kernel__report(const struct sim_kernel *kernel, char *words)
 {
     const struct sim_kernel_world *world = &kernel->all->world;
     for (char *at = words; *at != '\0'; at++) {
-        *at = (uint8_t)*at < ' ' || *at == 0x7f ? '?' : *at;
+        if ((uint8_t)*at < ' ' || *at == 0x7f) {
+            *at = '?';
+        }
     }
     sim_utf8_clean(words);
     world->report(world->context, kernel->node, words);
