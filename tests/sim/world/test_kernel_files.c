@@ -144,6 +144,19 @@ Test(kernel_files, a_file_that_is_replaced_with_care_is_old_or_new)
     }
 }
 
+Test(kernel_files, a_file_that_is_rotated_keeps_one_of_its_names)
+{
+    for (uint64_t seed = 0; seed < 200; seed++) {
+        struct pair *pair = pair_new(seed);
+        durable(pair, "log", "a");
+        call(pair, 1, "rename", -1, "log", -1, "old");
+        open_file(pair, "log", CREATE);
+        cut_power(pair, manners[seed % 4]);
+        cr_assert(holds(pair, "log", "a") || holds(pair, "old", "a"));
+        pair_free(pair);
+    }
+}
+
 Test(kernel_files, a_kill_falls_between_any_two_calls_of_the_last_step)
 {
     static const char *const outcomes[] = {"old", "", "n", "new"};

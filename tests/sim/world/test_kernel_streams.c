@@ -143,6 +143,21 @@ Test(kernel_streams, a_machine_without_power_is_silent_until_it_is_asked_again)
     }
 }
 
+Test(kernel_streams, a_writer_with_a_full_buffer_finds_a_peer_that_restarted)
+{
+    static const uint8_t bytes[400000];
+    struct pair *pair = connected(1, 0);
+    write_bytes(pair, 1, CLIENT, bytes, sizeof bytes);
+    pass(pair, SECOND_US);
+    crash(pair, 2, true, SIM_UNFINISHED_RANDOM);
+    pass(pair, SECOND_US);
+    cr_expect_eq(call(pair, 1, "write", CLIENT, "a"), AGAIN);
+    restart(pair, 2);
+    pass(pair, SECOND_US);
+    cr_expect_eq(call(pair, 1, "write", CLIENT, "a"), RESET);
+    pair_free(pair);
+}
+
 static void keep_alive(struct pair *pair)
 {
     call(pair, 1, "setsockopt", CLIENT, 1, 9, 1);
@@ -253,6 +268,25 @@ Test(kernel_streams, an_answer_never_outlives_the_write_before_it)
         pair_free(pair);
     }
     cr_expect(n_answered > 0 && n_unwritten > 0);
+}
+
+Test(kernel_streams, a_step_stays_once_its_packet_has_arrived_without_delay)
+{
+    for (uint64_t seed = 1; seed <= 20; seed++) {
+        struct pair *pair = connected(seed, 0);
+        call(pair, 2, "write", (int)call(pair, 2, "open", -1, "vote", CREATE),
+             "1");
+        call(pair, 2, "write", SERVER, "granted");
+        sim_kernel_end_step(sim_kernel_of(pair->kernels, 2), false);
+        const struct pending *sent = &pair->pending[pair->n_pending - 1];
+        sim_kernels_deliver(pair->kernels, 2, 1, sent->bytes, sent->size);
+        cr_assert_eq(call(pair, 1, "read", CLIENT, 9), 7);
+        crash(pair, 2, false, SIM_UNFINISHED_RANDOM);
+        restart(pair, 2);
+        int fd = (int)call(pair, 2, "open", -1, "vote", CREATE);
+        cr_assert_eq(call(pair, 2, "read", fd, 9), 1);
+        pair_free(pair);
+    }
 }
 
 /* Makes any call, with arguments that often make sense. */
