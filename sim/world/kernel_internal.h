@@ -139,7 +139,8 @@ struct open_file {
     int64_t lock;       /* of flock() */
     int64_t sync_error; /* it has not heard of a failed sync of its inode */
 
-    uint32_t port;                 /* 0: it has none yet */
+    uint32_t port; /* 0: it has none yet */
+    bool is_bound; /* by bind(), or as a listener's connection */
     uint32_t peer_node, peer_port; /* of datagrams */
     struct open_file *twin;        /* of a pair of datagram sockets */
     struct stream_end *end;

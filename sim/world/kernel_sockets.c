@@ -269,8 +269,9 @@ static bool lingers_at(const struct sim_kernel *kernel, uint32_t port)
     uint64_t now_us = kernel__now_us(all);
     for (size_t i = 0; i < all->n_ends; i++) {
         const struct stream_end *end = all->ends[i];
-        if (end->lingers && end->node == kernel->node && end->port == port &&
-            end->life == kernel->life && end->state == END_OPEN &&
+        if (end->lingers && end->number % 2 == 1 && end->node == kernel->node &&
+            end->port == port && end->life == kernel->life &&
+            end->state == END_OPEN &&
             now_us <= end->closed_us + TIME_WAIT_S * all->world.second_us) {
             return true;
         }
@@ -278,7 +279,9 @@ static bool lingers_at(const struct sim_kernel *kernel, uint32_t port)
     return false;
 }
 
-/* A free port is never shared. */
+/* A free port is never shared. But one that a connect() has taken does not keep
+ * a server from its fixed port: on Linux they meet a hundred times less often.
+ */
 static bool is_port_taken(const struct open_file *file, uint32_t port,
                           bool may_share)
 {
@@ -287,6 +290,7 @@ static bool is_port_taken(const struct open_file *file, uint32_t port,
         const struct open_file *other = kernel->files[i];
         if (other != NULL && other != file && other->kind == file->kind &&
             other->port == port &&
+            (other->is_bound || other->listens || !may_share) &&
             !(may_share && (both_have(file, other, LINUX_SO_REUSEPORT) ||
                             (both_have(file, other, LINUX_SO_REUSEADDR) &&
                              !other->listens)))) {
@@ -326,6 +330,7 @@ int64_t sockets__bind(struct sim_kernel *kernel,
         return -LINUX_EADDRINUSE;
     }
     file->port = (uint32_t)port;
+    file->is_bound = true;
     take_port(file);
     return 0;
 }
@@ -388,6 +393,7 @@ void sockets__queue(struct open_file *listener, struct stream_end *end)
         set_option(file, listener->options[i]);
     }
     file->port = listener->port;
+    file->is_bound = true;
     file->end = end;
     end->file = file;
     listener->waiting =

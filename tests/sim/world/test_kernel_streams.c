@@ -158,6 +158,18 @@ Test(kernel_streams, a_writer_with_a_full_buffer_finds_a_peer_that_restarted)
     pair_free(pair);
 }
 
+Test(kernel_streams, a_dial_does_not_take_the_port_of_a_server)
+{
+    struct pair *pair = connected(1, 0);
+    call(pair, 1, "names", CLIENT);
+    int port = (int)pair->reply.values[0].number;
+    cr_expect_eq(call(pair, 1, "bind", (int)call(pair, 1, "socket", 1), port),
+                 0);
+    cr_expect_lt(call(pair, 1, "bind", (int)call(pair, 1, "socket", 1), port),
+                 0);
+    pair_free(pair);
+}
+
 static void keep_alive(struct pair *pair)
 {
     call(pair, 1, "setsockopt", CLIENT, 1, 9, 1);
