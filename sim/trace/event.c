@@ -251,7 +251,8 @@ static void add_words(struct sim_text *text,
                      " and %llu entries now",
                      node, event->term, number);
     } else if (kind == SIM_WORLD_FILES) {
-        sim_text_add(text, "files of node %u: %s", node, event->words);
+        sim_text_add(text, "files of node %u: %s", node,
+                     event->words != NULL ? event->words : "changed");
     } else if (kind == SIM_WORLD_TORN_RECORD) {
         sim_text_add(text, "node %u drops the torn record of entry %llu", node,
                      number);

@@ -40,11 +40,14 @@ DIFFERENCES = [
                {"permissions_are_kept": "'0o100644'"}),
     Difference(GO, MISS, "Owners, permissions and times that are set are not kept.",
                {"permissions_are_kept": "-rw-r--r--"}),
-    Difference(BOTH, ACCUSATION, "A file cannot grow beyond 256 MiB: `EFBIG`."),
+    Difference(BOTH, ACCUSATION, "A file cannot grow beyond 256 MiB: `EFBIG`. Even its "
+               "holes take raftsim's memory."),
     Difference(BOTH, MISS, "Synced data never changes, reads never fail, and a sector "
                "that is overwritten is never torn."),
     Difference(BOTH, MISS, "While a node starts, an `fsync` takes no time and does not "
                "fail."),
+    Difference(BOTH, MISS, "A process that ends after an error of the disk leaves none "
+               "of the changes that it made since it last waited."),
     Difference(PYTHON, MISS, "The `flush` of a map syncs its whole file. A statement of "
                "SQLite waits for another's sync, and never finds the database locked by "
                "it. After an error of the disk, all statements fail."),
@@ -61,7 +64,8 @@ DIFFERENCES = [
     Difference(BOTH, MISS, "TCP has no congestion control, Nagle's algorithm or delayed "
                "acknowledgements, and the wait for a retransmission doubles only twice."),
     Difference(BOTH, MISS, "Only a cut or a power failure loses a keep-alive."),
-    Difference(BOTH, MISS, "Descriptors and free ports do not run out."),
+    Difference(BOTH, MISS, "Descriptors and free ports do not run out, and the "
+               "connections of a killed process do not keep its port in `TIME_WAIT`."),
     Difference(GO, MISS, "While a node starts, a dial to another node succeeds at once, "
                "and connects when that listens."),
     Difference(GO, REFUSAL, "`Socketpair`, `Dup3`, `mmap`, `epoll`, `sendmsg`, "
@@ -76,6 +80,10 @@ DIFFERENCES = [
                "block or lock, so races between other statements are not found."),
     Difference(PYTHON, ACCUSATION, "A `while` loop is taken for a busy wait after 30,000 "
                "turns, or 3 million if it counts, and goes on only with the next event."),
+    Difference(GO, ACCUSATION, "`Getpid`, `Getuid` and `Umask` of `x/sys/unix` give "
+               "the real values, so a run that uses them may not repeat."),
+    Difference(PYTHON, MISS, "gRPC's channels do not share connections, and a call "
+               "that is dropped is not cancelled."),
     Difference(GO, ACCUSATION, "While only timers fire, a message can leave up to a "
                "sixteenth of the election timeout late."),
     Difference(PYTHON, ACCUSATION, "A class without a base gets the base `Ordered`, "

@@ -34,14 +34,19 @@ Test(request, is_taken_by_the_commands_that_its_rows_name)
     }
 }
 
-/* Workers are `raftsim run`: an option that it does not take would be lost. */
+/* Workers are `raftsim run` or, for a corpus, `raftsim replay`. An option that
+ * they do not take would be lost. */
 Test(request, can_pass_on_each_option_that_has_a_reach)
 {
     for (const struct option_row *row = run_request_rows; row->name != NULL;
          row++) {
         if (row->reach != REACH_PROCESS) {
-            cr_expect(takes(help_find(help_pages, "run"), row->name), "--%s",
-                      row->name);
+            bool is_of_replay =
+                row->commands != NULL && strcmp(row->commands, "replay") == 0;
+            cr_expect(
+                takes(help_find(help_pages, is_of_replay ? "replay" : "run"),
+                      row->name),
+                "--%s", row->name);
             cr_expect(row->type->write != NULL, "--%s", row->name);
         }
     }
