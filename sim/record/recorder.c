@@ -151,6 +151,7 @@ void sim_recorder_free(struct sim_recorder *rec)
     for (size_t i = 0; i < rec->n_records; i++) {
         if (rec->records[i].rare != &rec->nothing_rare) {
             free(rec->records[i].rare->event);
+            free(rec->records[i].rare->warning);
             free(rec->records[i].rare);
         }
     }
@@ -320,6 +321,9 @@ static void note_output(struct sim_recorder *rec, struct rec_record *record,
         break;
     case SIM_OUTPUT_RESULT:
         note_result(rec, output);
+        break;
+    case SIM_OUTPUT_WARNING:
+        rare_of(rec, record)->warning = sim_strdup(output->warning);
         break;
     case SIM_OUTPUT_TIMER:
         record->deadline_us = output->timer.deadline_us;

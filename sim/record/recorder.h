@@ -44,6 +44,7 @@ struct rec_rare {
         verdict;          /* for the first applied command that was not fresh */
     uint32_t transfer_to; /* TRANSFER; SIM_NONE: the best suited */
     uint64_t closed;      /* session that was closed by an applied entry */
+    char *warning;        /* that it gave; owned; or NULL */
 };
 
 struct rec_record {

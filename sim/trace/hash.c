@@ -169,6 +169,8 @@ static void fold_output(struct sim_hash *hash, const struct sim_output *output)
         sim_hash_word(hash, output->result.leader);
         sim_hash_bytes(hash, output->result.value, output->result.size);
         break;
+    case SIM_OUTPUT_WARNING: /* its text may contain a path */
+        break;
     }
 }
 

@@ -178,6 +178,10 @@ static void put_output(struct sim_trace *trace, const struct sim_output *output)
                           sim_outcome_name(output->result.outcome));
         sim_json_put_text(json, "reason", output->result.reason);
         break;
+    case SIM_OUTPUT_WARNING:
+        sim_json_put_text(json, "kind", "warning");
+        sim_json_put_text(json, "text", output->warning);
+        break;
     }
 }
 

@@ -103,6 +103,12 @@ A follower is killed for a while, and falls behind.
   $ DEFECT=never_refused run killed.json | pick '^FAILED'
   FAILED: progress was violated (--node ../tests/python/threaded.py)
   [1]
+  $ why() { raftsim explain killed.json --seed 1 --node $threaded | unwrap; }
+  $ DEFECT=never_refused why | pick -o 'a thread or task ended with [A-Za-z]* in [a-z_.]*'
+  a thread or task ended with ConnectionRefusedError in threaded_raft.py
+  $ DEFECT=never_refused run killed.json --trace - | pick -o '1 warns: a thread'
+  1 warns: a thread
+  [1]
   $ sed 's/^    election_timeout.*/&\n    segment_size = 1/' $threaded >bytes.py
   $ DEFECT=whole_message node=./bytes.py run killed.json | pick -o 'crashed: JSON[A-Za-z]*' | uniq
   crashed: JSONDecodeError

@@ -49,6 +49,9 @@ const struct help_line program_answer_keys[] = {
     {"store", "List of changes of its own data."},
     {"sync", "Number that grows: makes all changes so far durable, and is "
              "answered by `synced`."},
+    {"warning", "String: an error that the Raft has survived, such as \"a "
+                "thread ended with OSError\". Traces and the explanation of a "
+                "stall show it."},
     {"crashed",
      "String, as the only key: the error with which the Raft has crashed."},
     {"invalid", "String, as the only key: a state of the Raft that no answer "
@@ -446,6 +449,17 @@ static void take_late_answers(const struct program_answer *answer)
     }
 }
 
+static void take_warning(const struct program_answer *answer)
+{
+    const struct sim_json_value *value =
+        program__member(answer->json, answer->top, "warning");
+    if (value != NULL) {
+        const char *text = program__remark(answer, value);
+        sim_answers_add(&answer->node->answers, SIM_OUTPUT_WARNING)->warning =
+            text;
+    }
+}
+
 /* --- all of it ------------------------------------------------------------ */
 
 static void take_object(const struct program_answer *answer)
@@ -459,6 +473,7 @@ static void take_object(const struct program_answer *answer)
     take_verdict(answer);
     take_late_answers(answer);
     program__take_results(answer);
+    take_warning(answer);
     take_deadline(answer);
 }
 

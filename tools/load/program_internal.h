@@ -307,6 +307,11 @@ bool program__sheds_call(struct program_node *node,
 void program__put_call(struct program_node *node, const struct sim_input *input,
                        struct program_request *request);
 
+/* Returns a string for people as one short line, which lasts as long as the
+ * outputs do. It is empty for NULL and for any other value. */
+const char *program__remark(const struct program_answer *answer,
+                            const struct sim_json_value *value);
+
 /* Accepts the input if it is a write, and takes "results". */
 void program__take_results(const struct program_answer *answer);
 

@@ -242,11 +242,9 @@ static void take_value(const struct program_answer *answer,
     output->result.size = command.value_size;
 }
 
-static const char *reason_of(const struct program_answer *answer,
-                             const struct sim_json_value *item)
+const char *program__remark(const struct program_answer *answer,
+                            const struct sim_json_value *value)
 {
-    const struct sim_json_value *value =
-        program__member(answer->json, item, "reason");
     if (value == NULL || sim_json_string(value) == NULL) {
         return "";
     }
@@ -286,7 +284,8 @@ static void take_result(const struct program_answer *answer,
         add_result(node, request->tag, request->outcome, is_read);
     output->result.leader = program__node(
         json, program__member(json, item, "leader"), node->options.n_nodes);
-    output->result.reason = reason_of(answer, item);
+    output->result.reason =
+        program__remark(answer, program__member(json, item, "reason"));
     if (is_read && request->outcome == SIM_OUTCOME_OK && value != NULL) {
         take_value(answer, value, request, output);
     }

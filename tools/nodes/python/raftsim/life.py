@@ -166,6 +166,7 @@ class Life:
             self.n_quiet_steps = 0
         self.observer.report(answer)
         self.service.report(answer)
+        threads.report(answer)
         if machine.write_back is not None and scheduler.has_run:
             machine.write_back()
         answer["deadline_us"] = self.deadline_us() - scheduler.ahead_us

@@ -57,9 +57,12 @@ def too_early(what: str, is_now: bool = True) -> NoReturn:
             "into start().")
 
 
+def identify(error: BaseException) -> str:
+    return type(error).__name__ + place(traceback.extract_tb(error.__traceback__))
+
+
 def describe(error: BaseException) -> str:
-    where = place(traceback.extract_tb(error.__traceback__))
-    return f"{type(error).__name__}{where}: {str(error)[:200]}"
+    return f"{identify(error)}: {str(error)[:200]}".removesuffix(": ")
 
 
 def is_in_glue(error: BaseException) -> bool:
@@ -86,8 +89,7 @@ def crashed(error: BaseException) -> NoReturn:
     if is_in_glue(error):
         raised(os.path.basename(GLUE), error)
     show(error)
-    where = place(traceback.extract_tb(error.__traceback__))
-    pipe.give_up({"crashed": type(error).__name__ + where})
+    pipe.give_up({"crashed": identify(error)})
 
 
 def advice_for(error: BaseException) -> str:

@@ -12,6 +12,7 @@ from typing import Any
 from . import problems
 from .chance import serial_hash
 from .patching import replace
+from .pipe import Json
 from .scheduler import Signal, Task, scheduler
 
 # A pause inside a Queue or an Event finds less than one at a lock of the Raft.
@@ -175,6 +176,7 @@ class Threads:
     def __init__(self) -> None:
         self.active: dict[int, threading.Thread] = getattr(threading, "_active")
         self.tolerated: tuple[type[BaseException], ...] = ()
+        self.endings: dict[str, bool] = {}  # each with whether raftsim has been told
 
     def start(self, thread: Any) -> None:
         if thread._started.is_set():
@@ -203,6 +205,13 @@ class Threads:
         if not any(issubclass(kind, self.tolerated) for kind in kinds):
             problems.crashed(error)
         print("a thread has ended with", repr(error), file=sys.stderr)
+        self.endings.setdefault(problems.identify(error), False)
+
+    def report(self, answer: Json) -> None:
+        """Tells raftsim of each kind of ending once, because it may explain a stall."""
+        if news := [ending for ending, is_told in self.endings.items() if not is_told]:
+            answer["warning"] = "a thread or task ended with " + " and ".join(news)
+            self.endings = dict.fromkeys(self.endings, True)
 
 
 threads = Threads()
