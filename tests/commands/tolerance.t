@@ -182,6 +182,19 @@ campaigns for ever; messages that may be lost.
   verdict:as_expected
   verdict:as_expected no fault stayed
 
+## Faults that heal after a first wait are not blamed for the stall in the second
+
+The distant node comes to lead after the end, so its links heal. This Raft never commits.
+
+  $ cp ../tests/python/threaded.py .
+  $ change ../tests/python/threaded_raft.py 's/self.commit = index/pass/' >threaded_raft.py
+  $ scenario '"duration": "300ms", "workload": {"clients": 0}, "expect": {"despite_faults": true, "progress_within": "300ms"},
+  >   "faults": [{"at": "0s", "expire_timer": 2}, {"at": "290ms", "expire_timer": 1},
+  >     {"at": "100ms", "link": {"from": 1, "to": "rest", "both_ways": true, "delay": "20ms"}}]' >heals.json
+  $ raftsim explain heals.json --node "$python threaded.py" | unwrap | pick -o 'everything heals|after 0.600000 s|a fault delays'
+  everything heals
+  after 0.600000 s
+
 ## The end waits for a fault that waits for a leader
 
   $ toy "$needs_all"
