@@ -114,6 +114,14 @@ A follower is killed for a while, and falls behind.
   crashed: JSONDecodeError
   [3]
 
+## A crash is not blamed for a vote that the Raft clears when it starts
+
+  $ changed 's/^        self.role, self.commit = .*/&; self.vote = None/'
+  $ scenario '"workload": {"clients": 0}, "faults": [{"at": "0s", "expire_timer": 1},
+  >   {"at": "50ms", "crash": 1, "for": "10ms"}]' >restart.json
+  $ raftsim explain restart.json --node ./mine.py | unwrap | pick -o '; [a-z ]* its vote for 1 in term 1'
+  ; it does not recover its vote for 1 in term 1
+
 ## The time of day does not go back at a restart, though a start skips its sleeps
 
   $ changed 's/^        self.me, self.addresses = .*/&\
