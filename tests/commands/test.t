@@ -58,6 +58,7 @@ The lines of causes, without the numbers that depend on the swarms.
   >   sizes=$(raftsim run "$topic" --seeds 1..3 --json | pick -o '"nodes":[0-9]+' | uniq | xargs)
   >   [ "$sizes" = 'nodes:3 nodes:4 nodes:5' ] || echo "${topic##*/} $sizes"
   > done
+  absent-for-every-leader.json nodes:3
   figure-8-on-five.json nodes:5
   followers-down-long.json nodes:3
   joint-minority.json nodes:4 nodes:5
