@@ -83,12 +83,30 @@ What the Python kit makes of each returned value is tested in tests/kits/python.
   $ mistake 's/return reply\["value"\]/return reply.get("value")/'
   read() returned None. Return the value that write() was given, or "" if the server says that the key has none. Raise an exception if the server refuses, fails or does not answer.
   $ cp ../tests/python/store.py .; mistake 's/call(\[key\])/call(["k"])/'
-  no read has returned a value, although writes of its key are committed. Let the write and the read use the key that they are given, and the same store.
+  no read has returned a value, although writes of its key are committed. Let the write and the read use the key that they are given, and the same store. If they do, the server does not apply its writes.
   $ sed 's/"keys": 1/"keys": 4/' calm.json >keys.json
   $ cp ../tests/python/store.py .; scenario=keys.json mistake 's/call(\[key/call(["k"/'
   a read returned a value that was written to another key, k2. Let the write and the read use the key that they are given.
 
-## So do a write and a read that never work (long)
+## A store that applies nothing when it is alone has a defect
+
+  $ sed -i 's/^        self.apply()/        self.peers and self.apply()/' store_raft.py
+  $ scenario '"nodes": 1, '"$clients" >alone.json
+  $ run alone.json | pick '^FAILED|^raftsim'
+  FAILED: linearizability was violated
+  [1]
+
+## A reply of None is a call that failed, and any other TypeError is a mistake
+
+  $ sed -i 's/ or {}$/; reply = reply if "value" in reply else None/' store.py
+  $ run calm.json --trace trace | pick '^AS EXP|^raftsim'
+  AS EXPECTED
+  $ pick -o 'unknown .read.. raised TypeError' <trace | uniq
+  unknown (read() raised TypeError
+  $ mistake 's/call(\[key\])/call()/' | cut -d: -f1
+  read() raised TypeError in store.py
+
+## A write and a read that never work are mistakes (long)
 
   $ mistake 's/return Connection(self.clients).call(\[key, value/Connection(self.clients).call([key, value/'
   the leader commits writes, but none has been answered with OK. The last one failed with: write() returned None, not True. Let the write wait for the server's answer, and pass its OK on.

@@ -143,7 +143,9 @@ static void give_up(struct program_node *node, char *problem)
     program_child_abandon(&node->child);
 }
 
-/* Counts a call that went wrong, and returns whether that has lasted. */
+/* Counts a call that went wrong, and returns whether that has lasted. A single
+ * node is not doubted: a mistake shows in every cluster, but a server that
+ * fails only when it is alone has a defect. */
 static bool has_lasted(const struct program_answer *answer,
                        struct program_doubt *doubt, uint64_t n_timeouts)
 {
@@ -154,7 +156,7 @@ static bool has_lasted(const struct program_answer *answer,
                                         .since_us = now_us,
                                         .applied = node->log.applied};
     }
-    return ++doubt->count >= DOUBT_CALLS &&
+    return node->options.n_nodes > 1 && ++doubt->count >= DOUBT_CALLS &&
            now_us - doubt->since_us >=
                n_timeouts * node->options.election_timeout_min_us;
 }
@@ -198,10 +200,12 @@ static void doubt_read(const struct program_answer *answer,
     }
     if (output->result.outcome == SIM_OUTCOME_OK) {
         if (has_lasted(answer, &node->empty_reads, EMPTY_TIMEOUTS)) {
-            give_up(node, sim_format("no read has returned a value, although "
-                                     "writes of its key are committed. Let the "
-                                     "write and the read use the key that they "
-                                     "are given, and the same store."));
+            give_up(node,
+                    sim_format("no read has returned a value, although "
+                               "writes of its key are committed. Let the "
+                               "write and the read use the key that they "
+                               "are given, and the same store. If they do, "
+                               "the server does not apply its writes."));
         }
     } else if (node->role == SIM_LEADER && node->served->writes > 0 &&
                has_lasted(answer, &node->failed_reads, FAILED_TIMEOUTS)) {

@@ -26,11 +26,17 @@ def no_loop(name: str) -> str:
             "run the loop in start()")
 
 
+def is_mistake(error: BaseException) -> bool:
+    """A TypeError about None usually means that the server has given no answer."""
+    is_misuse = isinstance(error, TypeError) and "NoneType" not in str(error)
+    return (is_misuse or isinstance(error, NameError)) and problems.is_in_glue(error)
+
+
 def call(node: Any, name: str, arguments: tuple[str, ...], ended: Ended) -> None:
     method = getattr(node, name)
 
     def end(result: Any, error: BaseException | None) -> None:
-        if isinstance(error, (NameError, TypeError)) and problems.is_in_glue(error):
+        if error is not None and is_mistake(error):
             problems.raised(f"{name}()", error)
         if inspect.iscoroutine(result):
             problems.mistake(f"{name}() returned a coroutine. Write 'async def {name}', "
