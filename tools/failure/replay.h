@@ -29,11 +29,11 @@ struct replay {
     struct failure failure; /* of this run */
     bool follows;           /* there were decisions to follow */
     struct sim_parting parting;
-    bool same_hash; /* the very same run */
+    bool same_hash;       /* the very same run */
     bool raftsim_changed; /* since it was saved, for this node */
     struct replay_search search;
-    bool twice;     /* it was run twice, */
-    bool differs;   /* and does not repeat still: */
+    bool twice;   /* it was run twice, */
+    bool differs; /* and does not repeat still: */
     struct sim_difference difference;
 };
 
