@@ -83,6 +83,9 @@ var edits = []edit{
 	{file: "syscall/exec_unix.go", old: "\nfunc forkExec(argv0 string, argv []string, attr *ProcAttr) (pid int, err error) {",
 		new: "@ Syscall(SYS_EXECVE, 0, 0, 0);"},
 	{file: "runtime/proc.go", old: "\nfunc entersyscall() {", new: "@ simBypass();"},
+	{file: "internal/syscall/unix/fcntl_unix.go", old: "func Fcntl(fd int, cmd int, arg int) (int, error) {",
+		new: "@ if r, _, e := syscall.Syscall(syscall.SYS_FCNTL, uintptr(fd), uintptr(cmd), uintptr(arg)); e != 0 " +
+			"{ return -1, e } else { return int(r), nil };", since: 21},
 	{file: "os/exec/exec.go", old: "func (c *Cmd) Start() error {", new: "@ syscall.Syscall(syscall.SYS_EXECVE, 0, 0, 0);"},
 	{file: "runtime/netpoll_epoll.go", old: "func netpollinit() {", new: "@ return;"},
 	{file: "runtime/netpoll.go", old: "netpollopen(fd, pd)", new: "0; simPollOpen(fd, pd)"},
