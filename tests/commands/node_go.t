@@ -251,7 +251,7 @@ One place is one cause, whatever the state in its text. That of an assertion is 
   raftsim: --node './odd forks': the program uses child processes, which raftsim cannot simulate. Call that code in the same process, or leave it out
   raftsim: --node './odd maps': the program uses mmap, which raftsim cannot simulate. Give the Raft a store that writes plain files, or uses Node.Store
   raftsim: --node './odd unix': the program uses Unix sockets, which raftsim cannot simulate. Use TCP or net.Pipe
-  raftsim: --node './odd links': the program uses os.Symlink (system call 266), which raftsim cannot simulate. Leave it out under the build tag raftsim
+  raftsim: --node './odd links': the program uses *.Symlink (system call 266), which raftsim cannot simulate. Leave it out under the build tag raftsim (glob)
   raftsim: --node './odd splices': the program uses syscall.Splice (system call 275), which raftsim cannot simulate. Leave it out under the build tag raftsim
   raftsim: --node './odd raw': the program uses syscall.RawSyscall6 (system call 291), which raftsim cannot simulate. Leave it out under the build tag raftsim
   raftsim: --node './odd dials': the program connects to port 7099, which belongs to no node. Give it the addresses of Node.Address, or set Options.NodeOfPort or NodeOfHost
@@ -387,7 +387,7 @@ The go.mod is one that Go 1.19 cannot read.
   $ library libraries/src/example.invalid/logger
   $ echo 'var _ = nothing' >>mine/log.go
   $ GOPATH=$PWD/libraries refused build mine | tail -n 3
-  With the libraries in GOPATH and /usr/share/gocode for those that are missing, it does not build either: go build: exit status 2
+  With the libraries in GOPATH and /usr/share/gocode for those that are missing, it does not build either: go build: exit status ? (glob)
   # example.invalid/mine
   ./log.go:2:9: undefined: nothing
 

@@ -13,6 +13,9 @@ Its candidates ask for votes while they write their own.
 
 ## A leader that is being removed is elected again without its own vote
 
+In the versions that have pre-vote, such a node does not campaign.
+
+  $ ! grep -qs RequestPreVote /usr/share/gocode/src/github.com/hashicorp/raft/commands.go || exit 80
   $ scenario '"nodes": 2, "workload": {"clients": 0}, "expect": {"leader_within": "1s"}, "faults": [
   >     {"at": "0s", "expire_timer": 1}, {"at": "300ms", "crash": 2}, {"after": "0s", "remove": 1},
   >     {"at": "350ms", "restart": [1, 2]}]' >removed.json
