@@ -43,21 +43,21 @@ struct sim_field {
     size_t offset, size;
 };
 
-#define SIM_FIELD(type, field)                                                 \
-    {                                                                          \
-        offsetof(type, field), sizeof(((type *)NULL)->field)                   \
-    }
+/* clang-format off */
+#define SIM_FIELD(type, field) \
+    {offsetof(type, field), sizeof(((type *)NULL)->field)}
+/* clang-format on */
 
 /* A pointer `field` and its uint32_t `n_field`. */
 struct sim_array {
     size_t offset, count_offset, item_size;
 };
 
-#define SIM_ARRAY(type, field)                                                 \
-    {                                                                          \
-        offsetof(type, field), offsetof(type, n_##field),                      \
-            sizeof(((type *)NULL)->field[0])                                   \
-    }
+/* clang-format off */
+#define SIM_ARRAY(type, field) \
+    {offsetof(type, field), offsetof(type, n_##field), \
+     sizeof(((type *)NULL)->field[0])}
+/* clang-format on */
 
 /* A row. A table ends with an empty one. A row without a name includes other
  * keys in its object: the table `with`, or those of its `type`, whose reader

@@ -219,10 +219,9 @@ static void expect_life(const char *declared, const struct step *steps)
 #define LIFE(declared, ...)                                                    \
     expect_life(declared, (const struct step[]){__VA_ARGS__, {NULL, NULL}})
 
-#define FILLED                                                                 \
-    {                                                                          \
-        ALL, "write 1a1 2b1 3-2 4c2"                                           \
-    }
+/* clang-format off */
+#define FILLED {ALL, "write 1a1 2b1 3-2 4c2"}
+/* clang-format on */
 
 /* --- entries -------------------------------------------------------------- */
 

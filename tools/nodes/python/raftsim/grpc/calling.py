@@ -177,7 +177,7 @@ class Connector:
 
     def connect(self, address: tuple[str, int]) -> Link | None:
         """Tries until it succeeds, or the channel is closed."""
-        backoff_ms = pause_ms = self.options["grpc.initial_reconnect_backoff_ms"]
+        backoff_ms = pause_ms = float(self.options["grpc.initial_reconnect_backoff_ms"])
         while self.state is not State.SHUTDOWN:
             next_attempt = wire.now() + pause_ms / 1000
             limit_ms = max(pause_ms, self.options["grpc.min_reconnect_backoff_ms"])
