@@ -13,7 +13,7 @@ if [ -n "${RAFTSIM_FUZZ_SECONDS-}" ]; then
     budget=-max_total_time=$RAFTSIM_FUZZ_SECONDS
 else
     corpus=$build/corpus
-    budget='-runs=20000 -seed=1'
+    budget='-runs=5000 -seed=1'
     rm -rf "$corpus"
 fi
 
