@@ -20,7 +20,6 @@ import collections
 import contextlib
 import itertools
 import json
-import os
 import pathlib
 import random
 import shutil
@@ -40,7 +39,7 @@ SERVERS = 5
 CLIENTS = 6
 DEPTHS = 1, 1, 1, 1, 2, 3, 8  # the depths of their pipelines
 STREAMS = 3
-MOST_WAIT_S = 5  # for a write, while a majority is whole and a processor is free
+MOST_WAIT_S = 5  # for a write, while a majority is whole
 KEYS = 6  # at a time; others every KEYS_S seconds
 KEYS_S = 15
 
@@ -207,7 +206,6 @@ class Faults:
         self.network = cluster.network
         self.chance = chance
         self.hits_leader = False  # whether the present fault does
-        self.overload = 1  # the most processes that have waited for each processor
 
     def victims(self, most):
         """Returns some servers, the leader first if it is among them."""
@@ -304,7 +302,6 @@ class Faults:
             began = time.monotonic()
             fault()
             faults.append((fault.__name__, self.hits_leader, began))
-            self.overload = max(self.overload, os.getloadavg()[0] / os.cpu_count())
         return faults
 
 
@@ -373,8 +370,7 @@ def run(raftkv, raftsim, folder, seconds, chance):
         for thread in threads:
             thread.daemon = True  # they do not outlive a failure
             thread.start()
-        injector = Faults(cluster, ports, chance)
-        faults = injector.run(end)
+        faults = Faults(cluster, ports, chance).run(end)
         for thread in threads:
             thread.join()
         check_counter(cluster, recorders)
@@ -391,7 +387,7 @@ def run(raftkv, raftsim, folder, seconds, chance):
           *wrong[:10], sep="\n  ")
     if wrong or not verdicts:
         code = 1
-    if wait > MOST_WAIT_S * injector.overload:
+    if wait > MOST_WAIT_S:
         print(f"no write was answered for {wait:.2f} s")
         code = 1
     return code
