@@ -1,8 +1,10 @@
 /* The inside of the kernels:
  *
  *   kernel.c          descriptors, the table of calls, lives and steps
- *   kernel_files.c    the calls on files and folders (file_system.h)
- *   kernel_sockets.c  the calls on sockets and pipes
+ *   kernel_paths.c    the calls that follow a path (file_system.h)
+ *   kernel_files.c    the data of open files, and the disk
+ *   kernel_sockets.c  opening, connecting and closing sockets and pipes
+ *   kernel_transfer.c their data and events
  *   kernel_packets.c  what happens between the two ends of a stream; datagrams
  */
 #ifndef SIM_KERNEL_INTERNAL_H
@@ -45,6 +47,20 @@ enum linux_error {
     LINUX_EALREADY = 114,
     LINUX_EINPROGRESS = 115,
 };
+
+enum linux_open_flag {
+    LINUX_O_RDONLY = 0,
+    LINUX_O_WRONLY = 1,
+    LINUX_O_ACCMODE = 3,
+    LINUX_O_CREAT = 0100,
+    LINUX_O_EXCL = 0200,
+    LINUX_O_TRUNC = 01000,
+    LINUX_O_APPEND = 02000,
+    LINUX_O_DSYNC = 010000,
+    LINUX_O_DIRECTORY = 0200000,
+};
+
+#define BLOCK_SIZE 4096u
 
 /* An option of a socket is its level times this, plus its name. */
 #define OPTION_LEVEL 1000
@@ -233,6 +249,14 @@ uint8_t *kernel__buffer(struct sim_kernels *all, size_t size);
 struct open_file *kernel__file(const struct sim_kernel *kernel,
                                int64_t descriptor);
 
+/* Does the same for the first argument of a call. */
+static inline struct open_file *
+kernel__file_of(const struct sim_kernel *kernel,
+                const struct sim_call_value *arguments)
+{
+    return kernel__file(kernel, arguments[0].number);
+}
+
 /* Returns an open file without a descriptor. */
 struct open_file *kernel__new_file(struct sim_kernel *kernel,
                                    enum open_kind kind);
@@ -255,7 +279,7 @@ void kernel__give_number(struct sim_kernel *kernel, int64_t number);
 void kernel__give_bytes(struct sim_kernel *kernel, const void *bytes,
                         size_t size);
 
-/* --- kernel_files.c ------------------------------------------------------- */
+/* --- kernel_paths.c and kernel_files.c ------------------------------------ */
 
 kernel_call files__open, files__pread, files__pwrite, files__seek,
     files__truncate, files__allocate, files__fsync, files__sync, files__stat,
@@ -265,10 +289,18 @@ kernel_call files__open, files__pread, files__pwrite, files__seek,
 /* Gives the kernel a new file system with the folders that always exist. */
 void files__format(struct sim_kernel *kernel);
 
+bool files__is_full(const struct sim_kernel *kernel);
+
+/* Returns the error of a call, and reports the first one of a life. */
+int64_t files__fail(struct sim_kernel *kernel, const char *what,
+                    const struct sim_inode *inode);
+
+void files__resize(struct sim_kernel *kernel, struct sim_inode *inode,
+                   size_t size);
 int64_t files__read(struct open_file *file, int64_t size);
 int64_t files__write(struct open_file *file, const struct sim_call_value *data);
 
-/* --- kernel_sockets.c ----------------------------------------------------- */
+/* --- kernel_sockets.c and kernel_transfer.c ------------------------------- */
 
 kernel_call sockets__socket, sockets__pair, sockets__pipe, sockets__bind,
     sockets__listen, sockets__accept, sockets__connect, sockets__send,
@@ -280,8 +312,19 @@ int64_t sockets__write(struct open_file *file,
                        const struct sim_call_value *data, uint32_t node,
                        uint32_t port);
 int64_t sockets__events(const struct open_file *file);
-int64_t sockets__option(const struct open_file *file, enum linux_option name);
+int64_t sockets__option(const struct open_file *file, int64_t name);
+size_t sockets__unread_of(const struct stream_end *end);
+void sockets__drop_datagram(struct open_file *file);
 void sockets__close(struct open_file *file);
+
+/* Returns the socket's pending error, and clears it. */
+int64_t sockets__take_error(struct open_file *file);
+
+/* Gives the socket a free port if it has none. */
+void sockets__take_port(struct open_file *file);
+
+/* Returns the node that a call names, or 0 if there is none. */
+uint32_t sockets__node_of(const struct sim_kernel *kernel, int64_t number);
 
 /* Returns whether at least half of the end's buffer is free. */
 bool sockets__has_room(const struct stream_end *end);

@@ -1,30 +1,16 @@
-/* The calls on sockets and pipes. */
+/* The calls that open, configure, connect and close sockets and pipes. */
 #include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/memory.h"
 #include "sim/world/kernel_internal.h"
 
-enum linux_event {
-    LINUX_POLLIN = 0x1,
-    LINUX_POLLOUT = 0x4,
-    LINUX_POLLERR = 0x8,
-    LINUX_POLLHUP = 0x10,
-    LINUX_POLLRDHUP = 0x2000,
-};
-
 enum linux_socket_type { LINUX_SOCK_STREAM = 1, LINUX_SOCK_DGRAM = 2 };
 enum linux_shutdown { LINUX_SHUT_RD, LINUX_SHUT_WR, LINUX_SHUT_RDWR };
-#define LINUX_MSG_PEEK 2
 
 /* Linux's defaults and limits. */
 #define BUFFER_SIZE 212992
 #define MIN_BUFFER_SIZE 4608
-#define PIPE_SIZE 65536
-#define ATOMIC_PIPE_SIZE 4096u
-#define DATAGRAM_SIZE 65507u
-#define DATAGRAM_OVERHEAD                                                      \
-    768u /* what one takes of the buffer beside its data */
 #define MAX_BACKLOG 4096
 #define MAX_PORT 65535
 #define TIME_WAIT_S 60u
@@ -34,16 +20,7 @@ enum linux_shutdown { LINUX_SHUT_RD, LINUX_SHUT_WR, LINUX_SHUT_RDWR };
 #define FIRST_FREE_PORT 32800u
 #define FREE_PORTS 280u
 
-#define SEGMENT_SIZE 1448u
-#define SPLIT_PPM 250000u
-
-static struct open_file *file_of(const struct sim_kernel *kernel,
-                                 const struct sim_call_value *arguments)
-{
-    return kernel__file(kernel, arguments[0].number);
-}
-
-static int64_t take_error(struct open_file *file)
+int64_t sockets__take_error(struct open_file *file)
 {
     int64_t error = file->error;
     file->error = 0;
@@ -63,7 +40,7 @@ static struct socket_option *find_option(const struct open_file *file,
     return NULL;
 }
 
-static int64_t option_of(const struct open_file *file, int64_t name)
+int64_t sockets__option(const struct open_file *file, int64_t name)
 {
     static const struct socket_option usual[] = {
         {LINUX_SO_SNDBUF, BUFFER_SIZE}, {LINUX_SO_RCVBUF, BUFFER_SIZE},
@@ -75,11 +52,6 @@ static int64_t option_of(const struct open_file *file, int64_t name)
         set = usual[i].name == name ? &usual[i] : NULL;
     }
     return set != NULL ? set->value : 0;
-}
-
-int64_t sockets__option(const struct open_file *file, enum linux_option name)
-{
-    return option_of(file, name);
 }
 
 static void set_option(struct open_file *file, struct socket_option option)
@@ -102,7 +74,7 @@ static int64_t name_of_option(const struct sim_call_value *arguments)
 int64_t sockets__setsockopt(struct sim_kernel *kernel,
                             const struct sim_call_value *arguments)
 {
-    struct open_file *file = file_of(kernel, arguments);
+    struct open_file *file = kernel__file_of(kernel, arguments);
     int64_t name = name_of_option(arguments);
     int64_t value = arguments[3].number;
     bool is_of_tcp = name / OPTION_LEVEL == LINUX_TCP_NODELAY / OPTION_LEVEL;
@@ -132,65 +104,16 @@ int64_t sockets__setsockopt(struct sim_kernel *kernel,
 int64_t sockets__getsockopt(struct sim_kernel *kernel,
                             const struct sim_call_value *arguments)
 {
-    struct open_file *file = file_of(kernel, arguments);
+    struct open_file *file = kernel__file_of(kernel, arguments);
     int64_t name = name_of_option(arguments);
     int64_t type =
         file->kind == OPEN_STREAM ? LINUX_SOCK_STREAM : LINUX_SOCK_DGRAM;
-    kernel__give_number(kernel, name == LINUX_SO_ERROR  ? take_error(file)
-                                : name == LINUX_SO_TYPE ? type
-                                : name == LINUX_SO_ACCEPTCONN
-                                    ? file->listens
-                                    : option_of(file, name));
+    kernel__give_number(
+        kernel, name == LINUX_SO_ERROR        ? sockets__take_error(file)
+                : name == LINUX_SO_TYPE       ? type
+                : name == LINUX_SO_ACCEPTCONN ? file->listens
+                                              : sockets__option(file, name));
     return 0;
-}
-
-/* --- events --------------------------------------------------------------- */
-
-static size_t unread_of(const struct stream_end *end)
-{
-    return (size_t)(end->peer->arrived - end->peer->read);
-}
-
-static int64_t events_of_pipe(const struct open_file *file)
-{
-    const struct stream_end *end = file->end;
-    bool is_alone = end->peer->file == NULL;
-    if (file->writes_nothing) {
-        return (unread_of(end) > 0 ? LINUX_POLLIN : 0) |
-               (is_alone ? LINUX_POLLHUP : 0);
-    }
-    return (end->is_full ? 0 : LINUX_POLLOUT) | (is_alone ? LINUX_POLLERR : 0);
-}
-
-static int64_t events_of_stream(const struct open_file *file)
-{
-    const struct stream_end *end = file->end;
-    if (file->listens) {
-        return file->n_waiting > 0 ? LINUX_POLLIN : 0;
-    }
-    if (end == NULL || end->state == END_CONNECTING) {
-        return end == NULL ? LINUX_POLLOUT | LINUX_POLLHUP : 0;
-    }
-    bool is_gone = end->state == END_GONE;
-    bool is_at_end = is_gone || file->reads_nothing || end->peer->has_ended;
-    bool is_shut =
-        is_gone || end->is_shut || (end->is_local && end->peer->file == NULL);
-    return (is_at_end ? LINUX_POLLIN | LINUX_POLLRDHUP : 0) |
-           (unread_of(end) > 0 ? LINUX_POLLIN : 0) |
-           (is_shut || !end->is_full ? LINUX_POLLOUT : 0) |
-           (is_at_end && is_shut ? LINUX_POLLHUP : 0);
-}
-
-int64_t sockets__events(const struct open_file *file)
-{
-    if (file->kind == OPEN_PIPE) {
-        return events_of_pipe(file);
-    }
-    bool has_input = file->datagrams != NULL || file->reads_nothing;
-    return (file->error != 0 ? LINUX_POLLERR : 0) |
-           (file->kind == OPEN_STREAM
-                ? events_of_stream(file)
-                : LINUX_POLLOUT | (has_input ? LINUX_POLLIN : 0));
 }
 
 /* --- opening -------------------------------------------------------------- */
@@ -259,7 +182,7 @@ int64_t sockets__pipe(struct sim_kernel *kernel,
 static bool both_have(const struct open_file *one,
                       const struct open_file *other, enum linux_option name)
 {
-    return option_of(one, name) != 0 && option_of(other, name) != 0;
+    return sockets__option(one, name) != 0 && sockets__option(other, name) != 0;
 }
 
 /* Returns whether a connection that was closed in this life keeps the port. */
@@ -300,9 +223,9 @@ static bool is_port_taken(const struct open_file *file, uint32_t port,
     return false;
 }
 
-/* Gives the socket a free port if it has none. Should all be in use, it shares
- * one, because the streams do not depend on their ports. */
-static void take_port(struct open_file *file)
+/* Should all ports be in use, the socket shares one, because the streams do not
+ * depend on their ports. */
+void sockets__take_port(struct open_file *file)
 {
     struct sim_kernel *kernel = file->kernel;
     for (uint32_t tries = 1; file->port == 0; tries++) {
@@ -317,21 +240,21 @@ static void take_port(struct open_file *file)
 int64_t sockets__bind(struct sim_kernel *kernel,
                       const struct sim_call_value *arguments)
 {
-    struct open_file *file = file_of(kernel, arguments);
+    struct open_file *file = kernel__file_of(kernel, arguments);
     int64_t port = arguments[1].number;
     if (file->port != 0 || file->end != NULL || port < 0 || port > MAX_PORT) {
         return -LINUX_EINVAL;
     }
     if (port != 0 && (is_port_taken(file, (uint32_t)port, true) ||
                       (file->kind == OPEN_STREAM &&
-                       option_of(file, LINUX_SO_REUSEADDR) == 0 &&
-                       option_of(file, LINUX_SO_REUSEPORT) == 0 &&
+                       sockets__option(file, LINUX_SO_REUSEADDR) == 0 &&
+                       sockets__option(file, LINUX_SO_REUSEPORT) == 0 &&
                        lingers_at(kernel, (uint32_t)port)))) {
         return -LINUX_EADDRINUSE;
     }
     file->port = (uint32_t)port;
     file->is_bound = true;
-    take_port(file);
+    sockets__take_port(file);
     return 0;
 }
 
@@ -355,7 +278,7 @@ struct open_file *sockets__at_port(const struct sim_kernel *kernel,
 int64_t sockets__names(struct sim_kernel *kernel,
                        const struct sim_call_value *arguments)
 {
-    const struct open_file *file = file_of(kernel, arguments);
+    const struct open_file *file = kernel__file_of(kernel, arguments);
     bool is_open = file->end != NULL && file->end->state == END_OPEN;
     kernel__give_number(kernel, file->port);
     kernel__give_number(kernel,
@@ -370,7 +293,7 @@ int64_t sockets__names(struct sim_kernel *kernel,
 int64_t sockets__listen(struct sim_kernel *kernel,
                         const struct sim_call_value *arguments)
 {
-    struct open_file *file = file_of(kernel, arguments);
+    struct open_file *file = kernel__file_of(kernel, arguments);
     int64_t backlog = arguments[1].number;
     if (file->kind != OPEN_STREAM || file->end != NULL) {
         return file->end != NULL ? -LINUX_EINVAL : -LINUX_EOPNOTSUPP;
@@ -379,7 +302,7 @@ int64_t sockets__listen(struct sim_kernel *kernel,
         is_port_taken(file, file->port, true)) {
         return -LINUX_EADDRINUSE;
     }
-    take_port(file);
+    sockets__take_port(file);
     file->listens = true;
     file->backlog =
         (size_t)(backlog >= 0 && backlog < MAX_BACKLOG ? backlog : MAX_BACKLOG);
@@ -406,7 +329,7 @@ void sockets__queue(struct open_file *listener, struct stream_end *end)
 int64_t sockets__accept(struct sim_kernel *kernel,
                         const struct sim_call_value *arguments)
 {
-    struct open_file *listener = file_of(kernel, arguments);
+    struct open_file *listener = kernel__file_of(kernel, arguments);
     if (listener->n_waiting == 0) {
         return listener->kind != OPEN_STREAM ? -LINUX_EOPNOTSUPP
                : listener->listens           ? -LINUX_EAGAIN
@@ -434,10 +357,10 @@ static int64_t connect_again(struct open_file *file)
     }
     end->file = NULL;
     file->end = NULL;
-    return file->error != 0 ? -take_error(file) : -LINUX_ECONNABORTED;
+    return file->error != 0 ? -sockets__take_error(file) : -LINUX_ECONNABORTED;
 }
 
-static uint32_t node_of(const struct sim_kernel *kernel, int64_t number)
+uint32_t sockets__node_of(const struct sim_kernel *kernel, int64_t number)
 {
     return number > 0 && number <= kernel->all->n ? (uint32_t)number : 0;
 }
@@ -445,13 +368,13 @@ static uint32_t node_of(const struct sim_kernel *kernel, int64_t number)
 int64_t sockets__connect(struct sim_kernel *kernel,
                          const struct sim_call_value *arguments)
 {
-    struct open_file *file = file_of(kernel, arguments);
-    uint32_t node = node_of(kernel, arguments[1].number);
+    struct open_file *file = kernel__file_of(kernel, arguments);
+    uint32_t node = sockets__node_of(kernel, arguments[1].number);
     uint32_t port = (uint16_t)arguments[2].number;
     if (file->end != NULL || file->listens) {
         return file->listens ? -LINUX_EISCONN : connect_again(file);
     }
-    take_port(file);
+    sockets__take_port(file);
     if (file->kind == OPEN_DATAGRAMS) {
         file->peer_node = node;
         file->peer_port = port;
@@ -468,256 +391,6 @@ int64_t sockets__connect(struct sim_kernel *kernel,
         packets__owe(kernel, file->end);
     }
     return -LINUX_EINPROGRESS;
-}
-
-/* --- data ----------------------------------------------------------------- */
-
-void sockets__take_datagram(struct open_file *file, uint32_t node,
-                            uint32_t port, const uint8_t *bytes, size_t size)
-{
-    if (file->n_queued_bytes > (size_t)option_of(file, LINUX_SO_RCVBUF)) {
-        return;
-    }
-    struct datagram *datagram = sim_calloc(1, sizeof *datagram + size);
-    *datagram = (struct datagram){.node = node, .port = port, .size = size};
-    memcpy(datagram->bytes, bytes, size);
-    *(file->datagrams == NULL ? &file->datagrams : &file->last_datagram->next) =
-        datagram;
-    file->last_datagram = datagram;
-    file->n_queued_bytes += size + DATAGRAM_OVERHEAD;
-    kernel__notice(file, true);
-}
-
-static void drop_datagram(struct open_file *file)
-{
-    struct datagram *datagram = file->datagrams;
-    file->datagrams = datagram->next;
-    file->n_queued_bytes -= datagram->size + DATAGRAM_OVERHEAD;
-    free(datagram);
-}
-
-/* Gives a copy of the data, and its sender. */
-static int64_t give_data(struct sim_kernel *kernel, const uint8_t *bytes,
-                         size_t size, uint32_t node, uint32_t port)
-{
-    uint8_t *copy = kernel__buffer(kernel->all, size);
-    if (size > 0) {
-        memcpy(copy, bytes, size);
-    }
-    kernel__give_bytes(kernel, copy, size);
-    kernel__give_number(kernel, node);
-    kernel__give_number(kernel, port);
-    return (int64_t)size;
-}
-
-static int64_t read_datagram(struct open_file *file, size_t size, bool peeks)
-{
-    const struct datagram *first = file->datagrams;
-    if (file->error != 0) {
-        return -take_error(file);
-    }
-    if (first == NULL) {
-        return file->reads_nothing ? give_data(file->kernel, NULL, 0, 0, 0)
-                                   : -LINUX_EAGAIN;
-    }
-    int64_t result = give_data(file->kernel, first->bytes,
-                               size < first->size ? size : first->size,
-                               first->node, first->port);
-    if (!peeks) {
-        drop_datagram(file);
-    }
-    return result;
-}
-
-int64_t sockets__segment(struct sim_kernel *kernel,
-                         const struct sim_call_value *arguments)
-{
-    int64_t size = arguments[0].number;
-    if (size < 1) {
-        return -LINUX_EINVAL;
-    }
-    kernel->segment_size = (uint32_t)(size < INT32_MAX ? size : INT32_MAX);
-    return 0;
-}
-
-/* Returns how much of `size` bytes a read takes, as if the later segments were
- * still under way. */
-static size_t split(struct sim_kernel *kernel, size_t size)
-{
-    size_t segment =
-        kernel->segment_size == 0 ? SEGMENT_SIZE : kernel->segment_size;
-    if (size <= segment || !sim_prng_chance(&kernel->prng, SPLIT_PPM)) {
-        return size;
-    }
-    return segment *
-           (size_t)sim_prng_between(&kernel->prng, 1, (size - 1) / segment);
-}
-
-/* Returns how many more bytes the end can write. */
-static size_t room_of(const struct stream_end *end)
-{
-    int64_t size = end->file != NULL && end->file->kind == OPEN_PIPE
-                       ? PIPE_SIZE
-                       : option_of(end->file, LINUX_SO_SNDBUF) +
-                             option_of(end->peer->file, LINUX_SO_RCVBUF) / 2;
-    int64_t room = size - (int64_t)(end->written - end->read);
-    return room > 0 ? (size_t)room : 0;
-}
-
-bool sockets__has_room(const struct stream_end *end)
-{
-    return room_of(end) >= end->written - end->read;
-}
-
-static int64_t read_stream(struct open_file *file, size_t size, bool peeks)
-{
-    struct sim_kernel *kernel = file->kernel;
-    struct stream_end *end = file->end;
-    struct stream_end *peer = end->peer;
-    bool is_at_end =
-        peer->has_ended || file->reads_nothing || end->state == END_GONE;
-    if (size > 0 && unread_of(end) == 0 && !peer->has_ended) {
-        if (file->error != 0 || !is_at_end) {
-            return file->error != 0 ? -take_error(file) : -LINUX_EAGAIN;
-        }
-    }
-    size_t wanted = size;
-    size = size < unread_of(end) ? size : unread_of(end);
-    size = end->is_local || peeks ? size : split(kernel, size);
-    give_data(kernel,
-              size > 0 ? peer->bytes + (peer->read - peer->first) : NULL, size,
-              peer->node, peer->port);
-    peer->read += peeks ? 0 : size;
-    if (peer->is_full && end->state == END_OPEN && sockets__has_room(peer)) {
-        packets__owe(kernel, end);
-    }
-    /* A kit may take a short read for the end of the data, as epoll(7) allows.
-     */
-    kernel__notice(file, !peeks && size < wanted && unread_of(end) > 0);
-    return (int64_t)size;
-}
-
-int64_t sockets__read(struct open_file *file, int64_t size, bool peeks)
-{
-    if (size < 0) {
-        return -LINUX_EINVAL;
-    }
-    if (file->kind == OPEN_PIPE && file->reads_nothing) {
-        return -LINUX_EBADF;
-    }
-    size = size < INT32_MAX ? size : INT32_MAX;
-    return file->kind == OPEN_DATAGRAMS
-               ? read_datagram(file, (size_t)size, peeks)
-           : file->end == NULL ? -LINUX_ENOTCONN
-                               : read_stream(file, (size_t)size, peeks);
-}
-
-int64_t sockets__recv(struct sim_kernel *kernel,
-                      const struct sim_call_value *arguments)
-{
-    return sockets__read(file_of(kernel, arguments), arguments[1].number,
-                         (arguments[2].number & LINUX_MSG_PEEK) != 0);
-}
-
-int64_t sockets__unread(struct sim_kernel *kernel,
-                        const struct sim_call_value *arguments)
-{
-    const struct open_file *file = file_of(kernel, arguments);
-    if (file->inode != NULL) {
-        return (int64_t)file->inode->live.size - (int64_t)file->offset > 0
-                   ? (int64_t)(file->inode->live.size - file->offset)
-                   : 0;
-    }
-    return file->listens             ? -LINUX_EINVAL
-           : file->end != NULL       ? (int64_t)unread_of(file->end)
-           : file->datagrams != NULL ? (int64_t)file->datagrams->size
-                                     : 0;
-}
-
-static int64_t write_datagram(struct open_file *file,
-                              const struct sim_call_value *data, uint32_t node,
-                              uint32_t port)
-{
-    bool is_pair = file->peer_node != 0 && file->peer_port == 0;
-    if (port == 0 && file->peer_port == 0 && !is_pair) {
-        return -LINUX_EDESTADDRREQ;
-    }
-    if (data->size > DATAGRAM_SIZE || file->writes_nothing) {
-        return file->writes_nothing ? -LINUX_EPIPE : -LINUX_EMSGSIZE;
-    }
-    if (file->error != 0 || (is_pair && file->twin == NULL)) {
-        return file->error != 0 ? -take_error(file) : -LINUX_ECONNREFUSED;
-    }
-    if (is_pair) {
-        sockets__take_datagram(file->twin, 0, 0, data->bytes, data->size);
-    } else {
-        take_port(file);
-        packets__send_datagram(file, port != 0 ? node : file->peer_node,
-                               port != 0 ? port : file->peer_port, data);
-    }
-    return (int64_t)data->size;
-}
-
-static void append(struct stream_end *end, const uint8_t *bytes, size_t size)
-{
-    size_t n_read = (size_t)(end->read - end->first);
-    size_t n_kept = (size_t)(end->written - end->read);
-    if (n_read > 0 && n_read >= n_kept) {
-        memmove(end->bytes, end->bytes + n_read, n_kept);
-        end->first = end->read;
-        n_read = 0;
-    }
-    end->bytes =
-        sim_grow(end->bytes, &end->capacity, n_read + n_kept + size, 1);
-    memcpy(end->bytes + n_read + n_kept, bytes, size);
-    end->written += size;
-}
-
-static int64_t write_stream(struct open_file *file,
-                            const struct sim_call_value *data)
-{
-    struct stream_end *end = file->end;
-    if (file->error != 0) {
-        return -take_error(file);
-    }
-    if (end == NULL || end->state == END_GONE || end->is_shut ||
-        (end->is_local &&
-         (end->peer->file == NULL ||
-          (file->kind != OPEN_PIPE && end->peer->file->reads_nothing)))) {
-        return -LINUX_EPIPE;
-    }
-    if (end->state == END_CONNECTING || data->size == 0) {
-        return end->state == END_CONNECTING ? -LINUX_EAGAIN : 0;
-    }
-    size_t room = end->is_full ? 0 : room_of(end);
-    size_t size = data->size < room ? data->size : room;
-    end->is_full = size == room;
-    if (size == 0 || (size < data->size && file->kind == OPEN_PIPE &&
-                      data->size <= ATOMIC_PIPE_SIZE)) {
-        return -LINUX_EAGAIN;
-    }
-    append(end, data->bytes, size);
-    packets__owe(file->kernel, end);
-    return (int64_t)size;
-}
-
-int64_t sockets__write(struct open_file *file,
-                       const struct sim_call_value *data, uint32_t node,
-                       uint32_t port)
-{
-    if (file->kind == OPEN_PIPE && file->writes_nothing) {
-        return -LINUX_EBADF;
-    }
-    return file->kind == OPEN_DATAGRAMS ? write_datagram(file, data, node, port)
-                                        : write_stream(file, data);
-}
-
-int64_t sockets__send(struct sim_kernel *kernel,
-                      const struct sim_call_value *arguments)
-{
-    return sockets__write(file_of(kernel, arguments), &arguments[1],
-                          node_of(kernel, arguments[2].number),
-                          (uint16_t)arguments[3].number);
 }
 
 /* --- closing -------------------------------------------------------------- */
@@ -748,7 +421,7 @@ static void stop_listening(struct open_file *listener)
 int64_t sockets__shutdown(struct sim_kernel *kernel,
                           const struct sim_call_value *arguments)
 {
-    struct open_file *file = file_of(kernel, arguments);
+    struct open_file *file = kernel__file_of(kernel, arguments);
     struct stream_end *end = file->end;
     int64_t how = arguments[1].number;
     if (how < LINUX_SHUT_RD || how > LINUX_SHUT_RDWR) {
@@ -785,14 +458,14 @@ void sockets__close(struct open_file *file)
     struct stream_end *end = file->end;
     stop_listening(file);
     while (file->datagrams != NULL) {
-        drop_datagram(file);
+        sockets__drop_datagram(file);
     }
     if (file->twin != NULL) {
         file->twin->twin = NULL;
     }
     if (end != NULL) {
-        bool aborts =
-            unread_of(end) > 0 || option_of(file, LINUX_SO_LINGER) == 0;
+        bool aborts = sockets__unread_of(end) > 0 ||
+                      sockets__option(file, LINUX_SO_LINGER) == 0;
         end->file = NULL;
         if (end->state == END_CONNECTING) {
             end->state = END_GONE;
