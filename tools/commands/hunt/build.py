@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """Builds mutants of raft/ as shared objects for --node: FOLDER/NAME.so, with
-NAME.patch beside it, and control.so without a change. Prints them as JSON.
+NAME.patch beside it, and control.so without a change. With --node, they are those of a
+Raft in Python or Go instead (programs.py). Prints them as JSON.
 
 `raftsim hunt` calls this. CC and CFLAGS choose the compiler and add flags."""
 
@@ -17,7 +18,8 @@ import tempfile
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-from changes import Change, Source, draw
+from changes import Change, Source, draw, patch_of
+from programs import Program
 
 TOP = Path(__file__).resolve().parents[3]
 
@@ -70,9 +72,8 @@ class Builder:
         """Builds with these texts in place of files, such as "raft/log.c"."""
         (self.folder / f"{name}.so").unlink(missing_ok=True)
         (self.folder / f"{name}.patch").write_text("".join(
-            line for file, text in files.items() for line in difflib.unified_diff(
-                read(TOP / file).splitlines(True), text.splitlines(True),
-                f"a/{file}", f"b/{file}")), encoding="utf-8")
+            patch_of(file, read(TOP / file), text) for file, text in files.items()),
+            encoding="utf-8")
         reached = files if files.keys() <= self.objects.keys() else self.objects
         with tempfile.TemporaryDirectory() as scratch:
             (Path(scratch) / "raft").mkdir()
@@ -107,24 +108,41 @@ def choose(changes: list[Change], options: argparse.Namespace) -> list[Change]:
     for name in names:
         if name not in known:
             near = difflib.get_close_matches(name, known, 1)
+            whose = "of today's raft/" if options.node is None else "of these sources"
             sys.exit(f"raftsim: --only: there is no mechanical mutant '{name}' "
-                     + ("of today's raft/" if options.draw is None else "in this draw")
+                     + (whose if options.draw is None else "in this draw")
                      + (f"; the nearest is '{near[0]}'" if near else ""))
     return [change for change in changes if change.name in names]
 
 
-def build_all(options: argparse.Namespace, pool: ThreadPoolExecutor) -> object:
+def describe(c: Change, file: str, built: bool) -> dict[str, object]:
+    return {"name": c.name, "file": file, "line": c.line, "function": c.function,
+            "old": " ".join(c.old.split()), "new": c.new, "built": built}
+
+
+def build_programs(options: argparse.Namespace, pool: ThreadPoolExecutor) -> object:
+    program = Program(options.node, options.source, options.folder.resolve())
+    changes = program.changes()
+    chosen = choose(changes, options)
+    control = program.build(options.raftsim, None)
+
+    def of_change(c: Change) -> object:
+        node = program.build(options.raftsim, c)
+        return describe(c, c.file, node is not None) | {"node": node}
+
+    return {"possible": len(changes), "node": control,
+            "mutants": [*pool.map(of_change, chosen)]}
+
+
+def build_library(options: argparse.Namespace, pool: ThreadPoolExecutor) -> object:
     texts = {path.name: read(path) for path in sorted(TOP.glob("raft/*.[ch]"))}
     changes = [c for file, text in texts.items() for c in Source(file, text).changes()]
     chosen = choose(changes, options)
     builder = Builder(options.folder.resolve(), options.archive.resolve(), pool)
 
     def of_change(c: Change) -> object:
-        return {
-            "name": c.name, "file": f"raft/{c.file}", "line": c.line,
-            "function": c.function, "old": " ".join(c.old.split()), "new": c.new,
-            "built": builder.build(c.name, {f"raft/{c.file}": c.apply(texts[c.file])}),
-        }
+        file = f"raft/{c.file}"
+        return describe(c, file, builder.build(c.name, {file: c.apply(texts[c.file])}))
 
     def of_patch(path: Path) -> object:
         return {"name": path.stem, "built": builder.build(path.stem, patched(path))}
@@ -145,15 +163,20 @@ def main() -> None:
     parser.add_argument("--only", metavar="NAME,...", help="these mechanical mutants")
     parser.add_argument("--patch", type=Path, nargs="+", default=[],
                         help="a mutant for each of these patches")
+    parser.add_argument("--node", type=Path, help="a Raft in Python or Go")
+    parser.add_argument("--source", type=Path, action="append", default=[],
+                        help="one of its files that is changed")
+    parser.add_argument("--raftsim", default="raftsim", help="the command that builds Go")
     parser.add_argument("--jobs", type=int, default=os.cpu_count())
     options = parser.parse_args()
     pool = ThreadPoolExecutor(options.jobs)
     try:
-        print(json.dumps(build_all(options, pool)))
+        build = build_library if options.node is None else build_programs
+        print(json.dumps(build(options, pool)))
     except subprocess.CalledProcessError as error:
         sys.exit(f"raftsim: {shlex.join(error.cmd)} failed:\n"
                  + (error.stderr or error.stdout).decode(errors="replace"))
-    except OSError as error:
+    except (OSError, UnicodeError) as error:
         sys.exit(f"raftsim: cannot build mutants: {error}")
     except KeyboardInterrupt:
         sys.exit(130)

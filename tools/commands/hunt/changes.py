@@ -4,6 +4,7 @@ Only the bodies of functions change, and no assertion. The file is read as token
 not parsed. That is enough for the layout of this project, in which a binary operator
 has a space on both sides and each branch has braces."""
 
+import difflib
 import hashlib
 import re
 from collections.abc import Iterator
@@ -58,15 +59,26 @@ class Change:
     old: str
     new: str
     word: str
+    code: str  # what is written, which means `new`
 
     @property
     def name(self) -> str:
-        return f"{self.file}-{self.line}-{self.column}-{self.word}"
+        return f"{self.file.replace('/', '-')}-{self.line}-{self.column}-{self.word}"
 
     def apply(self, text: str) -> str:
         """Returns the changed text, in which all lines keep their numbers."""
-        new = self.new + "\n" * self.old.count("\n")
-        return text[:self.start] + new + text[self.start + len(self.old):]
+        return text[:self.start] + self.code + text[self.start + len(self.old):]
+
+
+def change_at(file: str, text: str, function: str, start: int, end: int, new: str,
+              word: str, code: str) -> Change:
+    line, column = text.count("\n", 0, start) + 1, start - text.rfind("\n", 0, start)
+    return Change(file, function, line, column, start, text[start:end], new, word, code)
+
+
+def patch_of(file: str, old: str, new: str) -> str:
+    return "".join(difflib.unified_diff(old.splitlines(True), new.splitlines(True),
+                                        f"a/{file}", f"b/{file}"))
 
 
 class Source:
@@ -95,10 +107,8 @@ class Source:
                 at = self.partner(at + 1)
             for first, last, new, word in self.edits(at):
                 start, stop = self.tokens[first].start(), self.tokens[last].end()
-                line = self.text.count("\n", 0, start) + 1
-                column = start - self.text.rfind("\n", 0, start)
-                old = self.text[start:stop]
-                yield Change(self.file, function, line, column, start, old, new, word)
+                yield change_at(self.file, self.text, function, start, stop, new, word,
+                                new + "\n" * self.text.count("\n", start, stop))
             at += 1
 
     def edits(self, at: int) -> Iterator[tuple[int, int, str, str]]:

@@ -16,12 +16,20 @@
 static const char *const usual_scenarios[] = {
     "scenarios/swarm.json", "scenarios/swarm-leases.json", NULL};
 
+static const char *const programs_scenarios[] = {"test/elections",
+                                                 "test/replication",
+                                                 "test/partitions",
+                                                 "test/figure-8",
+                                                 "test/crashes",
+                                                 "test/disks",
+                                                 NULL};
+
 struct command {
     struct hunt_options hunt;
-    const char *mutants, *build, *only, *output, *json;
+    const char *mutants, *build, *only, *output, *json, *node;
     uint64_t starts, share_ppm, draw, runs;
     struct option_number seed;
-    struct arguments scenarios; /* as typed */
+    struct arguments scenarios, sources; /* as typed */
 };
 
 static const struct option_row options[] = {
@@ -44,6 +52,19 @@ static const struct option_row options[] = {
      .type = &option_number,
      .offset = offsetof(struct command, seed),
      .help = "Seed of the draw (default: 1)."},
+    {.name = "node",
+     .value = "FILE.py|FOLDER",
+     .type = &option_text,
+     .offset = offsetof(struct command, node),
+     .hint = HINT_FILE,
+     .help = "Draw from this Raft in Python or Go, instead of from raft/."},
+    {.name = "source",
+     .value = "FILE",
+     .type = &option_list,
+     .offset = offsetof(struct command, sources),
+     .hint = HINT_FILE,
+     .help = "File of that Raft to change; may be given several times. "
+             "Required with --node."},
     {.name = "runs",
      .value = "N",
      .type = &option_count,
@@ -68,7 +89,8 @@ static const struct option_row options[] = {
      .help = "Scenario to hunt all mutants with; may be given several times "
              "(default: those that a mutant's header names, or else "
              "scenarios/swarm.json and scenarios/swarm-leases.json; for "
-             "mechanical mutants, all swarms)."},
+             "mechanical mutants, all swarms; with --node, six topics of "
+             "'raftsim test')."},
     {.group = jobs_option, .offset = offsetof(struct command, hunt.workers)},
     {.name = "budget",
      .value = "TIME",
@@ -148,6 +170,11 @@ static const char *problem_of_kind(const struct command *command)
                "out "
                "--mutants";
     }
+    if ((command->node != NULL) != (command->sources.count > 0) ||
+        (command->node != NULL && command->mutants != NULL)) {
+        return "--node and --source need each other, and are for mechanical "
+               "mutants";
+    }
     if (command->seed.given && command->draw == 0) {
         return "--seed is that of a draw; add --draw N";
     }
@@ -209,13 +236,16 @@ static struct arguments find_scenarios(const struct command *command)
 {
     const struct arguments *given = &command->scenarios;
     struct arguments paths = {0};
-    if (given->count == 0 && command->mutants == NULL) {
+    if (given->count == 0 && command->mutants == NULL &&
+        command->node == NULL) {
         add_swarms(&paths);
     }
     if (paths.count > 0) {
         return paths;
     }
-    const char *const *name = given->count > 0 ? given->argv : usual_scenarios;
+    const char *const *name = given->count > 0        ? given->argv
+                              : command->node != NULL ? programs_scenarios
+                                                      : usual_scenarios;
     for (; *name != NULL; name++) {
         char *path = shipped_find(*name);
         arguments_add(&paths, "%s", path);
@@ -342,6 +372,8 @@ static enum exit_code hunt_mechanical(const struct command_line *line)
     const struct command *command = line->values;
     const struct mechanical_options wanted = {
         .build = command->build,
+        .node = command->node,
+        .sources = &command->sources,
         .count = command->draw,
         .seed = command->seed.given ? command->seed.value : 1,
         .only = command->only,

@@ -87,8 +87,12 @@ static const struct help_line mechanical[] = {
      "--build as NAME.so, for --node, with the change in NAME.patch. That "
      "takes the checkout that this command was built from, Python and a C "
      "compiler: cc, or what CC and CFLAGS say."},
+    {NULL, "With --node, the files of --source change instead. Each mutant is "
+           "a folder NAME: a copy of the folder of FILE.py, or of the Go "
+           "module, in which it is built as raftsim-node. Scenarios run as "
+           "with --portable. A mutant that cannot start is found by 'exit 2'."},
     {NULL,
-     "The control, control.so, has no change, and has to pass all runs first. "
+     "The control has no change, and has to pass all runs first. "
      "Then each mutant makes the same runs, from seed 1 on, until one fails:"},
     {"found by a check",
      "A run failed. The table names the check and the run."},
@@ -133,6 +137,11 @@ static const struct help_line examples[] = {
            "them alone:"},
     {"raftsim hunt --draw 200 --seed 7 --rules --build build/drawn", NULL},
     {"raftsim hunt --only NAME --rules --build build/drawn", NULL},
+    {NULL, "Measure a draw from a Raft in Python:"},
+    {"raftsim hunt --draw 20 --runs 60 --build build/python \\", NULL},
+    {"    --node tests/python/threaded.py --source "
+     "tests/python/threaded_raft.py",
+     NULL},
     {NULL, NULL},
 };
 

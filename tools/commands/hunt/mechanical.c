@@ -38,6 +38,13 @@ static struct arguments builder_words(const struct mechanical_options *options)
     if (options->only != NULL) {
         arguments_add(&words, "--only=%s", options->only);
     }
+    if (options->node != NULL) {
+        arguments_add(&words, "--node=%s", options->node);
+        arguments_add(&words, "--raftsim=%s", options->executable);
+    }
+    for (size_t i = 0; i < options->sources->count; i++) {
+        arguments_add(&words, "--source=%s", options->sources->argv[i]);
+    }
     arguments_add(&words, "--");
     arguments_add(&words, "%s", archive);
     arguments_add(&words, "%s", options->build);
@@ -75,9 +82,13 @@ static cJSON *call_builder(const struct arguments *words)
 static void init_mutant(struct mechanical_mutant *mutant,
                         struct mechanical *hunt, const cJSON *change)
 {
-    char *path = sim_format("%s/%s.so", hunt->options.build,
-                            change != NULL ? json_text_or_empty(change, "name")
-                                           : "control");
+    char *path =
+        hunt->options.node != NULL
+            ? sim_strdup(json_text_or_empty(
+                  change != NULL ? change : hunt->built, "node"))
+            : sim_format("%s/%s.so", hunt->options.build,
+                         change != NULL ? json_text_or_empty(change, "name")
+                                        : "control");
     *mutant = (struct mechanical_mutant){
         .hunt = hunt, .change = change, .path = path};
     if (cJSON_IsFalse(json_member(change, "built"))) {
@@ -212,10 +223,15 @@ static struct job *job_of(struct mechanical_mutant *mutant, uint64_t silence_us)
         .n_files = options->n_scenarios,
         .limits = {.silence_us = silence_us,
                    .memory_bytes = WORKERS_MEMORY_BYTES},
+        /* A kit refuses a Raft that cannot start, as a mutant may not. */
+        .refusal = options->node != NULL && mutant->change != NULL
+                       ? REFUSAL_NEVER
+                       : REFUSAL_WITH_REASON,
         .take = take_outcome,
         .end = end_job,
     };
     mutant->job.request.node = mutant->path;
+    mutant->job.request.portable = options->node != NULL;
     mutant->job.request.until_failure = true;
     mutant->job.request.seeds = (struct option_seeds){
         .given = true,

@@ -1,5 +1,6 @@
 /* A hunt of mechanical mutants: raft/ with one operator, condition or statement
- * changed (changes.py), each built as a shared object (build.py).
+ * changed (changes.py), each built as a shared object (build.py); or a Raft in
+ * Python or Go with such a change (programs.py).
  *
  * The control, which has no change, makes all runs first. Each mutant then
  * makes the same runs until one fails. If none does, their hashes say whether
@@ -13,11 +14,13 @@
 #define MECHANICAL_MAX_RUNS 10000000u
 
 struct mechanical_options {
-    const char *build; /* the folder for the shared objects */
-    uint64_t count;    /* how many are drawn; 0: only those of `only` */
-    uint64_t seed;     /* for the draw */
-    const char *only;  /* names, with commas between; NULL: all of the draw */
-    uint64_t runs;     /* the most for each mutant */
+    const char *build;               /* the folder for the shared objects */
+    const char *node;                /* a Raft in Python or Go; NULL: raft/ */
+    const struct arguments *sources; /* its files that are changed */
+    uint64_t count;   /* how many are drawn; 0: only those of `only` */
+    uint64_t seed;    /* for the draw */
+    const char *only; /* names, with commas between; NULL: all of the draw */
+    uint64_t runs;    /* the most for each mutant */
     const char *executable; /* what the workers run */
     const char *const *scenarios;
     uint32_t n_scenarios, workers;
@@ -38,7 +41,7 @@ struct mechanical_mutant {
     struct job job;
     struct mechanical *hunt;
     const cJSON *change; /* as build.py describes it; NULL: the control */
-    char *path;          /* the shared object's */
+    char *path;          /* for --node */
     enum mechanical_result result;
     char found_by[FAILURE_CHECK_SIZE];
     uint64_t n_changed; /* runs that passed with another hash */

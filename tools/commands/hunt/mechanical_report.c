@@ -107,8 +107,9 @@ void mechanical_print(const struct mechanical *hunt, bool markdown, FILE *out)
     if (hunt->control.scenario != NULL) {
         char *command = command_of(&hunt->control);
         fprintf(out,
-                "FALSE ALARM: raft/ fails without a change (%s), so no mutant "
+                "FALSE ALARM: %s fails without a change (%s), so no mutant "
                 "was run. To reproduce it:\n\n    %s\n",
+                hunt->options.node != NULL ? hunt->options.node : "raft/",
                 hunt->control.found_by, command);
         free(command);
         return;

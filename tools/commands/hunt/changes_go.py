@@ -1,0 +1,108 @@
+"""The mechanical changes of a Go file, which are those of changes.py.
+
+The file is read as tokens, in the layout of gofmt. What is dropped stays in the text as
+dead code, because Go refuses variables and imports that are not used."""
+
+import re
+from collections.abc import Iterator
+
+from changes import ANYWHERE, BINARY, CLOSING, Change, change_at
+
+TOKEN = re.compile(
+    r"""(?P<skipped> /\*.*?\*/ | //[^\n]* )
+      | "(?:\\.|[^"\\])*" | '(?:\\.|[^'\\])*' | `[^`]*` | \d[\w.]*(?:(?<=[eE])[-+]\d+)?
+      | \w+ | <- | \+\+ | -- | && | \|\| | <<=? | >>=? | &\^=? | [-+*/%&|^<>=!:]= | \S""",
+    re.VERBOSE | re.DOTALL,
+)
+ACTS = re.compile(r"([-+*/%&|^]|<<|>>|&\^)?=|\+\+|--|<-|\(")
+JUMPS = {"return", "break", "continue"}
+KEYWORDS = JUMPS | {"if", "else", "for", "switch", "select", "case", "default", "var",
+                    "const", "type", "func", "range", "goto", "fallthrough", "chan"}
+
+# These also stand before a type or a single operand, which gofmt joins them to.
+PREFIXES = {"*", "&"}
+
+
+class GoSource:
+    def __init__(self, file: str, text: str) -> None:
+        self.file, self.text = file, text
+        self.tokens = [m for m in TOKEN.finditer(text) if not m["skipped"]]
+        self.words = [m[0] for m in self.tokens]
+
+    def changes(self) -> Iterator[Change]:
+        function, at = "", 0
+        while at < len(self.words):
+            if self.words[at] == "func" and self.begins_line(at):
+                name = self.after(at + 1) if self.words[at + 1] == "(" else at + 1
+                function = self.words[name]
+            if self.words[at] == "{" and function and self.ends_line(self.after(at) - 1):
+                for inner in range(at + 1, self.after(at) - 1):
+                    for first, last, new, word, code in self.edits(inner):
+                        start, end = self.tokens[first].start(), self.tokens[last].end()
+                        yield change_at(self.file, self.text, function, start, end, new,
+                                        word, code.replace("%s", self.text[start:end]))
+            at = self.after(at)
+            function = "" if self.ends_line(at - 1) else function
+
+    def edits(self, at: int) -> Iterator[tuple[int, int, str, str, str]]:
+        """Yields first and last token, new text, word, and code with %s for the old."""
+        word = self.words[at]
+        if word in ANYWHERE or word in BINARY and self.is_binary(at):
+            new, name = (ANYWHERE | BINARY)[word]
+            yield at, at, new, name, new
+        elif word == "if":
+            first = end = at + 1
+            while self.words[end] != "{":
+                first = end + 1 if self.words[end] == ";" else first
+                end = self.after(end)
+            yield first, end - 1, "true", "always", "true || (%s)"
+            yield first, end - 1, "false", "never", "false && (%s)"
+        if (last := self.end_of_statement(at)) is not None:
+            yield at, last, "", "drop", "if false { %s }"
+
+    def is_binary(self, at: int) -> bool:
+        return self.ends_operand(at - 1) and not self.begins_line(at) and (
+            self.words[at] not in PREFIXES or self.text[self.tokens[at].end()].isspace()
+            or self.tokens[at - 1].end() == self.tokens[at].start()
+            and self.words[at - 1] != "]")
+
+    def end_of_statement(self, at: int) -> int | None:
+        """Returns the last token of a call, an assignment, or a jump without a value."""
+        word = self.words[at]
+        if not self.begins_line(at) or not (self.words[at - 1] in "{:"
+                                            or self.ends_statement(at - 1)):
+            return None
+        if word in JUMPS and self.ends_line(at):
+            return at
+        if word in KEYWORDS or not (word.isidentifier() or word in ("*", "<-")):
+            return None
+        acts = False
+        while self.words[at] not in (":=", ":", *CLOSING.values()):
+            acts = acts or bool(ACTS.fullmatch(self.words[at]))
+            at = self.after(at)
+            if self.ends_line(at - 1) and self.ends_statement(at - 1):
+                return at - 1 if acts else None
+        return None  # a declaration, a label, or a part of a composite literal
+
+    def ends_operand(self, at: int) -> bool:
+        word = self.words[at]
+        return word not in KEYWORDS and (word[-1].isalnum() or word[-1] in "_)]}\"'`")
+
+    def ends_statement(self, at: int) -> bool:
+        """Tells whether Go puts a semicolon after this token at the end of a line."""
+        return self.ends_operand(at) or self.words[at] in {"++", "--", *JUMPS}
+
+    def ends_line(self, at: int) -> bool:
+        return at + 1 == len(self.tokens) or self.begins_line(at + 1)
+
+    def begins_line(self, at: int) -> bool:
+        return "\n" in self.text[self.tokens[at - 1].end():self.tokens[at].start()]
+
+    def after(self, at: int) -> int:
+        """Returns the next token, or that after the bracket which closes this one."""
+        depth = 0
+        while True:
+            depth += (self.words[at] in CLOSING) - (self.words[at] in CLOSING.values())
+            at += 1
+            if depth <= 0:
+                return at

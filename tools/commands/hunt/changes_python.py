@@ -1,0 +1,97 @@
+"""The mechanical changes of a Python file, which are those of changes.py."""
+
+import ast
+import itertools
+import re
+from collections.abc import Iterator
+
+from changes import BINARY, Change, change_at
+
+OPERATORS = BINARY | {
+    "and": ("or", "or"),
+    "or": ("and", "and"),
+    "in": ("not in", "not"),
+    "not in": ("in", "drop"),
+    "is": ("is not", "not"),
+    "is not": ("is", "drop"),
+    "//": ("*", "times"),
+}
+
+# What stands between two operands, beside brackets and comments.
+OPERATOR = re.compile(r"(?:[\s()\\]|#.*\n)*((?:is not|not in)|\w+|[^\s\w()\\#]+)")
+
+DROPPED = (ast.Assign, ast.AugAssign, ast.Delete, ast.Break, ast.Continue)
+
+# The positions within an f-string depend on the version of Python.
+SKIPPED = (ast.Assert, ast.JoinedStr)
+
+Edit = tuple[int, int, str, str, str]  # start, end, new text, word, and code
+
+
+def operands(node: ast.AST) -> list[ast.expr]:
+    if isinstance(node, ast.Compare):
+        return [node.left, *node.comparators]
+    if isinstance(node, ast.BinOp):
+        return [node.left, node.right]
+    if isinstance(node, ast.AugAssign):
+        return [node.target, node.value]
+    return node.values if isinstance(node, ast.BoolOp) else []
+
+
+def can_be_dropped(node: ast.AST) -> bool:
+    return (isinstance(node, DROPPED) or isinstance(node, ast.Return) and not node.value
+            or isinstance(node, ast.Expr) and not isinstance(node.value, ast.Constant))
+
+
+class PythonSource:
+    def __init__(self, file: str, text: str) -> None:
+        self.file, self.text = file, text
+        self.lines = text.split("\n")
+        self.starts = [0, *itertools.accumulate(len(line) + 1 for line in self.lines)]
+
+    def changes(self) -> Iterator[Change]:
+        found = self.within(ast.parse(self.text, self.file), "")
+        return iter(sorted(found, key=lambda change: change.start))
+
+    def within(self, node: ast.AST, function: str) -> Iterator[Change]:
+        if isinstance(node, SKIPPED):
+            return
+        for edit in self.edits(node) if function else ():
+            yield change_at(self.file, self.text, function, *edit)
+        children: list[ast.AST] = list(ast.iter_child_nodes(node))
+        if isinstance(node, (ast.FunctionDef, ast.AsyncFunctionDef)):
+            function, children = node.name, list(node.body)
+        for child in children:
+            yield from self.within(child, function)
+
+    def span(self, node: ast.AST) -> tuple[int, int]:
+        """Returns offsets in characters. The parser counts a line's bytes."""
+        def offset(line: int | None, column: int | None) -> int:
+            assert line is not None
+            before = self.lines[line - 1].encode()[:column].decode()
+            return self.starts[line - 1] + len(before)
+
+        assert isinstance(node, (ast.expr, ast.stmt))
+        return (offset(node.lineno, node.col_offset),
+                offset(node.end_lineno, node.end_col_offset))
+
+    def edits(self, node: ast.AST) -> Iterator[Edit]:
+        for left in operands(node)[:-1]:
+            found = OPERATOR.match(self.text, self.span(left)[1])
+            if found and found[1] in OPERATORS:
+                new, word = OPERATORS[found[1]]
+                yield *found.span(1), new, word, new
+        if isinstance(node, (ast.If, ast.IfExp)):
+            start, end = self.span(node.test)
+            yield start, end, "True", "always", f"True or ({self.text[start:end]})"
+            yield start, end, "False", "never", f"False and ({self.text[start:end]})"
+        elif isinstance(node, ast.UnaryOp) and isinstance(node.op, ast.Not):
+            start = self.span(node)[0]
+            yield start, start + len("not"), "", "drop", "not not"
+        elif isinstance(node, ast.Constant) and isinstance(node.value, bool):
+            new = str(not node.value)
+            yield *self.span(node), new, new.lower(), new
+        elif can_be_dropped(node):
+            start, end = self.span(node)
+            breaks = "\n" * self.text.count("\n", start, end)
+            yield start, end, "", "drop", f"({breaks})"

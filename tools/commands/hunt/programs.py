@@ -1,0 +1,67 @@
+"""Mutants of a Raft in Python or Go. Each is a copy of its folder, with one change."""
+
+import shutil
+import subprocess
+import sys
+from pathlib import Path
+
+from changes import Change, patch_of
+from changes_go import GoSource
+from changes_python import PythonSource
+
+LANGUAGES: dict[str, type[PythonSource | GoSource]] = {".py": PythonSource,
+                                                       ".go": GoSource}
+
+
+class Program:
+    """`node` is a file of Python or a folder of Go, as for --node."""
+
+    def __init__(self, node: Path, sources: list[Path], folder: Path) -> None:
+        self.folder = folder
+        self.suffix = ".go" if node.is_dir() else ".py"
+        if not node.is_dir() and not (node.suffix == ".py" and node.is_file()):
+            sys.exit(f"raftsim: --node {node}: hunt needs a file *.py or a folder of Go")
+        node = node.resolve()
+        modules = [top for top in (node, *node.parents) if (top / "go.mod").exists()]
+        self.top = node.parent if node.is_file() else (modules or [node])[0]
+        self.node = node.relative_to(self.top)
+        if self.top.is_relative_to(folder):
+            sys.exit("raftsim: --build contains the Raft; give the mutants a folder of "
+                     "their own")
+        self.texts: dict[str, str] = {}
+        for source in sources:
+            if source.suffix != self.suffix or self.top not in source.resolve().parents:
+                sys.exit(f"raftsim: --source {source}: it has to be a file "
+                         f"*{self.suffix} in or below {self.top}")
+            self.texts[str(source.resolve().relative_to(self.top))] = source.read_text(
+                encoding="utf-8-sig")
+
+    def changes(self) -> list[Change]:
+        found: list[Change] = []
+        for file, text in self.texts.items():
+            try:
+                found += LANGUAGES[self.suffix](file, text).changes()
+            except (SyntaxError, IndexError):
+                sys.exit(f"raftsim: --source {file} has an error of syntax")
+        return found
+
+    def left_out(self, folder: str, names: list[str]) -> list[str]:
+        return [name for name in names if name in (".git", "__pycache__")
+                or Path(folder, name) == self.folder]
+
+    def build(self, raftsim: str, change: Change | None) -> str | None:
+        """Returns the word for --node, or None if the change does not compile."""
+        copy = self.folder / (change.name if change else "control")
+        shutil.copytree(self.top, copy, ignore=self.left_out, dirs_exist_ok=True)
+        if change:
+            old = self.texts[change.file]
+            (copy / change.file).write_text(change.apply(old), encoding="utf-8")
+            (self.folder / f"{change.name}.patch").write_text(
+                patch_of(change.file, old, change.apply(old)), encoding="utf-8")
+        if self.suffix == ".py":
+            return str(copy / self.node)
+        node = str(copy / "raftsim-node")
+        built = subprocess.run(
+            [raftsim, "build-go", str(copy / self.node), "-o", node],
+            stdout=subprocess.PIPE, stderr=subprocess.STDOUT, check=change is None)
+        return node if built.returncode == 0 else None
