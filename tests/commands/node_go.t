@@ -258,12 +258,20 @@ One place is one cause, whatever the state in its text. That of an assertion is 
 
 ## An endless step is stopped (long)
 
-Without raftsim, whose patience a loaded machine could exhaust first.
+Without raftsim, whose patience a loaded machine could exhaust first. `answer` replies to
+the calls with which the program writes a file of 18 bytes as it starts.
 
   $ slow
   $ build $rafts/odd -o odd
-  $ echo '{"input": "start", "node": 1, "nodes": 1, "life": 1}' | refused ./odd spins |
-  >     sed 's/ in .*main.go:[0-9]*$/ in main.go/'
+  $ answer() {
+  >     echo '{"input": "start", "node": 1, "nodes": 1, "life": 1}'
+  >     while read -r line; do
+  >         case $line in '["write'*) echo '[18,[]]' ;; '["'*) echo '[0,[]]' ;; *) echo "$line" >&2 ;; esac
+  >     done
+  > }
+  $ mkfifo replies
+  $ spin() { ./odd spins <replies | answer >replies; }
+  $ refused spin | sed 's/ in .*main.go:[0-9]*$/ in main.go/'
   raftsim: a goroutine keeps running in main.go
   {"error":"a goroutine has run for seconds without blocking. If it polls a variable, the loop needs a lock, a select or a sleep"}
 

@@ -12,5 +12,7 @@ for name in batches empty-acknowledgement late-acknowledgement refusal-at-once \
     role-not-shown; do
     "$1" test --node "$2/$name.so" --runs 300 --failures "$scratch" --rules
 done
+raftsim=$(realpath "$1")
 cd "$top"
-"$1" test --node "python3 tools/nodes/template.py" --runs 60 --failures "$scratch" --rules
+"$raftsim" test --node "python3 tools/nodes/template.py" --runs 60 \
+    --failures "$scratch" --rules
