@@ -1,3 +1,5 @@
+#undef NDEBUG
+#include <assert.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -157,6 +159,7 @@ void fs__apply(const struct fs_change *change, bool is_live)
     if (change->kind == FS_SYNC) {
         return;
     }
+    assert(inode != NULL); /* only a sync can be of all files */
     struct sim_fs_content *content = is_live ? &inode->live : &inode->durable;
     if (change->kind == FS_NAME) {
         fs__set_name(inode, is_live, (const char *)change->bytes,
@@ -279,7 +282,11 @@ static bool mark_partners(const struct sim_fs *fs, size_t count)
     for (size_t i = 0; i + 1 < count; i++) {
         struct sim_inode *one = fs->changes[i].inode;
         struct sim_inode *other = fs->changes[i + 1].inode;
-        if (fs->changes[i].is_joined && one->is_marked != other->is_marked) {
+        if (!fs->changes[i].is_joined) {
+            continue;
+        }
+        assert(one != NULL && other != NULL); /* the folders of a rename */
+        if (one->is_marked != other->is_marked) {
             one->is_marked = other->is_marked = has_marked = true;
         }
     }

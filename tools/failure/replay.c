@@ -37,14 +37,14 @@ void replay_run(struct artifact *artifact, struct runner_options *options,
 {
     struct sim_options *simulation = &options->simulation;
     bool twice = artifact->failure.type == FAILURE_NOT_REPEATABLE;
-    *replay = (struct replay){.follows = artifact->recording != NULL && !twice,
-                              .twice = twice};
+    struct sim_recording *followed = twice ? NULL : artifact->recording;
+    *replay = (struct replay){.follows = followed != NULL, .twice = twice};
     simulation->seed = artifact->seed;
     simulation->max_steps = artifact->max_steps;
     simulation->max_time_us = artifact->max_time_us;
-    simulation->recording = replay->follows ? artifact->recording : NULL;
-    if (replay->follows) {
-        sim_recording_follow(artifact->recording);
+    simulation->recording = followed;
+    if (followed != NULL) {
+        sim_recording_follow(followed);
     }
     if (twice) {
         replay->differs = runner_run_twice(artifact->scenario, options, NULL,
@@ -59,8 +59,8 @@ void replay_run(struct artifact *artifact, struct runner_options *options,
                             artifact->machine_version) &&
         (!replay->same_hash || replay->failure.type == FAILURE_NONE);
     replay->end = end_of(artifact, outcome, replay);
-    if (replay->follows) {
-        replay->parting = artifact->recording->parting;
+    if (followed != NULL) {
+        replay->parting = followed->parting;
     }
 }
 
