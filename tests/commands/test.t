@@ -90,12 +90,6 @@ The lines of causes, without the numbers that depend on the swarms.
   $ check --node $tick $(unwrap <out | pick -o -e '--runs [0-9]+') | tail -n 1
   PASSED: 51 runs
 
-## The runs that were enough for a released floor still reach its last run
-
-  $ for runs in 53 54; do check --node ../tests/python/threaded.py --runs $runs --shard 58/58 | tail -n 1; done
-  UNDECIDED: 0 runs
-  SHARD PASSED: 1 run
-
 ## The floor has only the sizes of cluster that a program supports
 
   $ sed 's/"stays_alive": True/&, "min_nodes": 3, "max_nodes": 3/' ../tools/nodes/template.py >three.py

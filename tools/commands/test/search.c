@@ -98,23 +98,12 @@ static void add_topics(struct test_stage *stage, struct seed_counts *counts,
     }
 }
 
-/* Scripts give the size of a released floor as --runs. Such a number grows with
- * the floor, or they could no longer pass. */
 static void measure_floor(struct test *test)
 {
-    uint64_t floor = 0;
-    uint64_t released = 0;
+    struct test_verdict *verdict = &test->verdict;
     for (uint64_t place = 0; place < test_first_place(TEST_FOLLOW_UP);
          place++) {
-        uint64_t runs = most_seeds(test, place, true);
-        test->verdict.floor[test_topic_at(place)] += runs;
-        floor += runs;
-        released += test_scenario_at(place).is_added ? 0 : runs;
-    }
-    if (test->runs >= released && test->runs < floor) {
-        test->runs = floor;
-        test->progress.n_runs =
-            test_share(floor, test->plan.shard, test->plan.shards);
+        verdict->floor[test_topic_at(place)] += most_seeds(test, place, true);
     }
 }
 

@@ -20,7 +20,6 @@ struct test_scenario {
     uint32_t needs;     /* SIM_FEATURE_..., beyond those of its topic */
     uint32_t min_nodes; /* that it can do with; 0: any number */
     uint32_t max_nodes; /* likewise; equal to min_nodes for a fixed size */
-    bool is_added;      /* the floor of the release a6dace16 lacks it */
 };
 
 struct test_topic {
