@@ -196,7 +196,11 @@ class Consent(Folder):
             ours, theirs = pty.openpty()
             os.write(ours, answer)
             self.raftsim(*READERS[0], stdin=theirs, stderr=theirs)
-            self.assertIn(b"touch marker", os.read(ours, 4096))
+            os.write(theirs, b"END")  # a read may return only a part of the output
+            shown = b""
+            while not shown.endswith(b"END"):
+                shown += os.read(ours, 4096)
+            self.assertIn(b"touch marker", shown)
             self.assertEqual(self.ran(), runs, answer)
             os.close(ours)
             os.close(theirs)
