@@ -32,6 +32,7 @@ Mechanical mutants of a Raft in Python or Go: `raftsim hunt --node`.
   >           True)
   >         return
   >     n += 1 < n <= 3
+  >     m: int | None = n
   >     return -n
   > END
   $ changes f.py
@@ -47,6 +48,7 @@ Mechanical mutants of a Raft in Python or Go: `raftsim hunt --node`.
   f.py-10-7-minus f n -= 1 < n <= 3
   f.py-10-12-le f n += 1 <= n <= 3
   f.py-10-16-lt f n += 1 < n < 3
+  f.py-11-5-drop f ()
 
 ## Go changes likewise, and what is dropped still uses its variables
 
@@ -64,7 +66,11 @@ Mechanical mutants of a Raft in Python or Go: `raftsim hunt --node`.
   >     }
   >     size := n * 2
   >     *p++
-  >     return nil
+  >     var (
+  >         b = 2
+  >     )
+  >     if n = []int{3}[0]; ok { g() }
+  >     panic(size)
   > }
   > END
   $ changes f.go
@@ -79,6 +85,8 @@ Mechanical mutants of a Raft in Python or Go: `raftsim hunt --node`.
   f.go-12-15-divide f size := n / 2
   f.go-13-5-drop f if false { *p++ }
   f.go-13-7-minus f *p--
+  f.go-17-25-always f if n = []int{3}[0]; true || (ok) { g() }
+  f.go-17-25-never f if n = []int{3}[0]; false && (ok) { g() }
 
 ## Mutants in Python are classed, and the sources stay as they are
 
@@ -107,6 +115,18 @@ The first cannot start, the second commits alone, and the third has no effect.
   found: committed_on_quorum
   - did not build
 
+## A copy has the Raft's files as they are now, and its patch applies
+
+  $ copy; mkdir raft/.venv; ln -s nowhere raft/dangling; touch raft/old.py
+  $ printf '\xef\xbb\xbf\r\ndef f():\r\n    return True' >raft/odd.py; chmod a-w raft/odd.py
+  $ build() { python3 -B ../tools/commands/hunt/build.py --node raft/threaded.py --source raft/odd.py --draw 1 - raft/mutants >/dev/null; }
+  $ build; rm raft/old.py; build; LC_ALL=C ls -A raft/mutants/control
+  .raftsim-mutant
+  odd.py
+  threaded.py
+  threaded_raft.py
+  $ patch -s --binary -o changed raft/odd.py raft/mutants/*.patch && cmp changed raft/mutants/*-false/odd.py
+
 ## A Raft that fails without a change is a false alarm
 
   $ copy; commits_if True
@@ -131,12 +151,16 @@ Of the two mutants, only the second commits alone.
   $ refused hunt --draw 1 --node raft/threaded.py
   raftsim: --node and --source need each other, and are for mechanical mutants
   $ refused hunt --draw 1 --node builtin --source other.py
-  raftsim: --node builtin: hunt needs a file *.py or a folder of Go
+  raftsim: --node builtin: hunt needs a .py file, or a folder with a Go package
   $ refused hunt --draw 1 --node raft/threaded.py --source other.py | sed 's/below .*raft$/below raft/'
-  raftsim: --source other.py: it has to be a file *.py in or below raft
+  raftsim: --source other.py: it has to be a .py file in or below raft
   $ refused hunt --draw 1 --node raft/threaded.py --source raft/broken.py
-  raftsim: --source broken.py has an error of syntax
+  raftsim: broken.py:1: syntax error
   $ refused hunt --draw 1 --node raft/threaded.py --source raft/none.py
   raftsim: cannot build mutants: [Errno 2] No such file or directory: 'raft/none.py'
+  $ mkdir -p mutants/control; echo mine >mutants/control/threaded.py
+  $ refused hunt --draw 1 $threaded; cat mutants/control/*
+  raftsim: --build has a 'control' that hunt has not made; give the mutants a folder of their own
+  mine
   $ refused raftsim hunt --draw 1 $threaded -b raft
   raftsim: --build contains the Raft; give the mutants a folder of their own

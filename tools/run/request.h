@@ -120,7 +120,7 @@ static const struct option_row run_request_rows[] = {
      .type = &request_election_timeout,
      .offset = offsetof(struct run_request, election_timeout_us),
      .reach = REACH_REPEATS,
-     .commands = "run sweep shrink explain view",
+     .commands = "run sweep shrink explain view hunt",
      .help = "Adapt each scenario to an implementation that keeps its own "
              "election timeout of about TIME. All times and rates are scaled "
              "so that the default, 150ms, becomes TIME; other timeouts that "

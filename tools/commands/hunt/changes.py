@@ -77,8 +77,10 @@ def change_at(file: str, text: str, function: str, start: int, end: int, new: st
 
 
 def patch_of(file: str, old: str, new: str) -> str:
-    return "".join(difflib.unified_diff(old.splitlines(True), new.splitlines(True),
-                                        f"a/{file}", f"b/{file}"))
+    lines = difflib.unified_diff(old.splitlines(True), new.splitlines(True),
+                                 f"a/{file}", f"b/{file}")
+    return "".join(line if line.endswith("\n") else
+                   line + "\n\\ No newline at end of file\n" for line in lines)
 
 
 class Source:

@@ -17,7 +17,11 @@ TOKEN = re.compile(
 ACTS = re.compile(r"([-+*/%&|^]|<<|>>|&\^)?=|\+\+|--|<-|\(")
 JUMPS = {"return", "break", "continue"}
 KEYWORDS = JUMPS | {"if", "else", "for", "switch", "select", "case", "default", "var",
-                    "const", "type", "func", "range", "goto", "fallthrough", "chan"}
+                    "const", "type", "func", "range", "goto", "fallthrough", "chan",
+                    "panic"}  # a function with a result may end in that call
+
+# A bracket after one of these holds no statements.
+DECLARATIONS = {"var", "const", "struct", "interface"}
 
 # These also stand before a type or a single operand, which gofmt joins them to.
 PREFIXES = {"*", "&"}
@@ -36,13 +40,17 @@ class GoSource:
                 name = self.after(at + 1) if self.words[at + 1] == "(" else at + 1
                 function = self.words[name]
             if self.words[at] == "{" and function and self.ends_line(self.after(at) - 1):
-                for inner in range(at + 1, self.after(at) - 1):
-                    for first, last, new, word, code in self.edits(inner):
-                        start, end = self.tokens[first].start(), self.tokens[last].end()
-                        yield change_at(self.file, self.text, function, start, end, new,
-                                        word, code.replace("%s", self.text[start:end]))
+                yield from self.in_body(function, at + 1, self.after(at) - 1)
             at = self.after(at)
             function = "" if self.ends_line(at - 1) else function
+
+    def in_body(self, function: str, at: int, stop: int) -> Iterator[Change]:
+        while at < stop:
+            for first, last, new, word, code in self.edits(at):
+                start, end = self.tokens[first].start(), self.tokens[last].end()
+                yield change_at(self.file, self.text, function, start, end, new, word,
+                                code.replace("%s", self.text[start:end]))
+            at = self.after(at + 1) if self.words[at] in DECLARATIONS else at + 1
 
     def edits(self, at: int) -> Iterator[tuple[int, int, str, str, str]]:
         """Yields first and last token, new text, word, and code with %s for the old."""
@@ -52,13 +60,20 @@ class GoSource:
             yield at, at, new, name, new
         elif word == "if":
             first = end = at + 1
-            while self.words[end] != "{":
+            while not self.is_block(end):
                 first = end + 1 if self.words[end] == ";" else first
                 end = self.after(end)
             yield first, end - 1, "true", "always", "true || (%s)"
             yield first, end - 1, "false", "never", "false && (%s)"
         if (last := self.end_of_statement(at)) is not None:
             yield at, last, "", "drop", "if false { %s }"
+
+    def is_block(self, at: int) -> bool:
+        """Tells the block of an `if` from a literal in its header."""
+        if self.words[at] != "{":
+            return False
+        following = self.after(at)
+        return self.ends_line(following - 1) or self.words[following] in ("else", "}")
 
     def is_binary(self, at: int) -> bool:
         return self.ends_operand(at - 1) and not self.begins_line(at) and (

@@ -40,17 +40,20 @@ def operands(node: ast.AST) -> list[ast.expr]:
 
 def can_be_dropped(node: ast.AST) -> bool:
     return (isinstance(node, DROPPED) or isinstance(node, ast.Return) and not node.value
+            or isinstance(node, ast.AnnAssign) and node.value is not None
             or isinstance(node, ast.Expr) and not isinstance(node.value, ast.Constant))
 
 
 class PythonSource:
     def __init__(self, file: str, text: str) -> None:
         self.file, self.text = file, text
-        self.lines = text.split("\n")
-        self.starts = [0, *itertools.accumulate(len(line) + 1 for line in self.lines)]
+        self.code = text.removeprefix("\ufeff")
+        self.lines = self.code.split("\n")
+        self.starts = list(itertools.accumulate((len(line) + 1 for line in self.lines),
+                                                initial=len(text) - len(self.code)))
 
     def changes(self) -> Iterator[Change]:
-        found = self.within(ast.parse(self.text, self.file), "")
+        found = self.within(ast.parse(self.code, self.file), "")
         return iter(sorted(found, key=lambda change: change.start))
 
     def within(self, node: ast.AST, function: str) -> Iterator[Change]:
@@ -61,6 +64,8 @@ class PythonSource:
         children: list[ast.AST] = list(ast.iter_child_nodes(node))
         if isinstance(node, (ast.FunctionDef, ast.AsyncFunctionDef)):
             function, children = node.name, list(node.body)
+        elif isinstance(node, ast.AnnAssign):
+            children.remove(node.annotation)
         for child in children:
             yield from self.within(child, function)
 

@@ -89,8 +89,11 @@ static const struct help_line mechanical[] = {
      "compiler: cc, or what CC and CFLAGS say."},
     {NULL, "With --node, the files of --source change instead. Each mutant is "
            "a folder NAME: a copy of the folder of FILE.py, or of the Go "
-           "module, in which it is built as raftsim-node. Scenarios run as "
-           "with --portable. A mutant that cannot start is found by 'exit 2'."},
+           "module, in which it is built as raftsim-node. The copy has no "
+           "hidden folders or virtual environments, and relative paths that "
+           "leave it do not work. Scenarios run as "
+           "with --portable; give --election-timeout if the Raft declares "
+           "none. A mutant that cannot start is reported as 'found: exit 2'."},
     {NULL,
      "The control has no change, and has to pass all runs first. "
      "Then each mutant makes the same runs, from seed 1 on, until one fails:"},

@@ -12,15 +12,26 @@ from changes_python import PythonSource
 LANGUAGES: dict[str, type[PythonSource | GoSource]] = {".py": PythonSource,
                                                        ".go": GoSource}
 
+# This file marks a copy, which the next hunt may replace.
+MARK = ".raftsim-mutant"
+
+
+def is_left_out(path: Path) -> bool:
+    """Copies have no hidden folders, environments, other copies or dangling links."""
+    return not path.exists() or path.is_dir() and (
+        path.name.startswith(".") or path.name in ("__pycache__", "node_modules")
+        or (path / "pyvenv.cfg").exists() or (path / MARK).exists())
+
 
 class Program:
-    """`node` is a file of Python or a folder of Go, as for --node."""
+    """`node` is a .py file or the folder of a Go package, as for --node."""
 
     def __init__(self, node: Path, sources: list[Path], folder: Path) -> None:
         self.folder = folder
         self.suffix = ".go" if node.is_dir() else ".py"
         if not node.is_dir() and not (node.suffix == ".py" and node.is_file()):
-            sys.exit(f"raftsim: --node {node}: hunt needs a file *.py or a folder of Go")
+            sys.exit(f"raftsim: --node {node}: hunt needs a .py file, or a folder with "
+                     "a Go package")
         node = node.resolve()
         modules = [top for top in (node, *node.parents) if (top / "go.mod").exists()]
         self.top = node.parent if node.is_file() else (modules or [node])[0]
@@ -31,31 +42,41 @@ class Program:
         self.texts: dict[str, str] = {}
         for source in sources:
             if source.suffix != self.suffix or self.top not in source.resolve().parents:
-                sys.exit(f"raftsim: --source {source}: it has to be a file "
-                         f"*{self.suffix} in or below {self.top}")
-            self.texts[str(source.resolve().relative_to(self.top))] = source.read_text(
-                encoding="utf-8-sig")
+                sys.exit(f"raftsim: --source {source}: it has to be a {self.suffix} "
+                         f"file in or below {self.top}")
+            file = str(source.resolve().relative_to(self.top))
+            self.texts[file] = source.read_bytes().decode()
 
     def changes(self) -> list[Change]:
         found: list[Change] = []
         for file, text in self.texts.items():
             try:
                 found += LANGUAGES[self.suffix](file, text).changes()
-            except (SyntaxError, IndexError):
-                sys.exit(f"raftsim: --source {file} has an error of syntax")
+            except SyntaxError as error:
+                sys.exit(f"raftsim: {file}:{error.lineno}: syntax error")
+            except IndexError:
+                sys.exit(f"raftsim: {file}: a bracket is not closed")
         return found
 
     def left_out(self, folder: str, names: list[str]) -> list[str]:
-        return [name for name in names if name in (".git", "__pycache__")
-                or Path(folder, name) == self.folder]
+        paths = [Path(folder, name) for name in names]
+        return [path.name for path in paths if path == self.folder or is_left_out(path)]
 
     def build(self, raftsim: str, change: Change | None) -> str | None:
         """Returns the word for --node, or None if the change does not compile."""
         copy = self.folder / (change.name if change else "control")
+        if (copy / MARK).exists():
+            shutil.rmtree(copy)
+        elif copy.exists():
+            sys.exit(f"raftsim: --build has a '{copy.name}' that hunt has not made; give "
+                     "the mutants a folder of their own")
+        copy.mkdir(parents=True)
+        (copy / MARK).touch()
         shutil.copytree(self.top, copy, ignore=self.left_out, dirs_exist_ok=True)
         if change:
             old = self.texts[change.file]
-            (copy / change.file).write_text(change.apply(old), encoding="utf-8")
+            (copy / change.file).unlink()  # it may be read-only
+            (copy / change.file).write_bytes(change.apply(old).encode())
             (self.folder / f"{change.name}.patch").write_text(
                 patch_of(change.file, old, change.apply(old)), encoding="utf-8")
         if self.suffix == ".py":
