@@ -52,7 +52,7 @@ It hangs in t.json, long before it would count as silent.
   $ hunt | pick -c "^a 2 of 2 mem_$kib progress "
   1
 
-## It says what escaped
+## It says what escaped (long)
 
   $ mutant same progress 'exec raftsim "$@"'; hunt --only same | pick '^same '
   same 0 of 2 progress - - - - - -
@@ -238,7 +238,7 @@ Other mutants go to the general scenarios, and all go where the command line say
   FALSE ALARM of the control: log_matching in scenarios/swarm.json, seed 1000000000000.
   [1]
 
-## It expects some to escape
+## It expects some to escape (long)
 
   $ general_scenarios
   $ rare() { mutant a progress "$1" 'escapes: It is rare.'; plain "${@:2}" 2>/dev/null; }

@@ -112,7 +112,7 @@ taken for what, in many layouts of structs, is tested without a cluster, in test
   FAILED: leader_completeness was violated (--node './lab figure-8')
   [1]
 
-## Harmless habits are not blamed
+## Harmless habits are not blamed (long)
 
   $ built
   $ passes crashes './lab leader-as-vote,old-term'
@@ -178,7 +178,7 @@ Node 1's request of term 1 arrives when node 3 has term 2 from node 2's entries,
   3 -> 1 vote_response: Elect reply, term 2, granted
   AS EXPECTED
 
-## The votes of a candidate that holds its lock are checked
+## The votes of a candidate that holds its lock are checked (long)
 
 GetState cannot tell its term while it asks.
 
@@ -268,7 +268,7 @@ command again.
     repository/2018/src/raft
     repository/2019/src/raft
 
-## In 2021 the service installs a snapshot, with CondInstallSnapshot
+## In 2021 the service installs a snapshot, with CondInstallSnapshot (long)
 
 Here each package is a module.
 
@@ -343,7 +343,7 @@ for votes also carry the commit index, which is not to be taken for the last ind
   snapshot-index snapshot.Cut
   last-index Elect: Size
 
-## Fields that only look right are not taken
+## Fields that only look right are not taken (long)
 
 This Raft has two more fields for the snapshot's index: a restart loses one, and an empty log the other. A
 reply that is void may say that the vote is given. Start and Snapshot have types of their own, requests for

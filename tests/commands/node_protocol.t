@@ -9,7 +9,7 @@ it; its arguments choose variants and plant defects.
   $ check() { run "$1" --json "${@:2}" | grep -Eo '"check":"[^"]*"|"verdict":"as_expected"' | sed -n 1p; }
   $ power='"faults": [{"at": "700ms", "crash": "all", "for": "50ms", "unfinished_writes": "lost"}]'
 
-## It passes the first run of every topic that it has
+## It passes the first run of every topic that it has (long)
 
   $ raftsim test --node "$complete files leases" --runs 29 -j 1 -q --rules | pick -o '^[a-z0-9-]+ passed|^[A-Z]+: 29 runs'
   minority-down passed
@@ -32,7 +32,7 @@ it; its arguments choose variants and plant defects.
   UNDECIDED: 29 runs
   [1]
 
-## Each variant runs through crashes, snapshots and a transfer
+## Each variant runs through crashes, snapshots and a transfer (long)
 
   $ story '"snapshots": {"every": 5, "keep": 0}, "expect": {"keeps_rules": true}, "faults": [
   > {"at": "400ms", "crash": "a follower", "for": "400ms"}, {"at": "900ms", "transfer": "a follower"},
@@ -291,7 +291,7 @@ They are 1 to 2 s, and a leader is elected as soon as for any other node.
   $ story '"expect": {"leader_within": "400ms"}'; check ''
   "verdict":"as_expected"
 
-## Portable runs keep to its limits
+## Portable runs keep to its limits (long)
 
   $ echo '{"description": "x", "nodes": 1, "duration": "500ms",
   > "workload": {"rate": "max", "value_bytes": "1MB", "sessions": false}}' >x.json

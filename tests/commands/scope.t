@@ -91,7 +91,7 @@ that are off, and the features that the node lacks.
   $ raftsim run writes.json --rules --node mine.py | paragraph 'are off'
   2 of 56 rules are off for this node, 2 of them about safety (*). Because the node does not show its commit index: commit_never_falls*, applies_committed*.
 
-## Missing features have the protocol's words
+## Missing features have the protocol's words (long)
 
   $ raftsim run joint-needs-both --node $template --max-steps 10 | pick '^lacks'
   lacks members (required), joint (required), pre_vote (optional), check_quorum (optional)

@@ -105,7 +105,7 @@ Only more than was expected is a matter of size.
   $ raftsim help merge | unwrap | pick -o 'Missing shards and seeds are named\.'
   Missing shards and seeds are named.
 
-## It lists and saves only some failures that are alike
+## It lists and saves only some failures that are alike (long)
 
 The report has all.
 

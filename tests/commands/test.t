@@ -219,7 +219,7 @@ This one saves no vote while it is the only voter.
   FAILED: 1 cause in 51 runs
   [1]
 
-## A forgotten vote is followed up, even if the budget is small
+## A forgotten vote is followed up, even if the budget is small (long)
 
   $ sed 's/start\["term"\], start\["vote"\]/start["term"], 0/' ../tools/nodes/template.py >forgets.py
   $ check --node "$python forgets.py" --runs 2 --no-shrink >out
@@ -266,7 +266,7 @@ This one counts entries of older terms too. Long before, it clears its vote once
   follow-up UNSAFE
   [1]
 
-## A read that an earlier round confirms is followed up
+## A read that an earlier round confirms is followed up (long)
 
   $ slow; sed 's/round <= sure/& + 1/; s/read\[1\] > sure/& + 1/' ../tests/nodes/complete.py >early.py
   $ check --node "$python early.py" --runs 1 --no-shrink | pick -o '^\[[^,]*|^follow-up [A-Z]*'
@@ -275,7 +275,7 @@ This one counts entries of older terms too. Long before, it clears its vote once
   follow-up UNSAFE
   [1]
 
-## The floor has a leader that is elected again
+## The floor has a leader that is elected again (long)
 
 One counts answers of its earlier term, and one keeps what it knew of its followers then.
 
@@ -317,7 +317,7 @@ A run may break a second rule behind the first, and only its own shard knows of 
   UNDECIDED
   [1]
 
-## A program with timeouts of its own passes, in scaled scenarios
+## A program with timeouts of its own passes, in scaled scenarios (long)
 
   $ sed 's/randint(least, most)/randint(20_000_000, 40_000_000)/; s/self.start\["heartbeat_interval_us"\]/5_000_000/' \
   >   ../tools/nodes/template.py >slow.py
@@ -391,7 +391,7 @@ Runs on 3 nodes have a waived crash, and the first on 4 does not end.
   UNDECIDED
   [1]
 
-## A program that stalls is run once, and only its beginning twice
+## A program that stalls is run once, and only its beginning twice (long)
 
   $ scenario '"nodes": 1, "workload": {"clients": 0}, "expect": {"progress_within": "20s"}' >stall.json
   $ DOES='wait_us=1000; echo >>inputs' raftsim run stall.json --json --brief --node "$follower" >out
@@ -473,7 +473,7 @@ That finds a stall which does not repeat.
   $ scenario >s.json; refused raftsim merge 1.json s.json
   raftsim: s.json: not a report of 'raftsim test', as the first one is
 
-## Shards get even parts, and none passes without its part of the floor
+## Shards get even parts, and none passes without its part of the floor (long)
 
   $ for i in 1 2 3 4 5 6 7; do check --runs 200 --shard $i/7 --json $i.json | tail -n 1; done | uniq -c | squeeze
   4 SHARD PASSED: 29 runs

@@ -37,7 +37,7 @@ builds the toy Raft in that way.
   [1] STALLS: progress.minority_not_tolerated minority-down STALLS
   [1]
 
-## An adapter that needs one node too many on four nodes, or on five
+## An adapter that needs one node too many on four nodes, or on five (long)
 
   $ for n in 4 5; do
   >   toy "s/have > raft->settings.members \/ 2/& + (raft->settings.members == $n)/"; found ./toy.so
@@ -60,7 +60,7 @@ builds the toy Raft in that way.
   [1] STALLS: progress.minority_not_tolerated minority-down STALLS
   [1]
 
-## A program that needs every node
+## A program that needs every node (long)
 
   $ change ../tools/nodes/template.py 's/stored\[len(stored) \/\/ 2\]/stored[-1]/' >mine.py; found "$python mine.py"
   [1] STALLS: progress.minority_not_tolerated minority-down STALLS
@@ -102,7 +102,7 @@ builds the toy Raft in that way.
   [1] STALLS: progress.minority_not_tolerated minority-down STALLS
   [1]
 
-## A Raft in Go that needs every node
+## A Raft in Go that needs every node (long)
 
   $ slow; command -v go >/dev/null || exit 80
   $ cp -r ../tests/nodes/go/ mine

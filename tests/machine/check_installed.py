@@ -5,7 +5,7 @@
 
 Installs BUILD into an empty folder and uses only what is there, so that nothing
 leads back into this tree. Shells and tools that this machine does not have are
-left out, and named.
+left out, and named. The examples of the help pages run only in the long tests.
 """
 
 import json
@@ -228,7 +228,8 @@ def main() -> int:
         check_links(at)
         check_tutorial(at)
         check_names(at)
-        check_examples(at)
+        if os.environ.get("RAFTSIM_LONG"):
+            check_examples(at)
         check_nodes(at)
         check_manual(at)
         check_completions(at)
