@@ -15,7 +15,7 @@ from collections import Counter
 from concurrent.futures import ThreadPoolExecutor
 
 SWARMS = "swarm", "swarm-leases", "swarm-hosts"
-SEEDS = int(os.environ.get("RAFTSIM_SEEDS") or 1000)
+SEEDS = int(os.environ.get("RAFTSIM_SEEDS") or 2000)
 SEEDS_FOR_COVERAGE = 2000
 BATCH = 100
 
