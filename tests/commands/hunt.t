@@ -138,7 +138,7 @@ The second scenario has no nemeses to leave out.
   s.json /nemeses/1 isolate leader 2 0 0
   s.json /nemeses/2 pause leader 0 0 0
 
-## The control has to stay clean
+## The control has to stay clean (long)
 
   $ third progress 'bad progress'; hunt | pick -o '^Control clean: '
   Control clean:

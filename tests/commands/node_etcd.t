@@ -59,7 +59,7 @@ See scenarios/etcd/README.md.
   panic: runtime error: invalid memory address or nil pointer dereference
   [3]
 
-## It repeats a run
+## It repeats a run (long)
 
 Its timeouts come from the seed, and no order from a map in Go: alone, after other runs,
 and in workers.

@@ -288,7 +288,7 @@ the calls with which the program writes a file of 18 bytes as it starts.
   raft.go
   raftsim.go
 
-## A module that is not downloaded is taken from GOPATH, and is named by each verdict
+## A module that is not downloaded is taken from GOPATH, and is named by each verdict (long)
 
   $ module mine 'require example.invalid/logger v1.0.0'
   $ library libraries/src/example.invalid/logger '_ "example.invalid/rotate"'
@@ -436,7 +436,7 @@ A library in vendor/ does not compile.
   $ GOROOT=$PWD/other refused build $rafts/raft | pick -o 'is refused.*'
   is refused, because raftsim cannot confirm that its runs are reproducible: its runtime/proc.go does not have exactly one "newm(sysmon, nil, -1)"
 
-## A Go whose runs differ is refused
+## A Go whose runs differ is refused (long)
 
 Here the probe draws from the real clock, by a system call that the kit does not see.
 

@@ -380,7 +380,7 @@ A Raft that ends in the trial run keeps the fields that were found before.
   log durable.Tail
   note: snapshots are not tested, because the Raft failed in a trial run: exit: code 3 in raft.go:* (glob)
 
-## A field that is not found is asked for, and can be named
+## A field that is not found is asked for, and can be named (long)
 
 This log keeps each command in a list.
 

@@ -247,7 +247,7 @@ It logs them at once, and commits one at a time.
   $ wc -l <starts
   6
 
-## A failure is saved, replayed, explained and shown
+## A failure is saved, replayed, explained and shown (long)
 
   $ export DEFECT=forgotten_vote
   $ scenario '"workload": {"clients": 0}, "faults": [{"at": "0s", "expire_timer": 1},
@@ -335,7 +335,7 @@ Its text does not tell causes apart.
   $ glue 's/raft.term/raft.current_term/'
   state() raised AttributeError in mine.py:14 in state: 'Raft' object has no attribute 'current_term'. It is called as soon as start() blocks. If a constructor never returns, get its object with self.find('ClassName').
 
-## A value that was right at first and goes wrong later is a finding
+## A value that was right at first and goes wrong later is a finding (long)
 
 `later` makes a follower do something when a request arrives and a condition holds.
 

@@ -146,7 +146,7 @@ The count at the start of the file is written after the byte that it counts.
   False True
   True True
 
-## A commit of sqlite3 is atomic under any power failure, and state() can read meanwhile
+## A commit of sqlite3 is atomic under any power failure, and state() can read meanwhile (long)
 
   $ code='db = sqlite3.connect("db"); db.execute("pragma journal_mode=" + os.environ["journal"])
   > db.execute("create table if not exists t (x, filler)")

@@ -26,7 +26,7 @@ that are off, and the features that the node lacks.
   $ raftsim run writes.json --json | pick -o '"not_tested":[^]]*]'
   "not_tested":["reads"]
 
-## The Python kit applies, reads and answers for its Raft
+## The Python kit applies, reads and answers for its Raft (long)
 
   $ raftsim run reads.json --node $python >out; service <out
   partly State Machine Safety

@@ -22,7 +22,7 @@ A sweep whose workers die: each takes one seed with it, and the sweep says how.
   good.json: 57 of 60 seeds as expected (1 to 60)
   [3]
 
-## The sweep says how a worker died
+## The sweep says how a worker died (long)
 
   $ how() { sixty 30 "$1" | pick 'seed 30:'; }
   $ how 'die USR1'
@@ -91,7 +91,7 @@ What a batch needs to fail may not be there alone.
   good.json, seed 30: killed by SIGABRT: node.c:7: Assertion
   [3]
 
-## A worker that was sent away did not die of its seed
+## A worker that was sent away did not die of its seed (long)
 
 The end of a machine, or of its job, ends the workers too. A node that does so to itself
 does it again.

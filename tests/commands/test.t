@@ -52,7 +52,7 @@ The lines of causes, without the numbers that depend on the swarms.
   PASSED: 120 runs (raftsim's built-in library)
   $ ls
 
-## Each topic has 3, 4 and 5 nodes with its first seeds, and all its parts act
+## Each topic has 3, 4 and 5 nodes with its first seeds, and all its parts act (long)
 
   $ for topic in ../scenarios/test/*.json; do
   >   sizes=$(raftsim run "$topic" --seeds 1..3 --json | pick -o '"nodes":[0-9]+' | uniq | xargs)
@@ -138,7 +138,7 @@ The lines of causes, without the numbers that depend on the swarms.
   PASSED: 60 runs
   PASSED: 60 runs
 
-## A feature that does not work counts against its own topic
+## A feature that does not work counts against its own topic (long)
 
 This Raft declares transfers, and refuses each.
 
@@ -152,7 +152,7 @@ This Raft declares transfers, and refuses each.
   transfers STALLS 2 runs: 20 of all topics with [1]
   [1]
 
-## Rules that only a run shows to be off are named too
+## Rules that only a run shows to be off are named too (long)
 
   $ for variant in '' opaque; do
   >   check --node "$python ../tests/nodes/complete.py $variant" --runs 1 | unwrap | pick -o '[0-9]+ of [0-9]+ rules are off'
@@ -193,7 +193,7 @@ This Raft declares transfers, and refuses each.
   FAILED: 1 cause in 80 runs; 1 deviation from the paper
   [1]
 
-## Checks that fail for the same broken rule are one cause
+## Checks that fail for the same broken rule are one cause (long)
 
 This one votes for any log.
 

@@ -169,7 +169,7 @@ campaigns for ever; messages that may be lost.
   $ lasting '"crash": "leader"' '"network": {"drop": "10%"}'
   no fault stayed 5 of 5 runs as expected
 
-## A Raft with threads may give up calls to a distant node, but not to a near one
+## A Raft with threads may give up calls to a distant node, but not to a near one (long)
 
   $ slow; cp ../tests/python/threaded.py .
   $ far() {
