@@ -112,6 +112,27 @@ taken for what, in many layouts of structs, is tested without a cluster, in test
   FAILED: leader_completeness was violated (--node './lab figure-8')
   [1]
 
+## A request keeps an entry that its sender compacts before it leaves
+
+  $ built
+  $ scenario '"nodes": 3, "snapshots": {"every": 1}, "network": {"delay": "100us"}, "workload": {"clients": 1, "rate": "10/s"},
+  >     "faults": [{"at": "0s", "expire_timer": 2}]' >compacts.json
+  $ for habit in sends-late sends-late,marked-beat sends-late,overlap; do
+  >     raftsim run compacts.json --rules --node "./lab $habit" | tail -n 1 | unnamed
+  > done
+  AS EXPECTED
+  AS EXPECTED
+  AS EXPECTED
+
+The late follower is still blamed if it stores more than it got.
+
+  $ copy twice
+  $ sed -i 's/^\t*r.Tail = append(r.Tail\[:index-r.Cut-1\], batch.*/&; if r.me == 0 { r.Tail = append(r.Tail, each) }/' twice/raft/replication.go
+  $ raftsim build-go twice -o lab 2>/dev/null
+  $ raftsim run compacts.json --rules --node './lab sends-late' | pick '^FAILED' | unnamed
+  FAILED: log_matching was violated
+  [1]
+
 ## Harmless habits are not blamed (long)
 
   $ built

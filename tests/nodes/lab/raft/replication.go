@@ -117,6 +117,9 @@ func (r *Raft) replicate(peer, epoch int) bool {
 		batch.Records, batch.Overlap = r.after(batch.After-1), 1
 	}
 	r.mu.Unlock()
+	if sendsLate && peer == 0 {
+		time.Sleep(5 * time.Millisecond)
+	}
 
 	var receipt Receipt
 	if !r.peers[peer].Call(method, request, &receipt) {

@@ -83,6 +83,7 @@ type node struct {
 	votes       bool      // it has voted in this step
 	commit      uint64
 	terms       map[uint64]uint64 // the term at the last index of each snapshot that it was given
+	delivered   map[uint64]string // the command at each index that the service has got
 
 	notes, storedNotes notes
 	stored             [][]byte // what the disk has of the persister
@@ -101,7 +102,7 @@ type notes struct {
 func (n *node) begin(sim *raftsim.Node) raftsim.Raft {
 	n.sim, n.random = sim, rand.New(rand.NewSource(int64(sim.Seed)+3))
 	n.load()
-	n.terms = map[uint64]uint64{0: 0}
+	n.terms, n.delivered = map[uint64]uint64{0: 0}, map[uint64]string{}
 	n.service = service{node: n, wanted: make(chan bool, 1), resume: make(chan bool)}
 	if saved, found := n.savedMark(); found {
 		n.terms[saved.index] = saved.term
@@ -299,7 +300,11 @@ func (n *node) correctAppend(m *raftsim.Message, args reflect.Value) {
 	fitsWithout := func(leading int) bool {
 		for i := leading; i < m.Entries; i++ {
 			index := m.PrevIndex + uint64(1+i-leading)
-			if !log.has(index) || log.entry(index).Command != commandOf(known.Command.in(known.Entries.in(args).Index(i))) {
+			command := log.entry(index).Command
+			if index <= log.snapshot { // it was compacted after the request was made
+				command = n.delivered[index]
+			}
+			if index > log.last || command != commandOf(known.Command.in(known.Entries.in(args).Index(i))) {
 				return false
 			}
 		}

@@ -143,6 +143,7 @@ func (s *service) report(log *log) {
 		}
 		s.applied = mark{index, log.entry(index).Term, e.index}
 		s.sim.Applied(index, e.command)
+		s.delivered[index] = e.command
 		raise(&s.commit, index) // an old snapshot may follow in this step
 	}
 	s.pending = s.pending[:0]
