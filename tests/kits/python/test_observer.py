@@ -264,6 +264,13 @@ class RolesAndVotes(Table):
             LEADS, *[step("leader", 3, 2, busy=True)] * 2, ("follower", 0)),
         "at rest, it is believed": (
             LEADS, step("leader", 3, 2, busy=True), step("leader", 3, 2), ("leader", 2)),
+        "a candidate has won, raised its term, and not yet stepped down": (
+            step("candidate", 2, 2), step("leader", 3, busy=True), ("follower", 0)),
+        "one that goes on leading in that term is shown": (
+            step("candidate", 2, 2), step("leader", 3, busy=True), step("leader", 3),
+            ("leader", 2)),
+        "a winner may take its term and its own vote late": (
+            step("candidate", 2, 2), step("leader", 3, 2, busy=True), ("leader", 2)),
         "a new vote waits for its term": (
             step(vote=1), step(vote=3, busy=True), ("follower", 1)),
         "an answer shows that an old vote was given again": (

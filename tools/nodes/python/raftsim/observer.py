@@ -295,7 +295,9 @@ class Observer:
             return role, vote
         if term > self.raw_term:
             self.stale_role = self.stale_vote = True
-        self.stale_role &= role == self.raw_role == "leader"
+        # It may also have won the old term within this step.
+        self.stale_role &= role == "leader" and (self.raw_role == "leader"
+                                                 or vote != self.node.me)
         self.stale_vote &= vote == self.raw_vote and not answers
         self.raw_role, self.raw_vote, self.raw_term = role, vote, term
         if len(self.node.nodes) == 1:
