@@ -57,9 +57,9 @@ class Change:
     column: int
     start: int  # the first character that is replaced
     old: str
-    new: str
+    new: str  # as reports show it: "true"
     word: str
-    code: str  # what is written, which means `new`
+    code: str  # as it is written into the file: "true || (a < b)"
 
     @property
     def name(self) -> str:

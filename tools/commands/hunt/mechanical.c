@@ -223,7 +223,7 @@ static struct job *job_of(struct mechanical_mutant *mutant, uint64_t silence_us)
         .n_files = options->n_scenarios,
         .limits = {.silence_us = silence_us,
                    .memory_bytes = WORKERS_MEMORY_BYTES},
-        /* A kit refuses a Raft that cannot start, as a mutant may not. */
+        /* A kit refuses a mutant that cannot start; the hunt goes on. */
         .refusal = options->node != NULL && mutant->change != NULL
                        ? REFUSAL_NEVER
                        : REFUSAL_WITH_REASON,
