@@ -116,11 +116,11 @@ long files_stat(int number, const char *path, struct stat *status)
                             .st_uid = PROCESS_USER,
                             .st_gid = PROCESS_USER,
                             .st_blksize = BLOCK_BYTES};
-    status->st_mode = (mode_t)machine_number();
-    status->st_ino = (ino_t)machine_number();
-    status->st_size = machine_number();
-    status->st_mtim = clock_span_of((uint64_t)machine_number() * NS_PER_US);
-    status->st_nlink = (nlink_t)machine_number();
+    status->st_mode = (mode_t)reply_next_int();
+    status->st_ino = (ino_t)reply_next_int();
+    status->st_size = reply_next_int();
+    status->st_mtim = clock_span_of((uint64_t)reply_next_int() * NS_PER_US);
+    status->st_nlink = (nlink_t)reply_next_int();
     status->st_atim = status->st_ctim = status->st_mtim;
     status->st_blocks = (status->st_size + 511) / 512;
     return 0;
@@ -154,8 +154,8 @@ long files_call_fstat(const union argument *a)
 long files_call_fstatfs(const union argument *a)
 {
     machine_call("space", "");
-    fsblkcnt_t total = (fsblkcnt_t)machine_number() / BLOCK_BYTES;
-    fsblkcnt_t n_free = (fsblkcnt_t)machine_number() / BLOCK_BYTES;
+    fsblkcnt_t total = (fsblkcnt_t)reply_next_int() / BLOCK_BYTES;
+    fsblkcnt_t n_free = (fsblkcnt_t)reply_next_int() / BLOCK_BYTES;
     *(struct statfs *)a[1].pointer = (struct statfs){.f_type = EXT4_SUPER_MAGIC,
                                                      .f_bsize = BLOCK_BYTES,
                                                      .f_frsize = BLOCK_BYTES,
@@ -418,9 +418,9 @@ static long list(struct file *folder)
     add_entry(&folder->entries, "..", 1, DT_DIR);
     for (size_t size; count > 0; count--) {
         const char *name = machine_data(&size);
-        uint64_t inode = (uint64_t)machine_number();
+        uint64_t inode = (uint64_t)reply_next_int();
         add_entry(&folder->entries, name, inode,
-                  machine_number() != 0 ? DT_DIR : DT_REG);
+                  reply_next_int() != 0 ? DT_DIR : DT_REG);
     }
     add_real_entries(folder);
     return 0;

@@ -80,9 +80,9 @@ static void list_into(struct byte_buffer *paths, const char *path)
     for (long count = machine_call("list", "i", folder); count > 0; count--) {
         size_t size = 0;
         const char *name = machine_data(&size);
-        machine_number();
+        reply_next_int();
         bytes_format(paths, "%s%s%s", path, name,
-                     machine_number() != 0 ? "/" : "");
+                     reply_next_int() != 0 ? "/" : "");
         bytes_add(paths, "", 1);
     }
     machine_call("close", "i", folder);

@@ -91,7 +91,7 @@ void kit_refuse(const char *format, ...)
 
 /* --- replies -------------------------------------------------------------- */
 
-long machine_number(void)
+long reply_next_int(void)
 {
     return strtol(machine.rest + 1, &machine.rest, 10);
 }
@@ -118,12 +118,12 @@ static long take_reply(void)
 {
     machine_receive();
     machine.rest = machine.input.data;
-    long result = machine_number();
+    long result = reply_next_int();
     machine.rest++;
     bool is_empty = machine.rest[1] == ']';
     while (!is_empty && *machine.rest != ']') {
-        long descriptor = machine_number();
-        descriptors_take_events((int)descriptor, (unsigned)machine_number());
+        long descriptor = reply_next_int();
+        descriptors_take_events((int)descriptor, (unsigned)reply_next_int());
     }
     machine.rest += is_empty ? 2 : 1;
     return result;
@@ -185,6 +185,6 @@ long machine_call(const char *name, const char *types, ...)
     machine_send(line);
     long result = take_reply();
     return result == -EINPROGRESS && *machine.rest == ','
-               ? wait_for_disk(machine_number())
+               ? wait_for_disk(reply_next_int())
                : result;
 }

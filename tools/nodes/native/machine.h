@@ -19,7 +19,7 @@ long machine_call(const char *name, const char *types, ...);
 
 /* Take the next value of the last reply. The data is valid until the next use
  * of this file. */
-long machine_number(void);
+long reply_next_int(void);
 const char *machine_data(size_t *size);
 
 /* Notes that the disk has finished what a thread waits for. */
