@@ -11,6 +11,10 @@
 
 #define READ_BYTES ((size_t)65536)
 
+/* raftsim reads numbers of at most 18 digits. No size or offset that it accepts
+ * is nearly as large, so a larger one can be cut to this. */
+#define MAX_NUMBER 999999999999999999L
+
 /* A thread that waits for the disk. */
 struct ticket {
     long number, result;
@@ -20,7 +24,7 @@ struct ticket {
 
 static struct {
     struct byte_buffer input, output;
-    char *rest; /* of the last reply */
+    char *rest; /* The unread part of the last reply begins here. */
     struct ticket *tickets;
 } machine;
 
@@ -89,22 +93,53 @@ void kit_refuse(const char *format, ...)
     give_up(text.bytes);
 }
 
+/* assert() calls this. The C library's own would abort, and raftsim would take
+ * that for a crash of the Raft. */
+/* NOLINTNEXTLINE(*-reserved-identifier,cert-dcl*,readability-inconsistent-*) */
+void __assert_fail(const char *condition, const char *file, unsigned line,
+                   const char *function)
+{
+    kit_fail("the native kit has a defect: %s:%u: %s() asserts %s", file, line,
+             function, condition);
+}
+
 /* --- replies -------------------------------------------------------------- */
+
+/* A reply is [RESULT,[DESCRIPTOR,EVENTS,...],VALUE,...], without spaces. */
+static void skip(char expected)
+{
+    assert(*machine.rest == expected);
+    machine.rest++;
+}
+
+static long take_int(void)
+{
+    const char *first = machine.rest;
+    long number = strtol(first, &machine.rest, 10);
+    assert(machine.rest > first);
+    return number;
+}
 
 long reply_next_int(void)
 {
-    return strtol(machine.rest + 1, &machine.rest, 10);
+    skip(',');
+    return take_int();
 }
 
 static int digit_of(char digit)
 {
-    return digit <= '9' ? digit - '0' : digit - 'a' + 10;
+    int value = digit <= '9' ? digit - '0' : digit - 'a' + 10;
+    assert(value >= 0);
+    assert(value < 16);
+    return value;
 }
 
 const char *machine_data(size_t *size)
 {
     char *data = machine.rest;
-    char *at = data + 2;
+    skip(',');
+    skip('"');
+    char *at = machine.rest;
     for (*size = 0; *at != '"'; at += 2) {
         data[(*size)++] = (char)(digit_of(at[0]) << 4 | digit_of(at[1]));
     }
@@ -118,14 +153,15 @@ static long take_reply(void)
 {
     machine_receive();
     machine.rest = machine.input.data;
-    long result = reply_next_int();
-    machine.rest++;
-    bool is_empty = machine.rest[1] == ']';
-    while (!is_empty && *machine.rest != ']') {
-        long descriptor = reply_next_int();
+    skip('[');
+    long result = take_int();
+    skip(',');
+    skip('[');
+    for (bool is_first = true; *machine.rest != ']'; is_first = false) {
+        long descriptor = is_first ? take_int() : reply_next_int();
         descriptors_take_events((int)descriptor, (unsigned)reply_next_int());
     }
-    machine.rest += is_empty ? 2 : 1;
+    skip(']');
     return result;
 }
 
@@ -140,6 +176,7 @@ static long wait_for_disk(long number)
     }
     struct ticket **link = &machine.tickets;
     while (*link != &ticket) {
+        assert(*link != NULL);
         link = &(*link)->next;
     }
     *link = ticket.next;
@@ -159,6 +196,14 @@ void machine_take_result(long ticket, long result)
 
 /* --- calls ---------------------------------------------------------------- */
 
+static long within_limit(long number)
+{
+    if (number > MAX_NUMBER) {
+        return MAX_NUMBER;
+    }
+    return number < -MAX_NUMBER ? -MAX_NUMBER : number;
+}
+
 long machine_call(const char *name, const char *types, ...)
 {
     struct byte_buffer *line = &machine.output;
@@ -170,10 +215,12 @@ long machine_call(const char *name, const char *types, ...)
     for (; *types != '\0'; types++) {
         bytes_put(line, ",");
         if (*types == 'i' || *types == 'n') {
-            bytes_put_number(line, *types == 'i' ? va_arg(list, int)
-                                                 : va_arg(list, long));
+            bytes_put_number(line, *types == 'i'
+                                       ? va_arg(list, int)
+                                       : within_limit(va_arg(list, long)));
             continue;
         }
+        assert(*types == 's' || *types == 'b');
         const char *data = va_arg(list, const char *);
         bytes_put(line, "\"");
         bytes_put_hex(line, data,
