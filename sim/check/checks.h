@@ -53,6 +53,11 @@ struct sim_evidence *sim_checker_new_evidence(struct sim_checker *checker);
 void sim_checker_unserved(struct sim_checker *checker, enum sim_check check,
                           const char *text);
 
+/* Gives a missed wait its kind, and the headline of that. `node` is the
+ * subject of the headline, or SIM_NONE. */
+void sim_checker_name_stall(struct sim_checker *checker,
+                            enum sim_stall_kind kind, uint32_t node);
+
 /* Return the check that failed first. Call them only after a violation. */
 const char *sim_checker_failed_name(const struct sim_checker *checker);
 enum sim_check sim_checker_failed(const struct sim_checker *checker);

@@ -10,6 +10,7 @@
 #define SIM_CHECK_EVIDENCE_H
 
 #include "sim/base/rare.h"
+#include "sim/check/stall_kind.h"
 #include "sim/configuration.h"
 #include "sim/history/linearizability.h"
 #include "sim/model/log_tree.h"
@@ -52,6 +53,7 @@ struct sim_exhibit {
 
 struct sim_evidence {
     char headline[SIM_HEADLINE_SIZE]; /* one line, without a full stop */
+    enum sim_stall_kind stall;
     uint32_t count;
     struct sim_exhibit exhibits[SIM_MAX_EXHIBITS];
 };

@@ -103,10 +103,7 @@ static void blame_straggler(struct sim_audit *audit,
     sim_show_index(evidence, "its log ends at", last);
     sim_show_index(evidence, "the leader has committed", applied);
     sim_checker_unserved(cluster->checker, check->violation, text->bytes);
-    sim_checker_name_stall(
-        cluster->checker,
-        sim_words("Node %" PRIu32 " never caught up with the leader", node)
-            .text);
+    sim_checker_name_stall(cluster->checker, SIM_STALL_NEVER_CAUGHT_UP, node);
 }
 
 static void fail(struct sim_audit *audit, const struct liveness_check *check)

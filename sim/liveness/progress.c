@@ -329,24 +329,19 @@ static void fail_despite_faults(struct sim_progress *progress,
                          words);
 }
 
-const char *sim_progress_headline(enum sim_topic topic)
-{
-    return topic == SIM_TOPIC_FEW_ELECTIONS ? "No leader was elected in time"
-           : topic == SIM_TOPIC_FEW_COMMITS
-               ? "A leader committed nothing in time"
-           : topic == SIM_TOPIC_STRAGGLER
-               ? "A follower did not catch up in time"
-               : NULL;
-}
-
 static void name_stall(const struct sim_progress *progress)
 {
-    const char *headline = progress->cluster->traits.is_black_box
-                               ? "No write was answered with OK in time"
-                               : sim_progress_headline(progress->missed.topic);
-    if (headline != NULL) {
-        sim_checker_name_stall(progress->cluster->checker, headline);
+    enum sim_stall_kind kind = SIM_STALL_UNNAMED;
+    if (progress->cluster->traits.is_black_box) {
+        kind = SIM_STALL_NO_WRITE_SERVED;
+    } else if (progress->missed.topic == SIM_TOPIC_FEW_ELECTIONS) {
+        kind = SIM_STALL_NO_LEADER;
+    } else if (progress->missed.topic == SIM_TOPIC_FEW_COMMITS) {
+        kind = SIM_STALL_NO_COMMIT;
+    } else if (progress->missed.topic == SIM_TOPIC_STRAGGLER) {
+        kind = SIM_STALL_FOLLOWER_BEHIND;
     }
+    sim_checker_name_stall(progress->cluster->checker, kind, SIM_NONE);
 }
 
 /* Returns whether the wait was not a fair one: a host was late, or the faults

@@ -76,8 +76,4 @@ void sim_progress_look(struct sim_progress *progress, bool undone);
  * number still goes on. */
 void sim_progress_deadline(struct sim_progress *progress, uint64_t number);
 
-/* Returns the headline of a stall without a lasting fault, or NULL if it has
- * that of its check. */
-const char *sim_progress_headline(enum sim_topic topic);
-
 #endif

@@ -142,7 +142,9 @@ static void look_at_clients(struct sim_served *served)
         if (is_leaderless ||
             (commits_nothing && !reads && cluster->leader != SIM_NONE)) {
             sim_checker_name_stall(cluster->checker,
-                                   sim_progress_headline(topic));
+                                   is_leaderless ? SIM_STALL_NO_LEADER
+                                                 : SIM_STALL_NO_COMMIT,
+                                   SIM_NONE);
         }
     }
 }

@@ -273,3 +273,14 @@ Clients that wait because there is no leader show nothing new either. Those that
   FAILED: 1 cause
   $ causes "[stall('not_recovered_in_time', 5, $no_leader), stall('clients_not_served', 1)]"
   FAILED: 2 cause
+
+The headline stands for the kind of a stall only in a report of an earlier release, which has no `stall`.
+
+  $ causes '[stall("no_takeover", 1, text) | {"stall": "no_leader"} for text in "ab"]'
+  FAILED: 1 cause
+  $ causes '[stall("no_takeover", 1) | {"stall": kind} for kind in ("no_leader", "no_commit")]'
+  FAILED: 2 cause
+  $ causes '[stall("no_takeover", 1, f"Node {node} never caught up with the leader") for node in (1, 2)]'
+  FAILED: 1 cause
+  $ causes "[stall('no_takeover', 1, $no_leader), stall('no_takeover', 1, 'A leader committed nothing in time')]"
+  FAILED: 2 cause

@@ -3,6 +3,7 @@
 #ifndef TOOLS_FAILED_RUN_H
 #define TOOLS_FAILED_RUN_H
 
+#include "sim/check/stall_kind.h"
 #include "tools/cli/input.h"
 #include "tools/failure/failure.h"
 #include "tools/run/request.h"
@@ -26,6 +27,7 @@ struct failed_run {
     int exit_code;            /* the worker's, with DEATH_EXIT */
     struct run_breach breaches[SIM_MAX_BREACHES]; /* see struct sim_result */
     uint32_t n_breaches;
+    enum sim_stall_kind stall;
     char *problem;    /* one line: "... was violated in step 8" */
     char *headline;   /* a violation's short line */
     char *detail;     /* the checker's paragraph, or how two runs differ */

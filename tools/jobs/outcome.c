@@ -106,6 +106,8 @@ static bool read_failure(const cJSON *line, const char *verdict,
     if (failure->id.type == FAILURE_VIOLATION) {
         failed_run_set(&failure->headline,
                        read_text(violation, "headline", LINE_SIZE));
+        failure->stall = sim_stall_kind_read(json_text(violation, "stall"),
+                                             failure->headline);
     }
     read_breaches(json_member(line, "breaches"), failure);
     return failure->id.type != FAILURE_NONE && strlen(what) < FAILURE_WHAT_SIZE;

@@ -1,5 +1,7 @@
 #include "tools/report/result_json.h"
 
+#include "sim/check/stall_kind.h"
+
 const char *result_json_verdict(const struct sim_result *result)
 {
     static const char *const words[] = {
@@ -33,6 +35,9 @@ void result_json_put_violation(struct sim_json_writer *json, const char *name,
     sim_json_close_list(json);
     sim_json_put_text(json, "text", violation->text);
     sim_json_put_text(json, "headline", result->headline);
+    if (result->stall != SIM_STALL_UNNAMED) {
+        sim_json_put_text(json, "stall", sim_stall_kind_name(result->stall));
+    }
     sim_json_close_object(json);
 }
 

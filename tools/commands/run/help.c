@@ -109,7 +109,8 @@ static const struct help_line json[] = {
     {"rules_off", "each with name, kind and reason"},
     {"breaches", "the first breach of up to eight safety rules: rule, time_us "
                  "and node"},
-    {"violation", "headline is its first line, and text the paragraph"},
+    {"violation", "headline is its first line, text the paragraph, and stall "
+                  "the kind of a stall, such as no_leader"},
     {"remarks", "each with a permanent id, a pointer into the scenario and a "
                 "text; if --strict fails a single run for them, verdict is "
                 "tested_nothing"},

@@ -137,6 +137,7 @@ static bool reproduce(struct shrink *shrink, struct sim_recording *recording,
         found = trials_run(&shrink->trials, &trial, &best->run);
     }
     if (found) {
+        shrink->trials.knows_stall = true;
         shrink->trials.stall = best->run.stall;
     } else {
         best->run.steps = best->run.all_steps = best->run.cost = steps;

@@ -257,17 +257,14 @@ static bool run_one(struct part *part, uint64_t seed, uint64_t max_steps)
     measure(part, simulation);
     find_stall(simulation, &times, run);
     snprintf(run->words, sizeof run->words, "%s", failure_words(end));
-    if (end->violated && end->violation.property == SIM_PROGRESS) {
-        memcpy(run->stall.headline, end->headline, sizeof end->headline);
-    }
+    run->stall = end->stall;
     failure_of(&failure, end, false);
     part->spent += run->cost;
     sim_simulation_free(simulation);
     free(times.us);
     /* An audit that was cut short might have found something worse. */
     return failure_equal(&failure, &trials->wanted) &&
-           (trials->stall.headline[0] == '\0' ||
-            strcmp(trials->stall.headline, run->stall.headline) == 0) &&
+           (!trials->knows_stall || trials->stall == run->stall) &&
            (failure.type != FAILURE_EXPECTATION || run->all_steps < max_steps);
 }
 

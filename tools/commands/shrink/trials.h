@@ -9,6 +9,7 @@
 #ifndef TOOLS_TRIALS_H
 #define TOOLS_TRIALS_H
 
+#include "sim/check/stall_kind.h"
 #include "tools/failure/failure.h"
 
 struct cJSON;
@@ -33,11 +34,6 @@ struct trial {
     uint64_t wait_us;    /* in place of a longer "progress_within"; 0: none */
 };
 
-/* The headline of a violation of progress, or else nothing. */
-struct trial_stall {
-    char headline[sizeof((struct sim_result *)0)->headline];
-};
-
 /* A run that failed. */
 struct trial_result {
     uint64_t seed;
@@ -49,7 +45,7 @@ struct trial_result {
     uint64_t cost;    /* for making it, in about the time of a step */
     uint64_t events;  /* that its process survived, if it did not; else 0 */
     char words[SIM_VIOLATION_TEXT_SIZE]; /* failure_words() */
-    struct trial_stall stall;
+    enum sim_stall_kind stall;
 };
 
 /* Returns how much of a run there is to read. An action counts as steps. */
@@ -57,8 +53,10 @@ uint64_t trial_weight(uint64_t steps, uint64_t actions);
 
 struct trials {
     struct failure wanted;
-    /* One check covers stalls of several kinds. Empty: any will do. */
-    struct trial_stall stall;
+    /* One check covers stalls of several kinds. Any will do until the first
+     * run has shown its kind. */
+    bool knows_stall;
+    enum sim_stall_kind stall;
     const struct sim_node_type *node_type; /* the implementation */
     uint32_t workers;                      /* at the same time */
     uint64_t deadline_us;   /* wall-clock time after which nothing is found */

@@ -12,6 +12,7 @@
 #include "sim/base/memory.h"
 #include "tools/cli/json_tree.h"
 #include "tools/cli/wall_clock.h"
+#include "tools/commands/test/causes.h"
 #include "tools/commands/test/stage.h"
 #include "tools/failure/artifact.h"
 #include "tools/jobs/subcommand.h"
@@ -312,6 +313,7 @@ bool test_gather_evidence(struct test *test)
             explain(test, &findings[i]);
         }
     }
+    test_find_causes(&test->verdict);
     shrink_all(test);
     for (size_t i = 0; i < count && test->pages != NULL; i++) {
         if (is_saved_cause(test, &findings[i]) &&

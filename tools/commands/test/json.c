@@ -65,6 +65,7 @@ static void put_finding(struct sim_json_writer *json,
     sim_json_put_number(json, "place", example->place);
     sim_json_put_seed(json, "seed", example->run.seed);
     sim_json_put_number(json, "steps", example->run.steps);
+    json_put_if_any(json, "stall", sim_stall_kind_name(example->run.stall));
     json_put_if_any(json, "headline", example->run.headline);
     sim_json_put_text(json, "text", example->text);
     diagnosis_put(json, example->diagnosis);
@@ -207,6 +208,8 @@ static bool read_finding(struct test_verdict *verdict, const cJSON *item)
     example->scenario = copy_of(item, "scenario");
     example->run = failed_run_copy(&example->run);
     failed_run_set(&example->run.headline, copy_of(item, "headline"));
+    example->run.stall =
+        sim_stall_kind_read(json_text(item, "stall"), example->run.headline);
     example->text = copy_of(item, "text");
     example->rule = copy_of(item, "rule");
     example->diagnosis = cJSON_Duplicate(json_member(item, "diagnosis"), true);

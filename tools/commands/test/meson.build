@@ -1,5 +1,6 @@
 command_sources += files(
   'attacks.c',
+  'causes.c',
   'cmd_test.c',
   'evidence.c',
   'follow_up.c',

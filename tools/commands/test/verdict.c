@@ -4,8 +4,7 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
-#include "sim/liveness/progress.h"
-#include "tools/report/diagnosis_text.h"
+#include "tools/commands/test/causes.h"
 #include "tools/report/implementation.h"
 
 const char *test_result_name(enum test_result result)
@@ -58,28 +57,11 @@ static int compare_examples(const struct test_example *a,
                : compare_numbers(a->run.seed, b->run.seed);
 }
 
-/* Returns whether the check is the same. failure_equal() alone takes a refused
- * input for any crash, for the sake of failures that earlier releases saved. */
-static bool is_same_check(const struct failure *a, const struct failure *b)
-{
-    return failure_equal(a, b) && strcmp(a->check, b->check) == 0;
-}
-
-/* One check covers stalls of several kinds, which their headlines tell apart.
- */
-static bool is_same_harm(const struct test_finding *a,
-                         const struct test_finding *b)
-{
-    return is_same_check(&a->id, &b->id) &&
-           (a->result != TEST_STALLS ||
-            strcmp(a->example.run.headline, b->example.run.headline) == 0);
-}
-
 /* Two defects can do the same harm, so each first rule gets an explanation. */
 static bool is_same_finding(const struct test_finding *a,
                             const struct test_finding *b)
 {
-    return is_same_harm(a, b) && strcmp(a->first_rule, b->first_rule) == 0;
+    return test_is_same_harm(a, b) && strcmp(a->first_rule, b->first_rule) == 0;
 }
 
 /* Joins what two shards did about the same deviation. Takes over `other`. */
@@ -140,6 +122,7 @@ void test_verdict_sort(struct test_verdict *verdict)
         qsort(verdict->findings, verdict->n_findings, sizeof *verdict->findings,
               compare_findings);
     }
+    test_find_causes(verdict);
 }
 
 void test_verdict_clear(struct test_verdict *verdict)
@@ -225,115 +208,10 @@ bool test_finding_fails(const struct test_verdict *verdict,
            (finding->result != TEST_DEVIATES || verdict->rules);
 }
 
-static bool is_same_rule(const struct test_finding *a,
-                         const struct test_finding *b)
-{
-    return a->example.rule != NULL && b->example.rule != NULL &&
-           strcmp(a->example.rule, b->example.rule) == 0;
-}
-
-/* Returns the finding's place in the source, or else the first one that is
- * known for its rule; or NULL. */
-static const cJSON *place_of(const struct test_verdict *verdict,
-                             const struct test_finding *finding)
-{
-    const cJSON *place = diagnosis_place(finding->example.diagnosis);
-    for (size_t i = 0; place == NULL && i < verdict->n_findings; i++) {
-        if (is_same_rule(&verdict->findings[i], finding)) {
-            place = diagnosis_place(verdict->findings[i].example.diagnosis);
-        }
-    }
-    return place;
-}
-
-static const cJSON *caller_of(const cJSON *place)
-{
-    return cJSON_GetArrayItem(json_member(place, "callers"), 0);
-}
-
-/* One statement, such as that of a setter, may serve two defects. They then
- * break different rules, and come to it from different places. */
-static bool is_same_cause(const struct test_verdict *verdict,
-                          const struct test_finding *first,
-                          const struct test_finding *later)
-{
-    const cJSON *a = place_of(verdict, first);
-    const cJSON *b = place_of(verdict, later);
-    if (b == NULL) {
-        return is_same_rule(first, later);
-    }
-    return diagnosis_is_same_place(a, b) &&
-           (first->example.rule == NULL || later->example.rule == NULL ||
-            is_same_rule(first, later) || caller_of(a) == caller_of(b) ||
-            diagnosis_is_same_place(caller_of(a), caller_of(b)));
-}
-
-static bool fails(const struct test_finding *finding, enum sim_check check)
-{
-    return strcmp(finding->id.check, sim_check_name(check)) == 0;
-}
-
-static bool is_traced(const struct test_verdict *verdict,
-                      const struct test_finding *finding)
-{
-    return finding->example.rule != NULL || place_of(verdict, finding) != NULL;
-}
-
-/* Returns whether `plain` stalls as `hard` does, and as often, but needs no
- * lasting fault or waiting client for that. `hard` then says nothing new. */
-static bool stalls_anyway(const struct test_finding *plain,
-                          const struct test_finding *hard)
-{
-    const char *headline = plain->example.run.headline;
-    bool is_behind =
-        strcmp(headline, sim_progress_headline(SIM_TOPIC_STRAGGLER)) == 0;
-    return fails(plain, SIM_CHECK_NOT_RECOVERED_IN_TIME) &&
-           (fails(hard, is_behind ? SIM_CHECK_FOLLOWER_LEFT_BEHIND
-                                  : SIM_CHECK_MINORITY_NOT_TOLERATED) ||
-            (fails(hard, SIM_CHECK_CLIENTS_NOT_SERVED) &&
-             strcmp(headline, hard->example.run.headline) == 0)) &&
-           !plain->is_allowed && !hard->is_allowed &&
-           test_sum(plain->runs) >= test_sum(hard->runs);
-}
-
-/* Returns the finding itself, unless its cause is not known. The first one with
- * the same harm then stands in for it, one with a known cause if there is any.
- */
-static const struct test_finding *stand_in(const struct test_verdict *verdict,
-                                           const struct test_finding *finding)
-{
-    const struct test_finding *found = finding;
-    for (size_t i = 0; i < verdict->n_findings && !is_traced(verdict, found);
-         i++) {
-        const struct test_finding *other = &verdict->findings[i];
-        if (is_same_harm(other, finding) &&
-            (other < found || is_traced(verdict, other))) {
-            found = other;
-        }
-    }
-    for (size_t i = 0; i < verdict->n_findings && !is_traced(verdict, found);
-         i++) {
-        if (stalls_anyway(&verdict->findings[i], found)) {
-            return &verdict->findings[i];
-        }
-    }
-    return found;
-}
-
 const struct test_finding *test_cause_of(const struct test_verdict *verdict,
                                          const struct test_finding *finding)
 {
-    finding = stand_in(verdict, finding);
-    const struct test_finding *first = verdict->findings;
-    while (first != finding) {
-        if (!finding->is_allowed && is_same_cause(verdict, first, finding)) {
-            finding = first; /* which may have an earlier cause itself */
-            first = verdict->findings;
-        } else {
-            first++;
-        }
-    }
-    return first;
+    return &verdict->findings[finding->cause];
 }
 
 static bool owns(const struct test_topic *topic, const struct failure *failure)

@@ -72,6 +72,7 @@ struct test_finding {
     uint64_t runs[TEST_MAX_TOPICS];
     struct test_example example;
     struct test_follow_up follow_up;
+    size_t cause; /* the index of the first finding with its cause (causes.h) */
 };
 
 /* All zero is an empty one. */
@@ -108,7 +109,8 @@ enum test_result test_result_of(const struct failure *failure);
 void test_verdict_add(struct test_verdict *verdict,
                       struct test_finding finding);
 
-/* Sorts the findings: worst first, and allowed ones last. */
+/* Sorts the findings: worst first, and allowed ones last. It then groups them
+ * by their causes. */
 void test_verdict_sort(struct test_verdict *verdict);
 
 /* Adds the shards of `other`, which was read from `path`, and empties it of its
@@ -125,8 +127,7 @@ bool test_finding_fails(const struct test_verdict *verdict,
                         const struct test_finding *finding);
 
 /* Returns the first finding with the same cause as this one, which may be
- * itself: the same statement led to both, or else, where that is not known, the
- * same broken rule, or else the same check. */
+ * itself. */
 const struct test_finding *test_cause_of(const struct test_verdict *verdict,
                                          const struct test_finding *finding);
 

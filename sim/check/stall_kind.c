@@ -1,0 +1,39 @@
+#include "sim/check/stall_kind.h"
+
+#include <string.h>
+
+/* A headline can be reworded only if reports with the old one are still read.
+ */
+static const struct {
+    const char *name, *headline;
+} kinds[SIM_STALL_KINDS] = {
+    [SIM_STALL_NO_LEADER] = {"no_leader", "No leader was elected in time"},
+    [SIM_STALL_NO_COMMIT] = {"no_commit", "A leader committed nothing in time"},
+    [SIM_STALL_FOLLOWER_BEHIND] = {"follower_behind",
+                                   "A follower did not catch up in time"},
+    [SIM_STALL_NEVER_CAUGHT_UP] = {"never_caught_up",
+                                   "never caught up with the leader"},
+    [SIM_STALL_NO_WRITE_SERVED] = {"no_write_served",
+                                   "No write was answered with OK in time"},
+};
+
+const char *sim_stall_kind_name(enum sim_stall_kind kind)
+{
+    return kinds[kind].name;
+}
+
+const char *sim_stall_kind_headline(enum sim_stall_kind kind)
+{
+    return kinds[kind].headline;
+}
+
+enum sim_stall_kind sim_stall_kind_read(const char *name, const char *headline)
+{
+    for (int kind = SIM_STALL_UNNAMED + 1; kind < SIM_STALL_KINDS; kind++) {
+        if (name != NULL ? strcmp(name, kinds[kind].name) == 0
+                         : strstr(headline, kinds[kind].headline) != NULL) {
+            return (enum sim_stall_kind)kind;
+        }
+    }
+    return SIM_STALL_UNNAMED;
+}
