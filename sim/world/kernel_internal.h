@@ -214,6 +214,7 @@ struct sim_kernel {
 
     struct kernel_numbers ready;             /* descriptors with news */
     struct kernel_numbers owing;             /* ends that owe a packet */
+    size_t n_owing_held; /* so many of the first wait for the step's end */
     struct datagram *leaving, *last_leaving; /* packets of this step */
     uint32_t step;                           /* counts across its lives */
     uint64_t step_us;

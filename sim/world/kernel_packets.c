@@ -540,8 +540,8 @@ bool packets__flush(struct sim_kernel *kernel, bool is_within_step)
     struct kernel_numbers *owing = &kernel->owing;
     bool has_sent = false;
     bool waits = is_within_step || kernel->holds_back;
-    size_t n_left = 0;
-    for (size_t i = 0; i < owing->count; i++) {
+    size_t n_left = waits ? kernel->n_owing_held : 0;
+    for (size_t i = n_left; i < owing->count; i++) {
         struct stream_end *end = kernel->all->ends[owing->items[i]];
         if (waits && end->peer->node != kernel->node) {
             owing->items[n_left++] = end->number;
@@ -549,7 +549,7 @@ bool packets__flush(struct sim_kernel *kernel, bool is_within_step)
             has_sent = send_segment(kernel, end) || has_sent;
         }
     }
-    owing->count = n_left;
+    owing->count = kernel->n_owing_held = n_left;
     if (waits) {
         return false;
     }
