@@ -152,6 +152,7 @@ static struct sim_text run_kit(char *const *argv)
         &child, &(struct child_options){.argv = argv,
                                         .in = CHILD_NOWHERE,
                                         .out = CHILD_PIPE,
+                                        .own_group = true,
                                         .memory_bytes = CHILD_ALL_MEMORY});
     sim_text_put(&text, "");
     while (started && child.out >= 0) {

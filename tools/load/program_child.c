@@ -14,6 +14,7 @@
 #include "tools/cli/terminal.h"
 #include "tools/cli/wall_clock.h"
 #include "tools/load/error_line.h"
+#include "tools/process/stopwatch.h"
 
 #define CHUNK_SIZE ((size_t)65536)
 
@@ -21,9 +22,9 @@
 #define LINE_MAX_SIZE ((size_t)64 << 20)
 
 /* How long a program that has closed its output may take to end. */
-#define END_MS 1000
+#define END_US UINT64_C(1000000)
 
-/* After this time without an answer, a program may get a hint. */
+/* A program that sleeps so long without an answer may get a hint. */
 #define HINT_US UINT64_C(2000000)
 
 #define FLUSH "it must answer each line with one line, and flush its output"
@@ -190,7 +191,9 @@ static bool fail_by_end(struct program_child *child)
 {
     const struct child_end *end = &child->process.end;
     bool ended = false;
-    for (int ms = 0; ms < END_MS && !ended; ms++) {
+    struct stopwatch watch = stopwatch_at(wall_clock_us());
+    while (!ended &&
+           !stopwatch_has_reached(&watch, child->process.pid, END_US)) {
         ended = child_wait(&child->process, 1000);
         pass_on_errors(child);
     }
@@ -236,19 +239,13 @@ void program_child_abandon(struct program_child *child)
     _exit(EXIT_BAD_INPUT);
 }
 
-/* Hints at a missing flush, unless the program is busy, and so only slow. */
 static void hint(struct program_child *child)
 {
-    uint64_t cpu_us = child_cpu_us(&child->process);
-    struct pollfd polled = {child->process.out, POLLIN, 0};
-    if (poll(&polled, 1, (int)(HINT_US / 4000u)) == 0 &&
-        child_cpu_us(&child->process) == cpu_us) {
-        fputs("raftsim: the program has not answered yet; " FLUSH ". A node "
-              "for Maelstrom speaks another protocol: see the manual's page "
-              "on Python.\n",
-              stderr);
-        child->hints = false;
-    }
+    fputs("raftsim: the program has not answered yet; " FLUSH ". A node for "
+          "Maelstrom speaks another protocol: see the manual's page on "
+          "Python.\n",
+          stderr);
+    child->hints = false;
 }
 
 /* --- an input and its answer ---------------------------------------------- */
@@ -259,8 +256,8 @@ static char *exchange(struct program_child *child, const char *text,
 {
     struct child *process = &child->process;
     uint64_t now_us = wall_clock_us();
-    uint64_t until_us = now_us + child->patience_s * UINT64_C(1000000);
-    uint64_t hint_us = now_us + HINT_US;
+    uint64_t patience_us = child->patience_s * UINT64_C(1000000);
+    struct stopwatch watch = stopwatch_at(now_us);
     char *end = NULL;
     if (!child->hints) {
         child_join(process, now_us);
@@ -270,16 +267,7 @@ static char *exchange(struct program_child *child, const char *text,
         struct pollfd polled[] = {{sent < size ? process->in : -1, POLLOUT, 0},
                                   {process->out, POLLIN, 0},
                                   {process->err, POLLIN, 0}};
-        if (now_us >= until_us) {
-            program_child_give_up(child);
-            return NULL;
-        }
-        if (child->hints && now_us >= hint_us) {
-            hint(child);
-        }
-        poll(polled, 3,
-             (int)((child->hints ? HINT_US / 4 : until_us - now_us) / 1000u) +
-                 1);
+        poll(polled, 3, (int)(STOPWATCH_SAMPLE_US / 1000u));
         if (polled[0].revents != 0) {
             sent += child_write(process, text + sent, size - sent, false);
         }
@@ -298,7 +286,14 @@ static char *exchange(struct program_child *child, const char *text,
                                LINE_MAX_SIZE >> 20);
             return NULL;
         }
-        now_us = end == NULL ? wall_clock_us() : now_us;
+        if (end == NULL &&
+            stopwatch_has_reached(&watch, process->pid, patience_us)) {
+            program_child_give_up(child);
+            return NULL;
+        }
+        if (child->hints && watch.asleep_us >= HINT_US) {
+            hint(child);
+        }
     }
     return end;
 }
@@ -349,10 +344,7 @@ void program_child_end(struct program_child *child)
 static void own_resting(void)
 {
     for (; resting.owner != getpid() && resting.count > 0; resting.count--) {
-        struct child *process = &resting.processes[resting.count - 1];
-        child_close(&process->in);
-        child_close(&process->out);
-        child_close(&process->err);
+        child_let_go(&resting.processes[resting.count - 1]);
     }
     if (resting.owner == 0) {
         atexit(program_child_end_resting);

@@ -13,7 +13,8 @@
 
 /* With all but its first four members zero, it is not started. */
 struct program_child {
-    /* The wall-clock limit for an answer; the first includes the start. */
+    /* The limit for an answer, as tools/process/stopwatch.h measures it. The
+     * first answer includes the start. */
     unsigned patience_s;
     bool quiet;            /* its standard error is not passed on */
     struct sim_text *kept; /* if quiet, gets the start of that; or NULL */

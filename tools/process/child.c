@@ -1,5 +1,5 @@
-/* For wait4() and MAP_ANONYMOUS. */
-#define _DEFAULT_SOURCE
+/* For wait4(), MAP_ANONYMOUS and F_SETSIG. */
+#define _GNU_SOURCE
 
 #include "tools/process/child.h"
 
@@ -180,6 +180,27 @@ static int read_status(struct child *child)
     return error;
 }
 
+/* Lets Linux kill the child's group when this process ends, however it does.
+ * The first end of the pipe to be closed then raises the signal of the other.
+ * PR_SET_PDEATHSIG alone would not reach what the child has started. */
+static void tie_group(struct child *child)
+{
+#ifdef __linux__
+    int low[2];
+    if (pipe(low) != 0) {
+        return;
+    }
+    for (int i = 0; i < 2; i++) {
+        child->tie[i] = move_up(low[i]);
+        fcntl(child->tie[i], F_SETOWN, -child->pid);
+        fcntl(child->tie[i], F_SETSIG, SIGKILL);
+        fcntl(child->tie[i], F_SETFL, O_ASYNC);
+    }
+#else
+    (void)child;
+#endif
+}
+
 bool child_start(struct child *child, const struct child_options *options)
 {
     int pipes[PIPES][2] = {{-1, -1}, {-1, -1}, {-1, -1}, {-1, -1}};
@@ -195,6 +216,7 @@ bool child_start(struct child *child, const struct child_options *options)
                             .out = pipes[OUT][0],
                             .err = pipes[ERR][0],
                             .status = pipes[STATUS][0],
+                            .tie = {-1, -1},
                             .own_group = options->own_group,
                             .started_us = wall_clock_us(),
                             .core = core,
@@ -204,6 +226,10 @@ bool child_start(struct child *child, const struct child_options *options)
     }
     if (pid > 0 && options->own_group) {
         setpgid(pid, pid); /* the child may not have come to it yet */
+    }
+    if (pid > 0 && options->own_group && options->argv != NULL &&
+        !options->may_outlive) {
+        tie_group(child);
     }
     if (pid > 0 && options->argv != NULL) {
         error = read_status(child);
@@ -260,24 +286,6 @@ uint64_t child_cpu_us(const struct child *child)
         return child->end.cpu_us;
     }
     return (uint64_t)time.tv_sec * 1000000u + (uint64_t)time.tv_nsec / 1000u;
-}
-
-uint64_t child_queued_us(const struct child *child)
-{
-    char line[96];
-    char *second = line;
-    FILE *file =
-        fopen(sim_words("/proc/%ld/schedstat", (long)child->pid).text, "re");
-    if (file == NULL) {
-        return 0;
-    }
-    bool is_read = fgets(line, sizeof line, file) != NULL;
-    fclose(file);
-    if (!is_read) {
-        return 0;
-    }
-    (void)strtoull(line, &second, 10);
-    return strtoull(second, NULL, 10) / 1000u;
 }
 
 /* --- its end -------------------------------------------------------------- */
@@ -366,6 +374,13 @@ void child_finish(struct child *child, enum child_end_kind reason)
         child_kill(child, reason);
         reap(child);
     }
+    child_let_go(child);
+}
+
+void child_let_go(struct child *child)
+{
+    child_close(&child->tie[0]);
+    child_close(&child->tie[1]);
     child_close(&child->in);
     child_close(&child->out);
     child_close(&child->err);

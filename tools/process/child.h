@@ -40,7 +40,8 @@ struct child_options {
     enum child_stream in, out, err;
     FILE *input; /* its standard input in place of `in`; NULL: none */
     /* In a process group of its own, the Ctrl-C of a terminal does not reach
-     * it, and whatever it starts ends with it. */
+     * it, and whatever it starts ends with it. What a program starts also ends
+     * with this process, unless it `may_outlive` that. */
     bool own_group;
     bool takes_turns;      /* with this process: see child_join() */
     bool may_outlive;      /* else Linux kills it when this process ends */
@@ -74,6 +75,7 @@ struct child {
     pid_t pid;        /* 0: none */
     int in, out, err; /* this end of each pipe, for poll(); -1: closed */
     int status;       /* a pipe that says that its work has returned */
+    int tie[2];       /* a pipe whose end kills its group */
     bool own_group, was_killed;
     uint64_t started_us;
     uint64_t core;        /* as core_keep() gave it, when it was moved last */
@@ -103,9 +105,6 @@ void child_close(int *pipe);
 /* Returns its processor time so far, or 0 if the system does not report it. */
 uint64_t child_cpu_us(const struct child *child);
 
-/* Returns how long it has waited for a processor, or 0 if that is not known. */
-uint64_t child_queued_us(const struct child *child);
-
 /* Kills it, if it is there, with its group. The first reason given becomes the
  * kind of its end. */
 void child_kill(struct child *child, enum child_end_kind reason);
@@ -117,6 +116,9 @@ bool child_wait(struct child *child, uint64_t timeout_us);
 
 /* Kills it for `reason` unless it was reaped, reaps it and closes its pipes. */
 void child_finish(struct child *child, enum child_end_kind reason);
+
+/* Closes its pipes, in a fork of the process that has started it. */
+void child_let_go(struct child *child);
 
 /* Returns zeroed memory that is shared with children forked from now on. */
 void *child_share(size_t size);

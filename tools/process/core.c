@@ -5,14 +5,11 @@
 
 #ifdef __linux__
 
-#include <dirent.h>
 #include <sched.h>
 #include <stdbool.h>
-#include <stdio.h>
-#include <stdlib.h>
 #include <time.h>
 
-#include "sim/base/text.h"
+#include "tools/process/tree.h"
 
 /* A choice takes about a thousandth of this. */
 #define CHOICE_US UINT64_C(100000)
@@ -74,37 +71,18 @@ uint64_t core_keep(uint64_t now_us)
     return core.is_kept ? core.n_moves : 0;
 }
 
-/* NOLINTNEXTLINE(misc-no-recursion): as deep as the tree of processes. */
-static void bring_thread(pid_t pid, long thread)
+static void bring_thread(struct tree_visitor *self, pid_t process, pid_t thread)
 {
-    char word[24];
-    sched_setaffinity((pid_t)thread, sizeof core.chosen, &core.chosen);
-    FILE *children = fopen(
-        sim_words("/proc/%ld/task/%ld/children", (long)pid, thread).text, "re");
-    if (children != NULL) {
-        while (fscanf(children, "%23s", word) == 1) {
-            core_bring((pid_t)strtol(word, NULL, 10));
-        }
-        fclose(children);
-    }
+    (void)self;
+    (void)process;
+    sched_setaffinity(thread, sizeof core.chosen, &core.chosen);
 }
 
-/* NOLINTNEXTLINE(misc-no-recursion): see above. */
 void core_bring(pid_t pid)
 {
-    if (!core.is_kept) {
-        return;
+    if (core.is_kept) {
+        tree_visit(pid, &(struct tree_visitor){bring_thread});
     }
-    DIR *threads = opendir(sim_words("/proc/%ld/task", (long)pid).text);
-    if (threads == NULL) {
-        return;
-    }
-    for (const struct dirent *each; (each = readdir(threads)) != NULL;) {
-        if (each->d_name[0] != '.') {
-            bring_thread(pid, strtol(each->d_name, NULL, 10));
-        }
-    }
-    closedir(threads);
 }
 
 #else

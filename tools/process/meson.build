@@ -3,5 +3,7 @@ command_sources += files(
   'core.c',
   'jobs_option.c',
   'pool.c',
+  'stopwatch.c',
+  'tree.c',
   'worker.c',
 )

@@ -268,7 +268,7 @@ static void start_job(struct pool *pool, struct job *job)
         return;
     }
     job->state = JOB_RUNS;
-    worker->heard_us = wall_clock_us();
+    worker->silence = stopwatch_at(wall_clock_us());
     child_write(&worker->child, job->said, job->said_size, true);
     pool->running[pool->n_running++] = job;
 }
@@ -303,24 +303,6 @@ static void wait_for_news(struct pool *pool)
     (void)poll(pool->polled, count, patience_ms);
 }
 
-/* On a busy machine, a worker that waits for a processor has not hung. Most
- * speak again before it is worth asking the system. */
-static uint64_t silence_us(struct pool_worker *worker)
-{
-    uint64_t passed_us = wall_clock_us() - worker->heard_us;
-    if (passed_us < UINT64_C(1000) * TURN_MS) {
-        return passed_us;
-    }
-    uint64_t queued_us = child_queued_us(&worker->child);
-    if (worker->silent_since_us != worker->heard_us ||
-        queued_us < worker->queued_us) {
-        worker->silent_since_us = worker->heard_us;
-        worker->queued_us = queued_us;
-    }
-    queued_us -= worker->queued_us;
-    return passed_us > queued_us ? passed_us - queued_us : 0;
-}
-
 static void enforce(struct job *job)
 {
     const struct pool_limits *limits = &job->limits;
@@ -331,7 +313,8 @@ static void enforce(struct job *job)
                child_cpu_us(&worker->child) >= limits->cpu_us) {
         child_kill(&worker->child, CHILD_CPU_LIMIT);
     } else if (limits->silence_us > 0 &&
-               silence_us(worker) >= limits->silence_us) {
+               stopwatch_has_reached(&worker->silence, worker->child.pid,
+                                     limits->silence_us)) {
         child_kill(&worker->child, CHILD_SILENT);
     }
 }

@@ -61,14 +61,14 @@
 #define WORKERS_MEMORY_BYTES (UINT64_C(2) << 30)
 #endif
 
-/* By the wall clock: a run takes some milliseconds, seldom a second. */
+/* A run takes some milliseconds, seldom a second. */
 #define WORKERS_SILENCE_US UINT64_C(30000000)
 
 /* 0: no limit. */
 struct pool_limits {
     uint64_t cpu_us;       /* processor time of the worker in all */
-    uint64_t silence_us;   /* wall time from its start, or from one line, to the
-                              next line, without waits for a processor */
+    uint64_t silence_us;   /* from its start, or from one line, to the next
+                              line, as stopwatch.h measures it */
     uint64_t memory_bytes; /* its address space: beyond, it gets no more */
 };
 

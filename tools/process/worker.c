@@ -28,7 +28,7 @@ static bool read_lines(struct pool_worker *worker)
     text->size += got;
     if (tail < got) {
         text->tail = tail;
-        worker->heard_us = wall_clock_us();
+        worker->silence = stopwatch_at(wall_clock_us());
     } else {
         text->tail += got;
     }

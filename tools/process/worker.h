@@ -3,6 +3,7 @@
 #define TOOLS_POOL_WORKER_H
 
 #include "tools/process/pool.h"
+#include "tools/process/stopwatch.h"
 
 /* The output of a worker that was not handed on yet. */
 struct pool_text {
@@ -13,9 +14,7 @@ struct pool_text {
 
 struct pool_worker {
     struct child child;
-    uint64_t heard_us; /* wall time of its latest line, or of its start */
-    uint64_t silent_since_us; /* `heard_us` when `queued_us` was read */
-    uint64_t queued_us;       /* see child_queued_us() */
+    struct stopwatch silence; /* since its latest line, or its start */
     struct pool_text text;    /* from its standard output */
     char *complaint;          /* POOL_COMPLAINT_SIZE bytes and a zero */
     size_t complaint_size;

@@ -4,4 +4,5 @@ tools_units += files(
   'test_core.c',
   'test_pool.c',
   'test_pool_limits.c',
+  'test_stopwatch.c',
 )

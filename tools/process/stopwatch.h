@@ -1,0 +1,48 @@
+/* Measures how long a child would have taken on an idle machine, so that a
+ * limit on it gives the same verdict on a busy one.
+ *
+ * It samples the child and its descendants. While one of their threads wants a
+ * processor or the disk, only their processor time counts. While all of them
+ * sleep, the wall clock counts. Without Linux's /proc, it always does.
+ */
+#ifndef TOOLS_STOPWATCH_H
+#define TOOLS_STOPWATCH_H
+
+#include <stdbool.h>
+#include <stdint.h>
+#include <sys/types.h>
+
+/* The longest interval between two samples. */
+#define STOPWATCH_SAMPLE_US UINT64_C(250000)
+
+struct stopwatch {
+    uint64_t taken_us;  /* what it shows */
+    uint64_t asleep_us; /* the part of that in which all threads slept */
+
+    /* The latest sample. Most waits end before the first. */
+    bool has_sample;
+    uint64_t wall_us, cpu_us;
+};
+
+/* What a sample sees of all the threads. */
+struct stopwatch_sample {
+    uint64_t wall_us;
+    uint64_t cpu_us; /* since they began */
+    uint32_t n_busy; /* the processors that they would use on an idle machine */
+};
+
+/* Returns one that starts now, without a system call. */
+static inline struct stopwatch stopwatch_at(uint64_t now_us)
+{
+    return (struct stopwatch){.wall_us = now_us};
+}
+
+/* Takes a sample if one is due, and returns whether the limit is reached. Call
+ * it at least every STOPWATCH_SAMPLE_US. */
+bool stopwatch_has_reached(struct stopwatch *watch, pid_t process,
+                           uint64_t limit_us);
+
+/* Adds the time between the latest sample and this one. */
+void stopwatch_add(struct stopwatch *watch, struct stopwatch_sample sample);
+
+#endif

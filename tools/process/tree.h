@@ -1,0 +1,16 @@
+/* The threads of a process and of its descendants, as Linux's /proc has them.
+ * Elsewhere there are none. */
+#ifndef TOOLS_TREE_H
+#define TOOLS_TREE_H
+
+#include <sys/types.h>
+
+/* Derive from it to add context. */
+struct tree_visitor {
+    void (*visit)(struct tree_visitor *self, pid_t process, pid_t thread);
+};
+
+/* Visits each thread before the processes that it has started. */
+void tree_visit(pid_t process, struct tree_visitor *visitor);
+
+#endif
