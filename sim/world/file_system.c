@@ -1,5 +1,3 @@
-#undef NDEBUG
-#include <assert.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -76,6 +74,7 @@ void sim_fs_hold(struct sim_inode *inode)
 
 void sim_fs_release(struct sim_inode *inode)
 {
+    assert(inode == NULL || inode->n_holds > 0);
     if (inode != NULL && --inode->n_holds == 0 && !inode->is_folder) {
         clear(&inode->live);
         clear(&inode->durable);
@@ -118,6 +117,8 @@ struct sim_inode *sim_fs_look_up(const struct sim_inode *folder,
 void fs__set_name(struct sim_inode *folder, bool is_live, const char *name,
                   struct sim_inode *inode)
 {
+    assert(folder->is_folder);
+    assert(name[0] != '\0');
     struct sim_fs_content *content = is_live ? &folder->live : &folder->durable;
     struct sim_inode *old = fs__look_up(content, name);
     size_t place = place_of(content, name);
@@ -138,6 +139,7 @@ void fs__set_name(struct sim_inode *folder, bool is_live, const char *name,
         inode->parent = folder;
     }
     if (is_live && old != NULL) {
+        assert(old->n_links > 0);
         old->n_links--;
     }
     sim_fs_hold(inode);
@@ -212,6 +214,7 @@ void sim_fs_link(struct sim_fs *fs, struct sim_inode *folder, const char *name,
 struct sim_inode *sim_fs_create(struct sim_fs *fs, struct sim_inode *folder,
                                 const char *name, bool is_folder)
 {
+    assert(sim_fs_look_up(folder, name) == NULL);
     struct sim_inode *inode = new_inode(fs, is_folder);
     sim_fs_link(fs, folder, name, inode);
     return inode;
@@ -220,6 +223,7 @@ struct sim_inode *sim_fs_create(struct sim_fs *fs, struct sim_inode *folder,
 void sim_fs_rename(struct sim_fs *fs, struct sim_inode *from, const char *name,
                    struct sim_inode *to, const char *new_name)
 {
+    assert(sim_fs_look_up(from, name) != NULL);
     make_name(fs, to, new_name, sim_fs_look_up(from, name), true);
     make_name(fs, from, name, NULL, false);
 }
@@ -227,6 +231,8 @@ void sim_fs_rename(struct sim_fs *fs, struct sim_inode *from, const char *name,
 void sim_fs_write(struct sim_fs *fs, struct sim_inode *file, size_t offset,
                   const uint8_t *bytes, size_t size)
 {
+    assert(!file->is_folder);
+    assert(size > 0);
     make(fs,
          (struct fs_change){
              .kind = FS_WRITE, .inode = file, .offset = offset, .size = size},
@@ -235,6 +241,7 @@ void sim_fs_write(struct sim_fs *fs, struct sim_inode *file, size_t offset,
 
 void sim_fs_resize(struct sim_fs *fs, struct sim_inode *file, size_t size)
 {
+    assert(!file->is_folder);
     make(fs,
          (struct fs_change){.kind = FS_RESIZE, .inode = file, .offset = size},
          NULL);
@@ -249,6 +256,7 @@ void fs__drop_chosen(struct sim_fs *fs)
             fs->changes[n_left++] = *change;
             continue;
         }
+        assert(fs->n_bytes >= change->size);
         fs->n_bytes -= change->size;
         sim_fs_release(change->inode);
         sim_fs_release(change->target);
@@ -285,7 +293,9 @@ static bool mark_partners(const struct sim_fs *fs, size_t count)
         if (!fs->changes[i].is_joined) {
             continue;
         }
-        assert(one != NULL && other != NULL); /* the folders of a rename */
+        /* These are the two folders of a rename. */
+        assert(one != NULL);
+        assert(other != NULL);
         if (one->is_marked != other->is_marked) {
             one->is_marked = other->is_marked = has_marked = true;
         }
@@ -338,6 +348,7 @@ void sim_fs_settle(struct sim_fs *fs)
 
 void sim_fs_sync(struct sim_fs *fs, struct sim_inode *inode, uint64_t moment)
 {
+    assert(moment <= fs->moment);
     sim_fs_settle(fs);
     write_back(fs, inode, moment);
 }
@@ -350,6 +361,7 @@ void sim_fs_sync_at_once(struct sim_fs *fs, struct sim_inode *inode)
 void sim_fs_fail_sync(struct sim_fs *fs, struct sim_inode *inode,
                       uint64_t moment)
 {
+    assert(moment <= fs->moment);
     sim_fs_settle(fs);
     for (size_t i = 0; i < fs->n_changes; i++) {
         struct fs_change *change = &fs->changes[i];

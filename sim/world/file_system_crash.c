@@ -81,6 +81,7 @@ struct outage {
 static uint64_t fate(const struct outage *outage, const struct sim_inode *inode,
                      uint64_t part, uint64_t bound)
 {
+    assert(bound > 0);
     struct sim_prng prng =
         sim_prng_stream(outage->salt, SIM_STREAM_CRASH, inode->number, part);
     return sim_prng_below(&prng, bound);
@@ -226,6 +227,7 @@ void sim_fs_lose_power(struct sim_fs *fs, enum sim_unfinished unfinished,
     }
     for (size_t i = 0; i < fs->n_changes; i++) {
         struct sim_inode *inode = fs->changes[i].inode;
+        assert(fs->changes[i].kind != FS_SYNC); /* all are settled */
         inode->n_waiting = inode->is_stale ? inode->n_waiting + 1 : 1;
         inode->n_seen = 0;
         inode->is_stale = true;

@@ -6,6 +6,9 @@
 #ifndef SIM_FILE_SYSTEM_INTERNAL_H
 #define SIM_FILE_SYSTEM_INTERNAL_H
 
+#undef NDEBUG
+#include <assert.h>
+
 #include "sim/world/file_system.h"
 
 enum fs_change_kind {

@@ -54,6 +54,7 @@ struct open_file *kernel__new_file(struct sim_kernel *kernel,
 
 void kernel__free_file(struct open_file *file)
 {
+    assert(file->n_descriptors == 0);
     if (file->kind >= OPEN_STREAM) {
         sockets__close(file);
     }
@@ -67,6 +68,7 @@ void kernel__free_file(struct open_file *file)
 
 static int64_t put_descriptor(struct open_file *file, size_t descriptor)
 {
+    assert(kernel__file(file->kernel, (int64_t)descriptor) == NULL);
     struct sim_kernel *kernel = file->kernel;
     kernel->files = sim_grow(kernel->files, &kernel->files_capacity,
                              descriptor + 1, sizeof(struct open_file *));
@@ -92,11 +94,13 @@ int64_t kernel__add_descriptor(struct open_file *file)
 
 static void close_descriptor(struct sim_kernel *kernel, size_t descriptor)
 {
+    assert(descriptor < kernel->n_files);
     struct open_file *file = kernel->files[descriptor];
     kernel->files[descriptor] = NULL;
     if (descriptor < kernel->first_free) {
         kernel->first_free = descriptor;
     }
+    assert(file == NULL || file->n_descriptors > 0);
     if (file != NULL && --file->n_descriptors == 0) {
         kernel__free_file(file);
     }
@@ -154,6 +158,7 @@ bool sim_kernel_next_ready(struct sim_kernel *kernel, int64_t *descriptor,
 bool sim_kernel_next_done(struct sim_kernel *kernel, int64_t *ticket,
                           int64_t *result)
 {
+    assert(kernel->n_done <= kernel->n_syncs);
     if (kernel->n_done == 0) {
         return false;
     }
@@ -187,21 +192,23 @@ void kernel__give_number(struct sim_kernel *kernel, int64_t number)
 void kernel__give_bytes(struct sim_kernel *kernel, const void *bytes,
                         size_t size)
 {
+    assert(bytes != NULL || size == 0);
     give(kernel,
          (struct sim_call_value){.bytes = size > 0 ? bytes : "", .size = size});
 }
 
-static int64_t call_close(struct sim_kernel *kernel,
-                          const struct sim_call_value *arguments)
+int64_t kernel__close(struct sim_kernel *kernel,
+                      const struct sim_call_value *arguments)
 {
-    close_descriptor(kernel, (size_t)arguments[0].number);
+    int64_t descriptor = arguments[0].number;
+    close_descriptor(kernel, (size_t)descriptor);
     return 0;
 }
 
-static int64_t call_dup(struct sim_kernel *kernel,
-                        const struct sim_call_value *arguments)
+int64_t kernel__dup(struct sim_kernel *kernel,
+                    const struct sim_call_value *arguments)
 {
-    struct open_file *file = kernel__file(kernel, arguments[0].number);
+    struct open_file *file = kernel__file_of(kernel, arguments);
     int64_t wanted = arguments[1].number;
     if (wanted < -1 || wanted >= MAX_DESCRIPTORS) {
         return -LINUX_EBADF;
@@ -218,81 +225,47 @@ static int64_t call_dup(struct sim_kernel *kernel,
     return put_descriptor(file, (size_t)wanted);
 }
 
-static int64_t call_read(struct sim_kernel *kernel,
-                         const struct sim_call_value *arguments)
+int64_t kernel__read(struct sim_kernel *kernel,
+                     const struct sim_call_value *arguments)
 {
-    struct open_file *file = kernel__file(kernel, arguments[0].number);
-    return file->kind >= OPEN_STREAM
-               ? sockets__read(file, arguments[1].number, false)
-               : files__read(file, arguments[1].number);
+    struct open_file *file = kernel__file_of(kernel, arguments);
+    int64_t size = arguments[1].number;
+    return file->kind >= OPEN_STREAM ? sockets__read(file, size, false)
+                                     : files__read(file, size);
 }
 
-static int64_t call_write(struct sim_kernel *kernel,
-                          const struct sim_call_value *arguments)
+int64_t kernel__write(struct sim_kernel *kernel,
+                      const struct sim_call_value *arguments)
 {
-    struct open_file *file = kernel__file(kernel, arguments[0].number);
-    return file->kind >= OPEN_STREAM ? sockets__write(file, &arguments[1], 0, 0)
-                                     : files__write(file, &arguments[1]);
+    struct open_file *file = kernel__file_of(kernel, arguments);
+    const struct sim_call_value *data = &arguments[1];
+    return file->kind >= OPEN_STREAM ? sockets__write(file, data, 0, 0)
+                                     : files__write(file, data);
 }
 
-static int64_t call_skip(struct sim_kernel *kernel,
-                         const struct sim_call_value *arguments)
+int64_t kernel__skip(struct sim_kernel *kernel,
+                     const struct sim_call_value *arguments)
 {
-    if (arguments[0].number < 0 || arguments[0].number > MAX_SKIP_US) {
+    int64_t skipped_us = arguments[0].number;
+    if (skipped_us < 0 || skipped_us > MAX_SKIP_US) {
         return -LINUX_EINVAL;
     }
-    kernel->skipped_us += (uint64_t)arguments[0].number;
+    kernel->skipped_us += (uint64_t)skipped_us;
     return 0;
 }
 
-static int64_t call_hold(struct sim_kernel *kernel,
-                         const struct sim_call_value *arguments)
+int64_t kernel__hold(struct sim_kernel *kernel,
+                     const struct sim_call_value *arguments)
 {
-    kernel->holds_back = arguments[0].number != 0;
+    int64_t on = arguments[0].number;
+    kernel->holds_back = on != 0;
     return 0;
 }
 
-/* The most frequent calls come first. */
 static const struct sim_call_type types[] = {
-    {"read", "dn", call_read},
-    {"write", "ds", call_write},
-    {"recv", "knn", sockets__recv},
-    {"send", "ksnn", sockets__send},
-    {"fsync", "d", files__fsync},
-    {"close", "d", call_close},
-    {"dup", "dn", call_dup},
-    {"stat", "ns", files__stat},
-    {"open", "nsn", files__open},
-    {"pread", "fnn", files__pread},
-    {"pwrite", "fsn", files__pwrite},
-    {"seek", "fnn", files__seek},
-    {"truncate", "dn", files__truncate},
-    {"allocate", "fn", files__allocate},
-    {"sync", "", files__sync},
-    {"list", "d", files__list},
-    {"mkdir", "ns", files__mkdir},
-    {"unlink", "ns", files__unlink},
-    {"rmdir", "ns", files__rmdir},
-    {"rename", "nsns", files__rename},
-    {"link", "nsns", files__link},
-    {"flock", "dn", files__flock},
-    {"space", "", files__space},
-    {"provide", "s", files__provide},
-    {"socket", "n", sockets__socket},
-    {"pair", "n", sockets__pair},
-    {"pipe", "", sockets__pipe},
-    {"bind", "kn", sockets__bind},
-    {"listen", "kn", sockets__listen},
-    {"accept", "k", sockets__accept},
-    {"connect", "knn", sockets__connect},
-    {"shutdown", "kn", sockets__shutdown},
-    {"names", "k", sockets__names},
-    {"setsockopt", "knnn", sockets__setsockopt},
-    {"getsockopt", "knn", sockets__getsockopt},
-    {"unread", "d", sockets__unread},
-    {"segment", "n", sockets__segment},
-    {"skip", "n", call_skip},
-    {"hold", "n", call_hold},
+#define CALL(name, arguments, types, function, help) {name, types, function},
+#include "sim/world/calls.def"
+#undef CALL
 };
 
 const struct sim_call_type *sim_call_type_at(size_t position)
@@ -304,7 +277,8 @@ const struct sim_call_type *sim_call_type_named(const char *name, size_t size)
 {
     const struct sim_call_type *type;
     for (size_t i = 0; (type = sim_call_type_at(i)) != NULL; i++) {
-        if (strlen(type->name) == size && memcmp(type->name, name, size) == 0) {
+        if (size > 0 && type->name[0] == name[0] &&
+            strlen(type->name) == size && memcmp(type->name, name, size) == 0) {
             break;
         }
     }
@@ -333,6 +307,8 @@ struct sim_call_result sim_kernel_call(struct sim_kernel *kernel,
                                        const struct sim_call_value *arguments,
                                        uint64_t now_us)
 {
+    assert(kernel->has_power);
+    assert(strlen(type->arguments) <= SIM_CALL_MAX_ARGUMENTS);
     int64_t first = type->arguments[0] == '\0' ? -1 : arguments[0].number;
     int64_t result =
         check_descriptor(kernel__file(kernel, first), type->arguments[0]);
@@ -343,6 +319,9 @@ struct sim_call_result sim_kernel_call(struct sim_kernel *kernel,
         packets__flush(kernel, true);
         kernel__notice(kernel__file(kernel, first), false);
     }
+    /* The only error with a value is the one that gives a ticket. */
+    assert(result >= 0 || result == -LINUX_EINPROGRESS ||
+           kernel->n_values == 0);
     return (struct sim_call_result){result, kernel->values, kernel->n_values};
 }
 
@@ -373,6 +352,7 @@ bool sim_kernel_has_power(const struct sim_kernel *kernel)
 
 void sim_kernel_begin_step(struct sim_kernel *kernel)
 {
+    assert(kernel->life > 0);
     sim_fs_settle(kernel->fs);
     kernel->is_in_step = true;
     kernel->step++;
@@ -445,6 +425,7 @@ static void report(const struct sim_kernel *kernel, const char *before,
 void sim_kernel_stop(struct sim_kernel *kernel, bool lost_power,
                      enum sim_unfinished unfinished, struct sim_prng *prng)
 {
+    assert(kernel->life > 0);
     struct sim_text told = {0};
     bool is_void = kernel->is_in_step;
     if (is_void || (unfinished != SIM_UNFINISHED_KEPT &&
@@ -492,6 +473,8 @@ struct sim_kernels *sim_kernels_new(uint32_t n,
 
 struct sim_kernel *sim_kernel_of(struct sim_kernels *kernels, uint32_t node)
 {
+    assert(node >= 1);
+    assert(node <= kernels->n);
     return &kernels->of[node];
 }
 

@@ -5,6 +5,14 @@
 enum linux_lock { LINUX_LOCK_SH = 1, LINUX_LOCK_EX = 2, LINUX_LOCK_UN = 8 };
 #define LINUX_LOCK_NB 4
 
+enum linux_whence {
+    LINUX_SEEK_SET,
+    LINUX_SEEK_CUR,
+    LINUX_SEEK_END,
+    LINUX_SEEK_DATA,
+    LINUX_SEEK_HOLE
+};
+
 #define MAX_FILE_SIZE (INT64_C(1) << 28)
 #define MAX_RANDOM_SIZE (INT64_C(1) << 20)
 #define DISK_SIZE (INT64_C(1) << 36)
@@ -21,6 +29,7 @@ bool files__is_full(const struct sim_kernel *kernel)
 int64_t files__fail(struct sim_kernel *kernel, const char *what,
                     const struct sim_inode *inode)
 {
+    assert(!kernel->all->is_alone);
     bool lacks_space = files__is_full(kernel);
     if (!kernel->has_failed) {
         kernel__report(kernel, sim_format("%s %s fails with %s", what,
@@ -49,6 +58,8 @@ int64_t files__space(struct sim_kernel *kernel,
 static int64_t begin_sync(struct sim_kernel *kernel, struct open_file *file,
                           int64_t result)
 {
+    assert(file == NULL || file->inode != NULL);
+    assert(result >= 0);
     const struct sim_kernel_world *world = &kernel->all->world;
     struct sim_inode *inode = file != NULL ? file->inode : NULL;
     if (kernel->is_starting || kernel->all->is_alone ||
@@ -81,6 +92,7 @@ static void spread_error(const struct sim_kernel *kernel,
 
 void sim_kernel_end_sync(struct sim_kernel *kernel, bool has_failed)
 {
+    assert(kernel->n_done < kernel->n_syncs);
     struct kernel_sync *sync = &kernel->syncs[kernel->n_done++];
     /* sync() has no way to report an error, so it does not fail. */
     if (has_failed && sync->inode != NULL) {
@@ -116,6 +128,7 @@ int64_t files__sync(struct sim_kernel *kernel,
 void files__resize(struct sim_kernel *kernel, struct sim_inode *inode,
                    size_t size)
 {
+    assert(size <= (size_t)MAX_FILE_SIZE);
     if (size != inode->live.size) {
         sim_fs_resize(kernel->fs, inode, size);
     }
@@ -129,6 +142,7 @@ static bool can_write(const struct open_file *file)
 
 static int64_t read_at(struct open_file *file, int64_t size, int64_t offset)
 {
+    assert(file->kind < OPEN_STREAM);
     struct sim_kernel *kernel = file->kernel;
     if (size < 0 || offset < 0) {
         return -LINUX_EINVAL;
@@ -167,8 +181,10 @@ int64_t files__read(struct open_file *file, int64_t size)
 int64_t files__pread(struct sim_kernel *kernel,
                      const struct sim_call_value *arguments)
 {
-    return read_at(kernel__file_of(kernel, arguments), arguments[1].number,
-                   arguments[2].number);
+    struct open_file *file = kernel__file_of(kernel, arguments);
+    int64_t size = arguments[1].number;
+    int64_t offset = arguments[2].number;
+    return read_at(file, size, offset);
 }
 
 /* Returns the size up to which a file can grow. On a full disk, that is the end
@@ -185,6 +201,7 @@ static size_t room_of(const struct sim_kernel *kernel,
 static int64_t write_at(struct open_file *file,
                         const struct sim_call_value *data, size_t *offset)
 {
+    assert(file->kind < OPEN_STREAM);
     struct sim_kernel *kernel = file->kernel;
     struct sim_inode *inode = file->inode;
     if (!can_write(file)) {
@@ -220,26 +237,36 @@ int64_t files__write(struct open_file *file, const struct sim_call_value *data)
 int64_t files__pwrite(struct sim_kernel *kernel,
                       const struct sim_call_value *arguments)
 {
-    int64_t given = arguments[2].number;
-    size_t offset = (size_t)(given < MAX_FILE_SIZE ? given : MAX_FILE_SIZE);
-    return given < 0 ? -LINUX_EINVAL
-                     : write_at(kernel__file_of(kernel, arguments),
-                                &arguments[1], &offset);
+    struct open_file *file = kernel__file_of(kernel, arguments);
+    const struct sim_call_value *data = &arguments[1];
+    int64_t offset = arguments[2].number;
+    size_t at = (size_t)(offset < MAX_FILE_SIZE ? offset : MAX_FILE_SIZE);
+    return offset < 0 ? -LINUX_EINVAL : write_at(file, data, &at);
 }
 
+/* lseek(2) allows a file system to take a whole file for data, with the only
+ * hole at its end. */
 int64_t files__seek(struct sim_kernel *kernel,
                     const struct sim_call_value *arguments)
 {
     struct open_file *file = kernel__file_of(kernel, arguments);
-    int64_t whence = arguments[2].number;
     int64_t offset = arguments[1].number;
+    int64_t whence = arguments[2].number;
     if (file->inode == NULL) {
         return 0;
     }
-    offset += (int64_t)(whence == 1   ? file->offset
-                        : whence == 2 ? file->inode->live.size
-                                      : 0);
-    if (whence < 0 || whence > 2 || offset < 0 || offset > INT32_MAX) {
+    int64_t size = (int64_t)file->inode->live.size;
+    if (whence == LINUX_SEEK_DATA || whence == LINUX_SEEK_HOLE) {
+        if (offset < 0 || offset >= size) {
+            return -LINUX_ENXIO;
+        }
+        offset = whence == LINUX_SEEK_HOLE ? size : offset;
+    } else if (whence == LINUX_SEEK_CUR || whence == LINUX_SEEK_END) {
+        offset += whence == LINUX_SEEK_END ? size : (int64_t)file->offset;
+    } else if (whence != LINUX_SEEK_SET) {
+        return -LINUX_EINVAL;
+    }
+    if (offset < 0 || offset > INT32_MAX) {
         return -LINUX_EINVAL;
     }
     file->offset = (size_t)offset;

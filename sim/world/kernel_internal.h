@@ -1,6 +1,7 @@
 /* The inside of the kernels:
  *
- *   kernel.c          descriptors, the table of calls, lives and steps
+ *   calls.def         the list of calls
+ *   kernel.c          descriptors, lives and steps
  *   kernel_paths.c    the calls that follow a path (file_system.h)
  *   kernel_files.c    the data of open files, and the disk
  *   kernel_sockets.c  opening, connecting and closing sockets and pipes
@@ -10,6 +11,9 @@
 #ifndef SIM_KERNEL_INTERNAL_H
 #define SIM_KERNEL_INTERNAL_H
 
+#undef NDEBUG
+#include <assert.h>
+
 #include "sim/world/file_system.h"
 #include "sim/world/kernel.h"
 
@@ -18,6 +22,7 @@ enum linux_error {
     LINUX_EPERM = 1,
     LINUX_ENOENT = 2,
     LINUX_EIO = 5,
+    LINUX_ENXIO = 6,
     LINUX_EBADF = 9,
     LINUX_EAGAIN = 11,
     LINUX_EBUSY = 16,
@@ -98,7 +103,7 @@ struct stream_end {
     uint32_t node, port;
     uint32_t life; /* of its machine */
     enum end_state state;
-    struct open_file *file; /* NULL: closed */
+    struct open_file *file; /* It is NULL once the socket is closed. */
     bool is_local;          /* a pair or a pipe, which has no ports */
 
     /* Offsets in its bytes, of which it keeps those from `first` on: */
@@ -106,7 +111,7 @@ struct stream_end {
     uint8_t *bytes;
     size_t capacity;
     bool is_shut;         /* no more is written */
-    bool has_ended;       /* that has arrived */
+    bool has_ended;       /* the peer has heard that it is shut */
     bool is_full;         /* it waits to hear that the peer has read */
     bool lingers;         /* it was closed first, and so keeps its port */
     uint64_t posted;      /* the highest value that `sent` has had */
@@ -147,7 +152,7 @@ struct open_file {
     enum open_kind kind;
     struct sim_kernel *kernel;
     uint32_t n_descriptors;
-    int64_t descriptor; /* the first that it had */
+    int64_t descriptor; /* the first one that referred to it */
     int64_t flags;      /* of open() */
 
     struct sim_inode *inode;
@@ -162,7 +167,7 @@ struct open_file {
     struct stream_end *end;
     bool is_connect_pending; /* connect() has not reported the outcome */
     bool reads_nothing, writes_nothing; /* after shutdown() */
-    int64_t error;                      /* for the next call */
+    int64_t error;                      /* the next call reports it */
     bool listens;
     size_t backlog;
     struct open_file **waiting; /* connections that are not accepted yet */
@@ -197,7 +202,7 @@ struct sim_kernel {
     struct sim_prng prng;
     uint64_t salt;       /* for the order of folders */
     uint64_t day_us;     /* the time of day, less the program's clock */
-    uint64_t skipped_us; /* by the start of this life */
+    uint64_t skipped_us; /* what the call "skip" has added in this life */
     uint64_t call_us;    /* the time of day of the current call */
     int64_t moved_us;
 
@@ -205,7 +210,7 @@ struct sim_kernel {
     size_t n_files, files_capacity;
     size_t first_free;     /* no descriptor below it is free */
     uint32_t segment_size; /* of the call "segment"; 0: the usual one */
-    uint32_t n_ports;      /* free ones that were given out */
+    uint32_t n_ports;      /* how many free ports were given out */
 
     struct sim_fs *fs;
     struct kernel_sync *syncs; /* the first `n_done` have ended */
@@ -235,9 +240,14 @@ struct sim_kernels {
     size_t buffer_capacity;
 };
 
-/* The signature of every call. */
+/* Every call has this signature. sim_kernel_call() has checked a descriptor
+ * that is its first argument. */
 typedef int64_t kernel_call(struct sim_kernel *kernel,
                             const struct sim_call_value *arguments);
+
+#define CALL(name, arguments, types, function, help) kernel_call function;
+#include "sim/world/calls.def"
+#undef CALL
 
 /* --- kernel.c ------------------------------------------------------------- */
 
@@ -251,12 +261,14 @@ uint8_t *kernel__buffer(struct sim_kernels *all, size_t size);
 struct open_file *kernel__file(const struct sim_kernel *kernel,
                                int64_t descriptor);
 
-/* Does the same for the first argument of a call. */
+/* Returns what the first argument of a call refers to, which is open. */
 static inline struct open_file *
 kernel__file_of(const struct sim_kernel *kernel,
                 const struct sim_call_value *arguments)
 {
-    return kernel__file(kernel, arguments[0].number);
+    struct open_file *file = kernel__file(kernel, arguments[0].number);
+    assert(file != NULL);
+    return file;
 }
 
 /* Returns an open file without a descriptor. */
@@ -283,11 +295,6 @@ void kernel__give_bytes(struct sim_kernel *kernel, const void *bytes,
 
 /* --- kernel_paths.c and kernel_files.c ------------------------------------ */
 
-kernel_call files__open, files__pread, files__pwrite, files__seek,
-    files__truncate, files__allocate, files__fsync, files__sync, files__stat,
-    files__list, files__mkdir, files__unlink, files__rmdir, files__rename,
-    files__link, files__flock, files__space, files__provide;
-
 /* Gives the kernel a new file system with the folders that always exist. */
 void files__format(struct sim_kernel *kernel);
 
@@ -303,11 +310,6 @@ int64_t files__read(struct open_file *file, int64_t size);
 int64_t files__write(struct open_file *file, const struct sim_call_value *data);
 
 /* --- kernel_sockets.c and kernel_transfer.c ------------------------------- */
-
-kernel_call sockets__socket, sockets__pair, sockets__pipe, sockets__bind,
-    sockets__listen, sockets__accept, sockets__connect, sockets__send,
-    sockets__recv, sockets__shutdown, sockets__names, sockets__setsockopt,
-    sockets__getsockopt, sockets__unread, sockets__segment;
 
 int64_t sockets__read(struct open_file *file, int64_t size, bool peeks);
 int64_t sockets__write(struct open_file *file,

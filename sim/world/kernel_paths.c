@@ -9,7 +9,21 @@
 
 /* --- paths ---------------------------------------------------------------- */
 
-/* Where a path leads. */
+/* Calls name a path by the two arguments DIR and PATH. */
+struct path {
+    int64_t dir; /* -1 stands for the working folder. */
+    const uint8_t *bytes;
+    size_t size;
+};
+
+static struct path path_at(const struct sim_call_value *arguments)
+{
+    assert(arguments[1].bytes != NULL);
+    return (struct path){arguments[0].number, arguments[1].bytes,
+                         arguments[1].size};
+}
+
+/* A place is where a path leads. */
 struct place {
     struct sim_inode *folder;
     char name[NAME_SIZE];    /* empty after ".", ".." or the root */
@@ -27,6 +41,7 @@ static void provide(struct sim_kernel *kernel, struct place *place)
 static int64_t enter(struct sim_kernel *kernel, struct place *place,
                      const uint8_t *part, size_t size, bool provides)
 {
+    assert(size > 0);
     if (place->inode == NULL && provides && place->folder->n_links > 0) {
         provide(kernel, place);
     }
@@ -48,20 +63,19 @@ static int64_t enter(struct sim_kernel *kernel, struct place *place,
     return 0;
 }
 
-/* Follows the two arguments "dir" and "path". Returns an error, or 0. */
-static int64_t find(struct sim_kernel *kernel,
-                    const struct sim_call_value *arguments, bool provides,
+/* Follows a path. Returns an error, or 0. */
+static int64_t find(struct sim_kernel *kernel, struct path path, bool provides,
                     struct place *place)
 {
-    const uint8_t *at = arguments[1].bytes;
-    const uint8_t *end = at + arguments[1].size;
+    const uint8_t *at = path.bytes;
+    const uint8_t *end = at + path.size;
     struct sim_inode *root = sim_fs_root(kernel->fs);
     *place = (struct place){.folder = root, .inode = root};
-    if (at == end || memchr(at, '\0', arguments[1].size) != NULL) {
+    if (at == end || memchr(at, '\0', path.size) != NULL) {
         return at == end ? -LINUX_ENOENT : -LINUX_EINVAL;
     }
-    if (*at != '/' && arguments[0].number != -1) {
-        const struct open_file *file = kernel__file_of(kernel, arguments);
+    if (*at != '/' && path.dir != -1) {
+        const struct open_file *file = kernel__file(kernel, path.dir);
         if (file == NULL || file->inode == NULL) {
             return file == NULL ? -LINUX_EBADF : -LINUX_ENOTDIR;
         }
@@ -86,33 +100,33 @@ static int64_t find(struct sim_kernel *kernel,
                : 0;
 }
 
-/* Does the same, for something that has to exist. */
-static int64_t find_existing(struct sim_kernel *kernel,
-                             const struct sim_call_value *arguments,
+/* Follows the path of something that has to exist. */
+static int64_t find_existing(struct sim_kernel *kernel, struct path path,
                              struct place *place)
 {
-    int64_t error = find(kernel, arguments, false, place);
+    int64_t error = find(kernel, path, false, place);
     return error == 0 && place->inode == NULL ? -LINUX_ENOENT : error;
 }
 
-static void set_label(struct sim_inode *inode,
-                      const struct sim_call_value *path)
+static void set_label(struct sim_inode *inode, struct path path)
 {
     free(inode->label);
-    inode->label = sim_format("%.*s", (int)(path->size < 80 ? path->size : 80),
-                              (const char *)path->bytes +
-                                  (path->size < 80 ? 0 : path->size - 80));
+    inode->label = sim_format("%.*s", (int)(path.size < 80 ? path.size : 80),
+                              (const char *)path.bytes +
+                                  (path.size < 80 ? 0 : path.size - 80));
 }
 
 /* Makes a file or a folder at a place that is free. Returns an error, or 0. */
 static int64_t create(struct sim_kernel *kernel, struct place *place,
-                      const struct sim_call_value *path, bool is_folder)
+                      struct path path, bool is_folder)
 {
+    assert(place->inode == NULL);
     if (place->folder->n_links == 0) {
         return -LINUX_ENOENT;
     }
-    if (files__is_full(kernel)) {
-        return files__fail(kernel, "creating a file in", place->folder);
+    /* A folder needs a block at once, but an empty file needs only an inode. */
+    if (is_folder && files__is_full(kernel)) {
+        return files__fail(kernel, "creating a folder in", place->folder);
     }
     place->inode =
         sim_fs_create(kernel->fs, place->folder, place->name, is_folder);
@@ -124,10 +138,9 @@ static int64_t create(struct sim_kernel *kernel, struct place *place,
 int64_t files__provide(struct sim_kernel *kernel,
                        const struct sim_call_value *arguments)
 {
+    const struct path path = {-1, arguments[0].bytes, arguments[0].size};
     struct place place;
-    int64_t error =
-        find(kernel, (struct sim_call_value[]){{.number = -1}, arguments[0]},
-             true, &place);
+    int64_t error = find(kernel, path, true, &place);
     if (error == 0 && place.inode == NULL) {
         provide(kernel, &place);
     }
@@ -146,34 +159,31 @@ void files__format(struct sim_kernel *kernel)
 
 /* --- opening -------------------------------------------------------------- */
 
-static enum open_kind device_at(const struct sim_call_value *path)
+static enum open_kind device_at(struct path path)
 {
     static const char *const names[] = {"/dev/null", "/dev/urandom",
                                         "/dev/random"};
     for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
-        if (path->size == strlen(names[i]) &&
-            memcmp(path->bytes, names[i], path->size) == 0) {
+        if (path.size == strlen(names[i]) &&
+            memcmp(path.bytes, names[i], path.size) == 0) {
             return i == 0 ? OPEN_NULL : OPEN_RANDOM;
         }
     }
     return OPEN_INODE;
 }
 
-static int64_t open_inode(struct sim_kernel *kernel,
-                          const struct sim_call_value *arguments,
-                          struct place *place)
+static int64_t open_inode(struct sim_kernel *kernel, struct path path,
+                          int64_t flags, struct place *place)
 {
-    int64_t flags = arguments[2].number;
     bool creates = (flags & LINUX_O_CREAT) != 0;
-    int64_t error = find(kernel, arguments, creates, place);
+    int64_t error = find(kernel, path, creates, place);
     if (error != 0) {
         return error;
     }
     if (place->inode == NULL) {
-        return !creates ? -LINUX_ENOENT
-               : place->ends_in_slash
-                   ? -LINUX_EISDIR
-                   : create(kernel, place, &arguments[1], false);
+        return !creates               ? -LINUX_ENOENT
+               : place->ends_in_slash ? -LINUX_EISDIR
+                                      : create(kernel, place, path, false);
     }
     if (creates && (flags & LINUX_O_EXCL) != 0) {
         return -LINUX_EEXIST;
@@ -195,15 +205,17 @@ static int64_t open_inode(struct sim_kernel *kernel,
 int64_t files__open(struct sim_kernel *kernel,
                     const struct sim_call_value *arguments)
 {
+    const struct path path = path_at(arguments);
+    int64_t flags = arguments[2].number;
     struct place place = {.inode = NULL};
-    enum open_kind kind = device_at(&arguments[1]);
+    enum open_kind kind = device_at(path);
     int64_t error =
-        kind == OPEN_INODE ? open_inode(kernel, arguments, &place) : 0;
+        kind == OPEN_INODE ? open_inode(kernel, path, flags, &place) : 0;
     if (error != 0) {
         return error;
     }
     struct open_file *file = kernel__new_file(kernel, kind);
-    file->flags = arguments[2].number;
+    file->flags = flags;
     file->inode = place.inode;
     sim_fs_hold(file->inode);
     return kernel__add_descriptor(file);
@@ -214,21 +226,22 @@ int64_t files__open(struct sim_kernel *kernel,
 int64_t files__stat(struct sim_kernel *kernel,
                     const struct sim_call_value *arguments)
 {
+    const struct path path = path_at(arguments);
     static const int64_t modes[] = {
         [OPEN_INODE] = 0100644,     [OPEN_NULL] = 0020666,
         [OPEN_RANDOM] = 0020666,    [OPEN_STREAM] = 0140777,
         [OPEN_DATAGRAMS] = 0140777, [OPEN_PIPE] = 0010600};
     struct place place = {.inode = NULL};
-    enum open_kind kind = device_at(&arguments[1]);
-    if (arguments[1].size == 0 && arguments[0].number != -1) {
-        const struct open_file *file = kernel__file_of(kernel, arguments);
+    enum open_kind kind = device_at(path);
+    if (path.size == 0 && path.dir != -1) {
+        const struct open_file *file = kernel__file(kernel, path.dir);
         if (file == NULL) {
             return -LINUX_EBADF;
         }
         kind = file->kind;
         place.inode = file->inode;
     } else if (kind == OPEN_INODE) {
-        int64_t error = find_existing(kernel, arguments, &place);
+        int64_t error = find_existing(kernel, path, &place);
         if (error != 0) {
             return error;
         }
@@ -294,11 +307,12 @@ int64_t files__list(struct sim_kernel *kernel,
 int64_t files__mkdir(struct sim_kernel *kernel,
                      const struct sim_call_value *arguments)
 {
+    const struct path path = path_at(arguments);
     struct place place;
-    int64_t error = find(kernel, arguments, true, &place);
+    int64_t error = find(kernel, path, true, &place);
     return error != 0            ? error
            : place.inode != NULL ? -LINUX_EEXIST
-                                 : create(kernel, &place, &arguments[1], true);
+                                 : create(kernel, &place, path, true);
 }
 
 static int64_t set_name(struct sim_kernel *kernel, const struct place *place,
@@ -312,8 +326,9 @@ static int64_t set_name(struct sim_kernel *kernel, const struct place *place,
 int64_t files__unlink(struct sim_kernel *kernel,
                       const struct sim_call_value *arguments)
 {
+    const struct path path = path_at(arguments);
     struct place place;
-    int64_t error = find_existing(kernel, arguments, &place);
+    int64_t error = find_existing(kernel, path, &place);
     return error != 0               ? error
            : place.inode->is_folder ? -LINUX_EISDIR
                                     : set_name(kernel, &place, NULL);
@@ -322,8 +337,9 @@ int64_t files__unlink(struct sim_kernel *kernel,
 int64_t files__rmdir(struct sim_kernel *kernel,
                      const struct sim_call_value *arguments)
 {
+    const struct path path = path_at(arguments);
     struct place place;
-    int64_t error = find_existing(kernel, arguments, &place);
+    int64_t error = find_existing(kernel, path, &place);
     return error != 0                      ? error
            : !place.inode->is_folder       ? -LINUX_ENOTDIR
            : place.name[0] == '\0'         ? -LINUX_EINVAL
@@ -332,21 +348,23 @@ int64_t files__rmdir(struct sim_kernel *kernel,
 }
 
 /* Follows the paths of something that exists, and of its new name. */
-static int64_t find_both(struct sim_kernel *kernel,
-                         const struct sim_call_value *arguments,
-                         struct place *from, struct place *to)
+static int64_t find_both(struct sim_kernel *kernel, struct path old_path,
+                         struct path new_path, struct place *from,
+                         struct place *to)
 {
-    int64_t error = find_existing(kernel, arguments, from);
-    error = error != 0 ? error : find(kernel, arguments + 2, false, to);
+    int64_t error = find_existing(kernel, old_path, from);
+    error = error != 0 ? error : find(kernel, new_path, false, to);
     return error == 0 && to->folder->n_links == 0 ? -LINUX_ENOENT : error;
 }
 
 int64_t files__link(struct sim_kernel *kernel,
                     const struct sim_call_value *arguments)
 {
+    const struct path old_path = path_at(&arguments[0]);
+    const struct path new_path = path_at(&arguments[2]);
     struct place from;
     struct place to;
-    int64_t error = find_both(kernel, arguments, &from, &to);
+    int64_t error = find_both(kernel, old_path, new_path, &from, &to);
     return error != 0              ? error
            : to.inode != NULL      ? -LINUX_EEXIST
            : from.inode->is_folder ? -LINUX_EPERM
@@ -369,6 +387,7 @@ static bool is_within(const struct sim_inode *inner,
 /* Returns the error of a rename between these places, or 0. */
 static int64_t check_rename(const struct place *from, const struct place *to)
 {
+    assert(from->inode != NULL);
     bool is_folder = from->inode->is_folder;
     if (from->name[0] == '\0' || to->name[0] == '\0') {
         return -LINUX_EBUSY;
@@ -388,14 +407,16 @@ static int64_t check_rename(const struct place *from, const struct place *to)
 int64_t files__rename(struct sim_kernel *kernel,
                       const struct sim_call_value *arguments)
 {
+    const struct path old_path = path_at(&arguments[0]);
+    const struct path new_path = path_at(&arguments[2]);
     struct place from;
     struct place to;
-    int64_t error = find_both(kernel, arguments, &from, &to);
+    int64_t error = find_both(kernel, old_path, new_path, &from, &to);
     error = error != 0 ? error : check_rename(&from, &to);
     if (error == 0 && from.inode != to.inode) {
         sim_fs_rename(kernel->fs, from.folder, from.name, to.folder, to.name);
         from.folder->modified_us = to.folder->modified_us = kernel->call_us;
-        set_label(from.inode, &arguments[3]);
+        set_label(from.inode, new_path);
     }
     return error;
 }

@@ -65,18 +65,19 @@ static void set_option(struct open_file *file, struct socket_option option)
     *set = option;
 }
 
-static int64_t name_of_option(const struct sim_call_value *arguments)
+static int64_t name_of_option(int64_t level, int64_t option)
 {
-    return (uint16_t)arguments[1].number * OPTION_LEVEL +
-           (uint8_t)arguments[2].number;
+    return (uint16_t)level * OPTION_LEVEL + (uint8_t)option;
 }
 
 int64_t sockets__setsockopt(struct sim_kernel *kernel,
                             const struct sim_call_value *arguments)
 {
     struct open_file *file = kernel__file_of(kernel, arguments);
-    int64_t name = name_of_option(arguments);
+    int64_t level = arguments[1].number;
+    int64_t option = arguments[2].number;
     int64_t value = arguments[3].number;
+    int64_t name = name_of_option(level, option);
     bool is_of_tcp = name / OPTION_LEVEL == LINUX_TCP_NODELAY / OPTION_LEVEL;
     if ((is_of_tcp && file->kind != OPEN_STREAM) || name == LINUX_SO_TYPE ||
         name == LINUX_SO_ERROR || name == LINUX_SO_ACCEPTCONN) {
@@ -105,7 +106,9 @@ int64_t sockets__getsockopt(struct sim_kernel *kernel,
                             const struct sim_call_value *arguments)
 {
     struct open_file *file = kernel__file_of(kernel, arguments);
-    int64_t name = name_of_option(arguments);
+    int64_t level = arguments[1].number;
+    int64_t option = arguments[2].number;
+    int64_t name = name_of_option(level, option);
     int64_t type =
         file->kind == OPEN_STREAM ? LINUX_SOCK_STREAM : LINUX_SOCK_DGRAM;
     kernel__give_number(
@@ -125,6 +128,7 @@ static bool is_type(int64_t type)
 
 static struct open_file *new_socket(struct sim_kernel *kernel, int64_t type)
 {
+    assert(is_type(type));
     return kernel__new_file(kernel, type == LINUX_SOCK_STREAM ? OPEN_STREAM
                                                               : OPEN_DATAGRAMS);
 }
@@ -132,14 +136,16 @@ static struct open_file *new_socket(struct sim_kernel *kernel, int64_t type)
 int64_t sockets__socket(struct sim_kernel *kernel,
                         const struct sim_call_value *arguments)
 {
-    return is_type(arguments[0].number)
-               ? kernel__add_descriptor(new_socket(kernel, arguments[0].number))
-               : -LINUX_ESOCKTNOSUPPORT;
+    int64_t type = arguments[0].number;
+    return is_type(type) ? kernel__add_descriptor(new_socket(kernel, type))
+                         : -LINUX_ESOCKTNOSUPPORT;
 }
 
 /* Connects two new files, and gives their descriptors. */
 static int64_t join(struct open_file *one, struct open_file *other)
 {
+    assert(one->kind == other->kind);
+    assert(one->kernel == other->kernel);
     struct sim_kernel *kernel = one->kernel;
     if (one->kind == OPEN_DATAGRAMS) {
         one->twin = other;
@@ -208,6 +214,7 @@ static bool lingers_at(const struct sim_kernel *kernel, uint32_t port)
 static bool is_port_taken(const struct open_file *file, uint32_t port,
                           bool may_share)
 {
+    assert(port != 0);
     const struct sim_kernel *kernel = file->kernel;
     for (size_t i = 0; i < kernel->n_files; i++) {
         const struct open_file *other = kernel->files[i];
@@ -311,6 +318,8 @@ int64_t sockets__listen(struct sim_kernel *kernel,
 
 void sockets__queue(struct open_file *listener, struct stream_end *end)
 {
+    assert(listener->listens);
+    assert(end->node == listener->kernel->node);
     struct open_file *file = kernel__new_file(listener->kernel, OPEN_STREAM);
     for (size_t i = 0; i < listener->n_options; i++) {
         set_option(file, listener->options[i]);
@@ -336,6 +345,7 @@ int64_t sockets__accept(struct sim_kernel *kernel,
                                              : -LINUX_EINVAL;
     }
     struct open_file *file = listener->waiting[0];
+    assert(file->n_descriptors == 0);
     memmove(listener->waiting, listener->waiting + 1,
             --listener->n_waiting * sizeof(struct open_file *));
     kernel__give_number(kernel, file->end->peer->node);
@@ -455,6 +465,7 @@ int64_t sockets__shutdown(struct sim_kernel *kernel,
 
 void sockets__close(struct open_file *file)
 {
+    assert(file->kind >= OPEN_STREAM);
     struct stream_end *end = file->end;
     stop_listening(file);
     while (file->datagrams != NULL) {
@@ -464,6 +475,7 @@ void sockets__close(struct open_file *file)
         file->twin->twin = NULL;
     }
     if (end != NULL) {
+        assert(end->file == file);
         bool aborts = sockets__unread_of(end) > 0 ||
                       sockets__option(file, LINUX_SO_LINGER) == 0;
         end->file = NULL;

@@ -30,6 +30,7 @@ enum linux_event {
 
 size_t sockets__unread_of(const struct stream_end *end)
 {
+    assert(end->peer->read <= end->peer->arrived);
     return (size_t)(end->peer->arrived - end->peer->read);
 }
 
@@ -65,6 +66,7 @@ static int64_t events_of_stream(const struct open_file *file)
 
 int64_t sockets__events(const struct open_file *file)
 {
+    assert(file->kind >= OPEN_STREAM);
     if (file->kind == OPEN_PIPE) {
         return events_of_pipe(file);
     }
@@ -80,6 +82,8 @@ int64_t sockets__events(const struct open_file *file)
 void sockets__take_datagram(struct open_file *file, uint32_t node,
                             uint32_t port, const uint8_t *bytes, size_t size)
 {
+    assert(file->kind == OPEN_DATAGRAMS);
+    assert(size <= DATAGRAM_SIZE);
     if (file->n_queued_bytes > (size_t)sockets__option(file, LINUX_SO_RCVBUF)) {
         return;
     }
@@ -96,6 +100,8 @@ void sockets__take_datagram(struct open_file *file, uint32_t node,
 void sockets__drop_datagram(struct open_file *file)
 {
     struct datagram *datagram = file->datagrams;
+    assert(datagram != NULL);
+    assert(file->n_queued_bytes >= datagram->size + DATAGRAM_OVERHEAD);
     file->datagrams = datagram->next;
     file->n_queued_bytes -= datagram->size + DATAGRAM_OVERHEAD;
     free(datagram);
@@ -223,9 +229,10 @@ int64_t sockets__read(struct open_file *file, int64_t size, bool peeks)
 int64_t sockets__recv(struct sim_kernel *kernel,
                       const struct sim_call_value *arguments)
 {
-    return sockets__read(kernel__file_of(kernel, arguments),
-                         arguments[1].number,
-                         (arguments[2].number & LINUX_MSG_PEEK) != 0);
+    struct open_file *file = kernel__file_of(kernel, arguments);
+    int64_t size = arguments[1].number;
+    int64_t flags = arguments[2].number;
+    return sockets__read(file, size, (flags & LINUX_MSG_PEEK) != 0);
 }
 
 int64_t sockets__unread(struct sim_kernel *kernel,
@@ -270,6 +277,9 @@ static int64_t write_datagram(struct open_file *file,
 
 static void append(struct stream_end *end, const uint8_t *bytes, size_t size)
 {
+    assert(!end->is_shut);
+    assert(end->first <= end->read);
+    assert(end->read <= end->written);
     size_t n_read = (size_t)(end->read - end->first);
     size_t n_kept = (size_t)(end->written - end->read);
     if (n_read > 0 && n_read >= n_kept) {
@@ -325,7 +335,9 @@ int64_t sockets__write(struct open_file *file,
 int64_t sockets__send(struct sim_kernel *kernel,
                       const struct sim_call_value *arguments)
 {
-    return sockets__write(kernel__file_of(kernel, arguments), &arguments[1],
-                          sockets__node_of(kernel, arguments[2].number),
-                          (uint16_t)arguments[3].number);
+    struct open_file *file = kernel__file_of(kernel, arguments);
+    const struct sim_call_value *data = &arguments[1];
+    uint32_t node = sockets__node_of(kernel, arguments[2].number);
+    uint32_t port = (uint16_t)arguments[3].number;
+    return sockets__write(file, data, node, port);
 }

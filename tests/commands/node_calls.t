@@ -66,8 +66,9 @@ argument says. The kernels have unit tests, and the kits are held to Linux by pr
 One that goes on after the error is restarted when the fault ends.
 
   $ story '"nodes": 1, "faults": [{"at": "100ms", "disk": {"nodes": 1, "full": true}, "for": "800ms"}]'
-  $ echo "${saves%%if kind == \"ready\"*}" | run --verbose | pick -o 'files of.*|.*restart: node 1'
-  files of node 1: creating a file in a folder fails with ENOSPC
+  $ echo "${saves%%if kind == \"ready\"*}" | sed 's/"fsync", \(.*\))/"write", \1, b"a")/' |
+  >   run --verbose | pick -o 'files of.*|.*restart: node 1'
+  files of node 1: a write to log fails with ENOSPC
   [ 0.900000] -- restart: node 1
 
 ## A wrong call is an error of the program

@@ -9,8 +9,8 @@
 #include "sim/base/memory.h"
 #include "tools/load/program_internal.h"
 
-/* Time stands still within a step, so a program that makes more is in a loop.
- */
+/* Time stands still within a step, so a program that makes more calls than this
+ * in one step is in a loop. */
 #define MAX_CALLS 200000u
 
 /* Sums of numbers with so many digits do not overflow. */

@@ -295,8 +295,20 @@ Test(kernel_files, a_full_disk_takes_only_what_fits_into_the_last_block)
     pair->is_full = true;
     cr_expect_eq(write_bytes(pair, 1, log, bytes, sizeof bytes), 4095);
     cr_expect_eq(call(pair, 1, "write", log, "b"), NO_SPACE);
-    cr_expect_eq(call(pair, 1, "open", -1, "new", CREATE), NO_SPACE);
+    cr_expect_eq(call(pair, 1, "mkdir", -1, "folder"), NO_SPACE);
     cr_expect_eq(call(pair, 1, "pwrite", log, "c", 0), 1);
+    pair_free(pair);
+}
+
+Test(kernel_files, a_full_disk_lets_an_empty_file_replace_a_good_one)
+{
+    struct pair *pair = pair_new(1);
+    durable(pair, "state", "term 7");
+    pair->is_full = true;
+    int next = open_file(pair, "next", CREATE);
+    cr_expect_eq(call(pair, 1, "write", next, "term 8"), NO_SPACE);
+    cr_expect_eq(call(pair, 1, "rename", -1, "next", -1, "state"), 0);
+    cr_expect_eq(read_file(pair, "state"), 0);
     pair_free(pair);
 }
 

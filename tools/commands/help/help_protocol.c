@@ -96,59 +96,9 @@ static const struct help_line messages[] = {
 };
 
 static const struct help_line calls[] = {
-    {"read FD SIZE", "The size; the data."},
-    {"write FD DATA", "The size, which may be less."},
-    {"close FD", "0."},
-    {"dup FD WANTED", "A descriptor: `WANTED`, or the lowest free one for -1."},
-    {"stat DIR PATH",
-     "0; the mode, inode, size, time of the last change in microseconds, and "
-     "links. An empty path means `DIR` itself."},
-    {"unread FD", "The bytes that can be read."},
-    {"open DIR PATH FLAGS", "A descriptor. `/dev/null` and `/dev/urandom` "
-                            "exist. `O_CREAT` provides missing folders."},
-    {"pread FD SIZE OFFSET", "The size; the data."},
-    {"pwrite FD DATA OFFSET", "The size."},
-    {"seek FD OFFSET WHENCE", "The new offset."},
-    {"truncate FD SIZE", "0. A file has at most 256 MiB."},
-    {"allocate FD SIZE", "0. The file grows to that size."},
-    {"fsync FD", "0, for a file or a folder."},
-    {"sync", "0."},
-    {"flock FD OPERATION", "0."},
-    {"list FD", "The count; for each entry of a folder, its name, its inode, "
-                "and 1 if it is a folder."},
-    {"mkdir DIR PATH", "0. It provides missing folders."},
-    {"rmdir DIR PATH", "0."},
-    {"unlink DIR PATH", "0."},
-    {"rename DIR PATH DIR PATH", "0."},
-    {"link DIR PATH DIR PATH", "0."},
-    {"provide PATH", "0. That folder and those above it now exist durably, as "
-                     "if a deployment had made them."},
-    {"space", "0; the size of the disk and its free bytes."},
-    {"socket TYPE", "A descriptor, for a stream (1) or datagrams (2)."},
-    {"pair TYPE", "0; two connected sockets."},
-    {"pipe", "0; the descriptors for reading and for writing."},
-    {"bind FD PORT",
-     "0. Port 0 gives a free one, whose last two digits are the node's."},
-    {"listen FD BACKLOG", "0."},
-    {"accept FD", "A descriptor; the peer's node and port."},
-    {"connect FD NODE PORT",
-     "For a stream, `EINPROGRESS` at first. Node 0 refuses."},
-    {"send FD DATA NODE PORT", "The size. Port 0 means the connected peer."},
-    {"recv FD SIZE FLAGS", "The size; the data, and the sender's node and "
-                           "port. The only flag is `MSG_PEEK`."},
-    {"shutdown FD HOW", "0."},
-    {"names FD", "0; its own port, and the peer's node and port, or 0."},
-    {"setsockopt FD LEVEL NAME VALUE",
-     "0. Reuse, keep-alives, the sizes of buffers and `SO_LINGER` (seconds, or "
-     "-1) have an effect."},
-    {"getsockopt FD LEVEL NAME", "0; the value."},
-    {"segment SIZE", "0. A read from a stream may now end after any multiple "
-                     "of this size, and not of 1448."},
-    {"skip MICROSECONDS", "0. The program has let this time pass during its "
-                          "start, so later lives get a later time of day."},
-    {"hold ON", "0. Until it is called with 0, nothing leaves for other nodes, "
-                "and a crash loses it. This is for steps whose state the "
-                "program cannot show."},
+#define CALL(name, arguments, types, function, help) {name arguments, help},
+#include "sim/world/calls.def"
+#undef CALL
     {NULL, NULL},
 };
 
