@@ -1,8 +1,12 @@
-/* The attempts at a write to a node's own service.
+/* The calls of a node's own service.
  *
- * A server without sessions applies a write as often as it gets it, and may
- * apply one long after it has called it failed. If a retry were the same
- * operation, a correct server would seem to bring an old value back. */
+ * Each attempt is an operation of its own. A server without sessions applies a
+ * write as often as it gets it, and may apply one long after it has called it
+ * failed. If a retry were the same operation, a correct server would seem to
+ * bring an old value back.
+ *
+ * A call stays open in the history until the server answers it, whatever its
+ * client has done since, because the server has to stand by each answer. */
 #undef NDEBUG
 #include "sim/clients/service.h"
 
@@ -28,24 +32,32 @@ void sim_clients_use_service(struct sim_clients *clients, bool reads)
     clients->service_reads = reads;
 }
 
-/* The probe's writes are in no history, so it may repeat them. */
-static bool writes_to_service(const struct sim_clients *clients,
-                              const struct client *client)
+/* The probe's requests are in no history, so it may repeat them. */
+static bool calls_service(const struct sim_clients *clients,
+                          const struct client *client)
 {
-    return clients->service_writes && client->sort != CLIENT_PROBE &&
-           client->request == SIM_REQUEST_COMMAND &&
-           client->asked.kind == SIM_HISTORY_WRITE;
+    if (client->sort == CLIENT_PROBE) {
+        return false;
+    }
+    return client->request == SIM_REQUEST_COMMAND
+               ? clients->service_writes &&
+                     client->asked.kind == SIM_HISTORY_WRITE
+               : clients->service_reads && client->request == SIM_REQUEST_READ;
 }
 
-static void set_aside(struct client *client)
+void clients__open_call(const struct sim_clients *clients,
+                        struct client *client)
 {
-    if (client->operation == SIM_NO_OPERATION) {
+    if (!calls_service(clients, client)) {
         return;
     }
-    client->writes = sim_grow(client->writes, &client->writes_capacity,
-                              client->n_writes + 1, sizeof *client->writes);
-    client->writes[client->n_writes++] =
-        (struct client_write){client->attempt, client->operation};
+    client->calls = sim_grow(client->calls, &client->calls_capacity,
+                             client->n_calls + 1, sizeof *client->calls);
+    client->calls[client->n_calls++] = (struct client_call){
+        .attempt = client->attempt,
+        .operation = client->operation,
+        .key = client->asked.key,
+        .is_write = client->asked.kind == SIM_HISTORY_WRITE};
     client->operation = SIM_NO_OPERATION;
 }
 
@@ -62,14 +74,12 @@ static void derive_value(const struct client *client, uint8_t *value,
     }
 }
 
-void clients__renew_write(struct sim_clients *clients, struct client *client,
-                          uint64_t now_us, struct sim_client_action *action)
+static void renew_write(struct sim_clients *clients, struct client *client,
+                        uint64_t now_us)
 {
     struct sim_command last;
-    if (!writes_to_service(clients, client) ||
-        !sim_command_decode(client->data, client->size, &last)) {
-        return;
-    }
+    bool is_command = sim_command_decode(client->data, client->size, &last);
+    assert(is_command);
     char *key = sim_format("%.*s", (int)last.key_size, (const char *)last.key);
     uint8_t *value = sim_calloc((size_t)last.value_size + 1, 1);
     if (client->has_random_value) {
@@ -77,69 +87,83 @@ void clients__renew_write(struct sim_clients *clients, struct client *client,
     } else if (last.value_size > 0) {
         memcpy(value, last.value, last.value_size);
     }
-    set_aside(client);
     clients__set(clients, clients__number_of(clients, client), now_us, key,
                  value, last.value_size);
-    action->begun = client->operation;
     free(value);
     free(key);
 }
 
-/* Takes out and returns the operation of an attempt, or SIM_NO_OPERATION. */
-static uint32_t take_operation(struct client *client, uint32_t attempt)
+void clients__renew_call(struct sim_clients *clients, struct client *client,
+                         uint64_t now_us, struct sim_client_action *action)
 {
-    uint32_t operation = SIM_NO_OPERATION;
-    if (attempt == client->attempt) {
-        operation = client->operation;
-        client->operation = SIM_NO_OPERATION;
-    }
-    for (size_t i = 0; i < client->n_writes; i++) {
-        if (client->writes[i].attempt == attempt) {
-            operation = client->writes[i].operation;
-            client->writes[i] = client->writes[--client->n_writes];
-            break;
-        }
-    }
-    return operation;
-}
-
-void clients__settle_write(struct sim_clients *clients, struct client *client,
-                           uint32_t attempt, enum sim_answer answer)
-{
-    if (!writes_to_service(clients, client)) {
+    if (!calls_service(clients, client)) {
         return;
     }
-    if (answer == SIM_ANSWER_DONE) {
-        *sim_intern_note(clients->keys, client->asked.key) = WRITTEN;
+    if (client->asked.kind == SIM_HISTORY_WRITE) {
+        renew_write(clients, client, now_us);
+    } else if (clients->history != NULL) {
+        client->operation = sim_history_invoke(
+            clients->history, clients__number_of(clients, client), now_us,
+            &client->asked);
+    }
+    action->begun = client->operation;
+}
+
+/* Takes out the call of an attempt, or returns false if it is not open. */
+static bool take_call(struct client *client, uint32_t attempt,
+                      struct client_call *call)
+{
+    size_t end = client->n_calls;
+    while (end > 0 && client->calls[end - 1].attempt > attempt) {
+        end--;
+    }
+    if (end == 0 || client->calls[end - 1].attempt != attempt) {
+        return false;
+    }
+    *call = client->calls[end - 1];
+    memmove(&client->calls[end - 1], &client->calls[end],
+            (client->n_calls - end) * sizeof *client->calls);
+    client->n_calls--;
+    return true;
+}
+
+void sim_clients_note_answer(struct sim_clients *clients,
+                             const struct sim_reply *reply, uint64_t now_us,
+                             struct sim_client_action *action)
+{
+    uint32_t number = sim_clients_number(reply->tag);
+    struct client_call call;
+    assert(number < clients->count);
+    clients__no_action(clients, number, action);
+    if (!take_call(&clients->items[number], (uint32_t)reply->tag, &call)) {
+        return;
+    }
+    if (call.is_write && reply->answer == SIM_ANSWER_DONE) {
+        *sim_intern_note(clients->keys, call.key) = WRITTEN;
     }
     if (clients->history == NULL) {
         return;
     }
-    uint32_t operation = take_operation(client, attempt);
-    assert(operation != SIM_NO_OPERATION); /* an attempt has one answer */
-    switch (answer) {
+    struct sim_history_result result = {.by_service = reply->by_service,
+                                        .node = reply->node,
+                                        .way = reply->way};
+    switch (reply->answer) {
     case SIM_ANSWER_DONE:
-        set_aside(client);
-        clients__forsake_writes(clients, client);
-        client->operation = operation;
-        client->asked = sim_history_get(clients->history, operation)->request;
+        if (!call.is_write && reply->has_value) {
+            result.value = sim_intern_add(clients->values, reply->value,
+                                          reply->value_size);
+        }
+        sim_history_return(clients->history, call.operation, now_us, &result);
+        action->ended = call.operation;
         break;
     case SIM_ANSWER_NOT_LEADER:
     case SIM_ANSWER_LATER:
-        sim_history_fail(clients->history, operation);
+        sim_history_fail(clients->history, call.operation);
         break;
     case SIM_ANSWER_UNKNOWN:
     case SIM_ANSWER_EXPIRED:
-        sim_history_give_up(clients->history, operation);
+        sim_history_give_up(clients->history, call.operation);
         break;
-    }
-}
-
-void clients__forsake_writes(struct sim_clients *clients, struct client *client)
-{
-    while (client->n_writes > 0) {
-        sim_history_give_up(clients->history,
-                            client->writes[--client->n_writes].operation);
     }
 }
 

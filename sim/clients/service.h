@@ -9,6 +9,13 @@
  * before the clients start. */
 void sim_clients_use_service(struct sim_clients *clients, bool reads);
 
+/* Puts a service's answer into the history, and does not tell the client. This
+ * is for an answer that is lost on its way: sim_clients_answer() does the same
+ * for one that arrives. Any other answer has no effect. */
+void sim_clients_note_answer(struct sim_clients *clients,
+                             const struct sim_reply *reply, uint64_t now_us,
+                             struct sim_client_action *action);
+
 /* Stops the workload, and lets a client read the first key after number `*key`
  * that has had a write answered with OK. Sets `*key` to it, or returns false if
  * there is none. */

@@ -130,19 +130,22 @@ void sim_cluster_carry_out(struct sim_cluster *cluster,
     }
 }
 
+/* A service's answer is queued even if it is lost, because it belongs in the
+ * history all the same. */
 void cluster__reply(struct sim_cluster *cluster, uint32_t node,
                     const struct sim_reply *reply)
 {
     step_of(cluster)->is_seen = true;
-    if (!sim_cluster_is_heard(cluster, node)) {
+    bool is_lost = !sim_cluster_is_heard(cluster, node);
+    if (is_lost && !reply->by_service) {
         return;
     }
-    uint64_t delay_us = client_delay_us(cluster, node);
+    uint64_t delay_us = is_lost ? 0 : client_delay_us(cluster, node);
     const struct sim_host *host = cluster->machines[node].host;
     if (host != NULL && host->life.busy_until_us > cluster->now_us) {
         delay_us += host->life.busy_until_us - cluster->now_us;
     }
     uint32_t slot = sim_mail_put_reply(cluster->mail, node, reply);
     sim_event_queue_push(cluster->queue, cluster->now_us + delay_us,
-                         SIM_QUEUE_ANSWER, 0, slot);
+                         SIM_QUEUE_ANSWER, is_lost, slot);
 }

@@ -112,6 +112,44 @@ A lease that lasts too long is still found.
   $ says 'although its write was refused'
   although its write was refused
 
+## An answer counts although it is late, or lost on its way back
+
+The deposed leader says OK when another entry is committed at the index of the write.
+
+  $ cat >>store_raft.py <<'END'
+  >     def on_append(self, request):
+  >         self.lock.notify_all()
+  >         return super().on_append(request)
+  >     if DEFECT == "by_index":
+  >         def commit_entry(self, command, waits=True):
+  >             self.append(command)
+  >             index = len(self.log)
+  >             return self.lock.wait_for(lambda: self.commit >= index, 30)
+  > END
+  $ sed -i 's/Connection(self.clients).call(\[key, value\])/self.raft.execute(key, value)/' store.py # without a timeout
+  $ late() { # STEPS
+  >   scenario '"workload": {"clients": 0, "timeout": "40ms"}, "faults": [
+  >     {"when": {"leader_elected": "any"}, "after": "50ms", "partition": ["it", "rest"]},
+  >     {"after": "0s", "propose": {"to": "leader", "key": "lost", "client": 1}},
+  >     {"after": "0s", "propose": {"to": "a follower", "key": "other", "client": 1}},
+  >     {"when": {"leader_elected": "any"}, "after": "200ms", "heal": "network"}, '"$1"'
+  >     {"after": "200ms", "read": {"to": "leader", "key": "lost"}}]' | sed 's/"1s"/"1500ms"/' >late.json
+  > }
+  $ late; run late.json | tail -n 1
+  AS EXPECTED
+  $ DEFECT=by_index explain late.json
+  The rule A server answers a write with OK only after its entry is committed
+  $ late '{"after": "0s", "cut": {"from": "previous leader", "to": "clients"}},'
+  $ DEFECT=by_index run late.json --trace trace | pick '^FAILED'
+  FAILED: linearizability was violated
+  [1]
+  $ pick -o 'to a client is lost|key lost: client 1 wrote' <trace | head -n 2
+  to a client is lost
+  key lost: client 1 wrote
+  $ DEFECT=by_index run test/own-service --portable --seed 1 | pick '^FAILED'
+  FAILED: linearizability was violated
+  [1]
+
 ## Mistakes in write() and read() accuse no Raft
 
   $ mistake 's/return reply\["value"\]/return reply.get("value")/'
