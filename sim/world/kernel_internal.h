@@ -217,8 +217,8 @@ struct sim_kernel {
     size_t n_syncs, n_done, syncs_capacity;
     int64_t last_ticket;
 
-    struct kernel_numbers ready;             /* descriptors with news */
-    struct kernel_numbers owing;             /* ends that owe a packet */
+    struct kernel_numbers ready; /* descriptors with news */
+    struct kernel_numbers owing; /* ends that owe a packet */
     size_t n_owing_held; /* so many of the first wait for the step's end */
     struct datagram *leaving, *last_leaving; /* packets of this step */
     uint32_t step;                           /* counts across its lives */

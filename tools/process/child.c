@@ -43,8 +43,9 @@ void child_close(int *pipe)
 
 /* --- in the child --------------------------------------------------------- */
 
-/* Sets a limit, unless the user's is lower. */
-static void set_limit(int resource, uint64_t value)
+/* Sets a limit, unless the user's is lower. A byte converts both to POSIX's int
+ * and to glibc's enum of resources. */
+static void set_limit(uint8_t resource, uint64_t value)
 {
     struct rlimit limit;
     if (getrlimit(resource, &limit) == 0 &&
