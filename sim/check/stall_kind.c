@@ -29,11 +29,14 @@ const char *sim_stall_kind_headline(enum sim_stall_kind kind)
 
 enum sim_stall_kind sim_stall_kind_read(const char *name, const char *headline)
 {
+    enum sim_stall_kind named = SIM_STALL_UNNAMED;
     for (int kind = SIM_STALL_UNNAMED + 1; kind < SIM_STALL_KINDS; kind++) {
-        if (name != NULL ? strcmp(name, kinds[kind].name) == 0
-                         : strstr(headline, kinds[kind].headline) != NULL) {
+        if (strstr(headline, kinds[kind].headline) != NULL) {
             return (enum sim_stall_kind)kind;
         }
+        if (name != NULL && strcmp(name, kinds[kind].name) == 0) {
+            named = (enum sim_stall_kind)kind;
+        }
     }
-    return SIM_STALL_UNNAMED;
+    return named;
 }

@@ -20,8 +20,8 @@ const char *sim_stall_kind_name(enum sim_stall_kind kind);
  * lacks that subject. */
 const char *sim_stall_kind_headline(enum sim_stall_kind kind);
 
-/* Returns the kind that a report names. Reports of earlier releases have no
- * name, which is then NULL, and their headline stands for it. */
+/* Returns the kind of a stall in a report. A known headline decides, as it did
+ * in the releases whose reports have no name, which is then NULL. */
 enum sim_stall_kind sim_stall_kind_read(const char *name, const char *headline);
 
 #endif

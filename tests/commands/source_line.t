@@ -273,8 +273,10 @@ Clients that wait because there is no leader show nothing new either. Those that
   FAILED: 1 cause
   $ causes "[stall('not_recovered_in_time', 5, $no_leader), stall('clients_not_served', 1)]"
   FAILED: 2 cause
+  $ causes "[stall('not_recovered_in_time', 5, 'a'), stall('clients_not_served', 1, 'b')]"
+  FAILED: 2 cause
 
-The headline stands for the kind of a stall only in a report of an earlier release, which has no `stall`.
+A known headline gives the kind of a stall, because reports of earlier releases have no `stall`.
 
   $ causes '[stall("no_takeover", 1, text) | {"stall": "no_leader"} for text in "ab"]'
   FAILED: 1 cause

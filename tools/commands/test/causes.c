@@ -81,7 +81,7 @@ static bool stalls_anyway(const struct test_finding *plain,
            (fails(hard, is_behind ? SIM_CHECK_FOLLOWER_LEFT_BEHIND
                                   : SIM_CHECK_MINORITY_NOT_TOLERATED) ||
             (fails(hard, SIM_CHECK_CLIENTS_NOT_SERVED) &&
-             kind == hard->example.run.stall)) &&
+             kind != SIM_STALL_UNNAMED && kind == hard->example.run.stall)) &&
            !plain->is_allowed && !hard->is_allowed &&
            test_sum(plain->runs) >= test_sum(hard->runs);
 }
