@@ -26,7 +26,7 @@ struct context {
     struct context *next;
 };
 
-/* A request that has been submitted. */
+/* A job is a request that has been submitted. */
 struct job {
     struct context *context;
     struct iocb request;
@@ -49,10 +49,9 @@ static struct context *context_of(uintptr_t id)
 
 /* libaio looks for a ring of events at the id, and asks Linux if there is none.
  */
-static long call_io_setup(const union argument *a)
+HANDLER(call_io_setup, unsigned n_events, aio_context_t *id)
 {
-    aio_context_t *id = a[1].pointer;
-    if (a[0].flags == 0 || *id != 0) {
+    if (n_events == 0 || *id != 0) {
         return -EINVAL;
     }
     void *ring =
@@ -68,9 +67,9 @@ static long call_io_setup(const union argument *a)
     return 0;
 }
 
-static long call_io_destroy(const union argument *a)
+HANDLER(call_io_destroy, size_t id)
 {
-    struct context *context = context_of(a[0].size);
+    struct context *context = context_of(id);
     if (context == NULL) {
         return -EINVAL;
     }
@@ -113,19 +112,20 @@ static void carry_out(void *argument)
     static const uint64_t one = 1;
     struct job *job = argument;
     const struct iocb *request = &job->request;
-    const union argument a[] = {{.number = job->descriptor},
-                                {.size = request->aio_buf},
-                                {.size = request->aio_nbytes},
-                                {.number = request->aio_offset}};
-    long result = trap_call(call_of(request), a);
+    const union argument arguments[] = {{.number = job->descriptor},
+                                        {.size = request->aio_buf},
+                                        {.size = request->aio_nbytes},
+                                        {.number = request->aio_offset}};
+    long result = trap_call(call_of(request), arguments);
     long error = writes(request) && result >= 0 &&
                          (request->aio_rw_flags & SYNC_FLAGS) != 0
-                     ? trap_call(SYS_fsync, a)
+                     ? trap_call(SYS_fsync, arguments)
                      : 0;
     const struct io_event event = {.data = request->aio_data,
                                    .obj = job->address,
                                    .res = error != 0 ? error : result};
     bytes_add(&job->context->events, &event, sizeof event);
+    assert(job->context->n_jobs > 0);
     job->context->n_jobs--;
     threads_wake(WAITS_FOR_EVENT);
     if (job->counter != NULL) {
@@ -180,44 +180,45 @@ static long submit(struct context *context, const struct iocb *request)
     return 0;
 }
 
-static long call_io_submit(const union argument *a)
+HANDLER(call_io_submit, size_t id, long n_requests,
+        const struct iocb *const *requests)
 {
-    struct context *context = context_of(a[0].size);
-    const struct iocb *const *requests = a[2].pointer;
-    long error = context == NULL || a[1].number < 0 ? -EINVAL : 0;
+    struct context *context = context_of(id);
+    long error = context == NULL || n_requests < 0 ? -EINVAL : 0;
     long count = 0;
-    while (error == 0 && count < a[1].number &&
+    while (error == 0 && count < n_requests &&
            (error = submit(context, requests[count])) == 0) {
         count++;
     }
     return count > 0 ? count : error;
 }
 
-static long call_io_getevents(const union argument *a)
+HANDLER(call_io_getevents, size_t id, long least, long most,
+        struct io_event *events, const struct timespec *timeout)
 {
     const size_t each = sizeof(struct io_event);
-    struct context *context = context_of(a[0].size);
-    uint64_t until_ns = clock_after_ns(a[4].pointer);
-    if (context == NULL || a[1].number < 0 || a[1].number > a[2].number) {
+    struct context *context = context_of(id);
+    uint64_t until_ns = clock_after_ns(timeout);
+    if (context == NULL || least < 0 || least > most) {
         return -EINVAL;
     }
-    while (context->id != 0 && context->events.size / each < a[1].size &&
+    while (context->id != 0 && context->events.size / each < (size_t)least &&
            threads_wait(WAITS_FOR_EVENT, until_ns)) {
     }
-    size_t count = lesser(context->events.size / each, a[2].size);
+    size_t count = lesser(context->events.size / each, (size_t)most);
     if (count == 0) {
         threads_poll();
         return context->id != 0 ? 0 : -EINVAL;
     }
-    memcpy(a[3].pointer, context->events.data, count * each);
+    memcpy(events, context->events.data, count * each);
     bytes_drop(&context->events, count * each);
     return (long)count;
 }
 
 const struct call aio_calls[] = {
-    {SYS_io_setup, call_io_setup},
-    {SYS_io_destroy, call_io_destroy},
-    {SYS_io_submit, call_io_submit},
-    {SYS_io_getevents, call_io_getevents},
+    CALL(SYS_io_setup, call_io_setup),
+    CALL(SYS_io_destroy, call_io_destroy),
+    CALL(SYS_io_submit, call_io_submit),
+    CALL(SYS_io_getevents, call_io_getevents),
     {0, NULL},
 };

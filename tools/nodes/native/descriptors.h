@@ -12,19 +12,20 @@
 
 struct description;
 
-/* Any of these may be NULL. */
+/* Any of these operations may be NULL. */
 struct description_type {
-    /* They return -EAGAIN where the caller would have to wait. */
+    /* These two return -EAGAIN where the caller would have to wait. */
     long (*read)(struct description *description, void *data, size_t size);
     long (*write)(struct description *description, const void *data,
                   size_t size);
-    /* Those of poll(). Without it, it is a file, which is always ready. */
+    /* Returns the events of poll(). A type without this operation is a file,
+     * which is always ready. */
     unsigned (*events)(const struct description *description);
     long (*unread)(const struct description *description); /* FIONREAD */
     void (*close)(struct description *description);
 };
 
-/* A type with more fields has this as its first. */
+/* A type that needs more fields has this struct as its first field. */
 struct description {
     const struct description_type *type;
     int flags; /* of F_GETFL */
@@ -39,18 +40,19 @@ extern const struct call descriptors_calls[];
 extern const struct call counters_calls[]; /* eventfd and timerfd */
 extern const struct call polling_calls[];
 
-/* Returns one of `size` bytes, with one reference. */
+/* Returns a description of `size` bytes, with one reference. */
 struct description *description_new(const struct description_type *type,
                                     size_t size, int flags);
 
-/* Lets it stand for a descriptor of raftsim's, which it closes at its end. */
+/* Lets the description stand for a descriptor of raftsim's, which is closed
+ * with the last reference. */
 void description_adopt(struct description *description, long number);
 
 void description_release(struct description *description);
 
 unsigned description_events(const struct description *description);
 
-/* Notes that something new has happened, and wakes those who wait. */
+/* Notes that something new has happened, and wakes the waiting threads. */
 void description_notify(struct description *description);
 
 /* Waits for one of these events, an error or the end. Returns false if the time
@@ -65,16 +67,20 @@ long description_retry(struct description *description, unsigned event,
                                        void *argument),
                        void *argument);
 
-/* As read() and write(). */
+/* These four work as read(), write(), readv() and writev() do. */
 long description_read(struct description *description, void *data, size_t size);
 long description_write(struct description *description, const void *data,
                        size_t size);
+long description_readv(struct description *description,
+                       const struct iovec *parts, size_t count);
+long description_writev(struct description *description,
+                        const struct iovec *parts, size_t count);
 
-/* Takes over a reference, and returns the lowest free descriptor. Of `flags`,
- * O_CLOEXEC counts. */
+/* Takes over a reference, and returns the lowest free descriptor. It uses only
+ * O_CLOEXEC of `flags`. */
 long descriptors_add(struct description *description, int flags);
 
-/* Returns NULL if it is not open. */
+/* Returns NULL if the descriptor is not open. */
 struct description *descriptors_get(int descriptor);
 
 long descriptors_close(int descriptor);

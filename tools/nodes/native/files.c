@@ -3,11 +3,11 @@
 
 #include <dirent.h>
 #include <fcntl.h>
+#include <limits.h>
 #include <linux/magic.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/file.h>
-#include <sys/statfs.h>
 #include <unistd.h>
 
 #include "sim/base/memory.h"
@@ -18,8 +18,10 @@
 #include "tools/nodes/native/threads.h"
 
 #define BLOCK_BYTES 4096
+#define SECTOR_BYTES 512u
 #define DEVICE 1
 #define SEND_BYTES ((size_t)65536)
+#define SYNC_FLAGS (RWF_DSYNC | RWF_SYNC)
 
 /* --- types ---------------------------------------------------------------- */
 
@@ -28,6 +30,7 @@ static long take_data(long result, void *data)
     size_t size = 0;
     if (result > 0) {
         const char *got = machine_data(&size);
+        assert(size == (size_t)result);
         memcpy(data, got, size);
     }
     return result;
@@ -96,12 +99,13 @@ const struct description_type file_type = {.read = read_file,
 const struct description_type real_type = {.read = read_real,
                                            .close = close_real};
 
-/* Returns the error for a descriptor that is no file, or else 0. */
+/* Returns the error for a descriptor that is not a file, or else 0. */
 static long check(const struct description *file, long error)
 {
-    return file == NULL                                           ? -EBADF
-           : file->type == &file_type || file->type == &real_type ? 0
-                                                                  : error;
+    if (file == NULL) {
+        return -EBADF;
+    }
+    return file->type == &file_type || file->type == &real_type ? 0 : error;
 }
 
 /* --- status --------------------------------------------------------------- */
@@ -128,6 +132,7 @@ long files_stat(int number, const char *path, struct stat *status)
 
 long files_inode(const struct description *file)
 {
+    assert(file->type == &file_type);
     long *inode = &((struct file *)pointer_to((uintptr_t)file))->inode;
     struct stat status;
     if (*inode == 0 && files_stat(file->number, "", &status) == 0) {
@@ -136,10 +141,9 @@ long files_inode(const struct description *file)
     return *inode;
 }
 
-long files_call_fstat(const union argument *a)
+long files_fstat(int descriptor, struct stat *status)
 {
-    const struct description *file = descriptors_get(a[0].integer);
-    struct stat *status = a[1].pointer;
+    const struct description *file = descriptors_get(descriptor);
     if (file == NULL || file->type == &real_type) {
         return file == NULL ? -EBADF : result_of(fstat(file->number, status));
     }
@@ -151,55 +155,100 @@ long files_call_fstat(const union argument *a)
     return 0;
 }
 
-long files_call_fstatfs(const union argument *a)
+HANDLER(call_fstat, int descriptor, struct stat *status)
+{
+    return files_fstat(descriptor, status);
+}
+
+long files_statfs(struct statfs *status)
 {
     machine_call("space", "");
     fsblkcnt_t total = (fsblkcnt_t)reply_next_int() / BLOCK_BYTES;
     fsblkcnt_t n_free = (fsblkcnt_t)reply_next_int() / BLOCK_BYTES;
-    *(struct statfs *)a[1].pointer = (struct statfs){.f_type = EXT4_SUPER_MAGIC,
-                                                     .f_bsize = BLOCK_BYTES,
-                                                     .f_frsize = BLOCK_BYTES,
-                                                     .f_blocks = total,
-                                                     .f_bfree = n_free,
-                                                     .f_bavail = n_free,
-                                                     .f_namelen = 255};
+    *status = (struct statfs){.f_type = EXT4_SUPER_MAGIC,
+                              .f_bsize = BLOCK_BYTES,
+                              .f_frsize = BLOCK_BYTES,
+                              .f_blocks = total,
+                              .f_bfree = n_free,
+                              .f_bavail = n_free,
+                              .f_namelen = 255};
     return 0;
+}
+
+HANDLER(call_fstatfs, int descriptor, struct statfs *status)
+{
+    return descriptors_get(descriptor) == NULL ? -EBADF : files_statfs(status);
 }
 
 /* --- data ----------------------------------------------------------------- */
 
-static long call_pread64(const union argument *a)
+/* O_DIRECT takes whole sectors, from memory that is aligned as they are
+ * (open(2)). A read at the end of the file returns 0 before that is checked. */
+long files_check_parts(const struct description *description,
+                       const struct iovec *parts, size_t count, long offset,
+                       bool writes)
 {
-    const struct description *file = descriptors_get(a[0].integer);
+    struct stat status;
+    if (description == NULL) {
+        return -EBADF;
+    }
+    if (count > IOV_MAX) {
+        return -EINVAL;
+    }
+    int flags = description->flags;
+    if ((flags & O_DIRECT) == 0 || description->type != &file_type ||
+        (flags & O_ACCMODE) == (writes ? O_RDONLY : O_WRONLY) ||
+        vector_size(parts, count) == 0 ||
+        files_stat(description->number, "", &status) != 0 ||
+        !S_ISREG(status.st_mode)) {
+        return 0;
+    }
+    if (writes && (flags & O_APPEND) != 0) {
+        offset = status.st_size;
+    } else if (offset == FILES_POSITION) {
+        offset = machine_call("seek", "iii", description->number, 0, SEEK_CUR);
+    }
+    size_t bits = (size_t)offset;
+    for (size_t i = 0; i < count; i++) {
+        bits |= parts[i].iov_len > 0
+                    ? (uintptr_t)parts[i].iov_base | parts[i].iov_len
+                    : 0;
+    }
+    return bits % SECTOR_BYTES != 0 && (writes || offset < status.st_size)
+               ? -EINVAL
+               : 0;
+}
+
+static long read_at(const struct description *file, void *data, size_t size,
+                    long offset)
+{
     long error = check(file, -ESPIPE);
-    if (error != 0 || file->type == &real_type) {
-        return error != 0 ? error
-                          : result_of(pread(file->number, a[1].pointer,
-                                            a[2].size, a[3].number));
+    if (error != 0) {
+        return error;
+    }
+    if (file->type == &real_type) {
+        return result_of(pread(file->number, data, size, offset));
     }
     memory_write_back();
     return take_data(
-        machine_call("pread", "inn", file->number, a[2].number, a[3].number),
-        a[1].pointer);
+        machine_call("pread", "inn", file->number, (long)size, offset), data);
 }
 
-static long call_pwrite64(const union argument *a)
+static long write_at(struct description *file, const void *data, size_t size,
+                     long offset)
 {
-    struct description *file = descriptors_get(a[0].integer);
     long result = check(file, -ESPIPE);
     if (result != 0 || file->type == &real_type) {
         return result != 0 ? result : -EBADF;
     }
     memory_write_back();
     struct stat status;
-    long offset = a[3].number;
     if (offset >= 0 && appends(file) &&
         files_stat(file->number, "", &status) == 0) {
         offset = status.st_size;
     }
     file->n_references++;
-    result = machine_call("pwrite", "ibn", file->number, a[1].pointer,
-                          a[2].size, offset);
+    result = machine_call("pwrite", "ibn", file->number, data, size, offset);
     if (result > 0) {
         memory_note_change(file, offset, (size_t)result);
     }
@@ -207,73 +256,94 @@ static long call_pwrite64(const union argument *a)
     return result;
 }
 
-static long call_preadv(const union argument *a)
+HANDLER(call_pread64, int descriptor, void *data, size_t size, long offset)
 {
-    size_t room = vector_size(a[1].pointer, a[2].flags);
+    const struct description *file = descriptors_get(descriptor);
+    long error =
+        files_check_parts(file, &(struct iovec){data, size}, 1, offset, false);
+    return error != 0 ? error : read_at(file, data, size, offset);
+}
+
+HANDLER(call_pwrite64, int descriptor, void *data, size_t size, long offset)
+{
+    struct description *file = descriptors_get(descriptor);
+    long error =
+        files_check_parts(file, &(struct iovec){data, size}, 1, offset, true);
+    return error != 0 ? error : write_at(file, data, size, offset);
+}
+
+HANDLER(call_preadv, int descriptor, const struct iovec *parts, unsigned count,
+        long offset)
+{
+    const struct description *file = descriptors_get(descriptor);
+    long error = files_check_parts(file, parts, count, offset, false);
+    if (error != 0) {
+        return error;
+    }
+    size_t room = vector_size(parts, count);
     char *data = sim_realloc(NULL, room + 1, 1);
-    long size = call_pread64(
-        (union argument[]){a[0], {.pointer = data}, {.size = room}, a[3]});
-    vector_scatter(a[1].pointer, data, size > 0 ? (size_t)size : 0);
+    long size = read_at(file, data, room, offset);
+    vector_scatter(parts, data, size > 0 ? (size_t)size : 0);
     free(data);
     return size;
 }
 
-static long call_pwritev(const union argument *a)
+HANDLER(call_pwritev, int descriptor, const struct iovec *parts, unsigned count,
+        long offset)
 {
+    struct description *file = descriptors_get(descriptor);
+    long error = files_check_parts(file, parts, count, offset, true);
+    if (error != 0) {
+        return error;
+    }
     struct byte_buffer all = {0};
-    vector_gather(a[1].pointer, a[2].flags, &all);
-    long size = call_pwrite64((union argument[]){
-        a[0], {.pointer = all.data}, {.size = all.size}, a[3]});
+    vector_gather(parts, count, &all);
+    long size = write_at(file, all.data, all.size, offset);
     bytes_free(&all);
     return size;
 }
 
-static long call_lseek(const union argument *a)
+HANDLER(call_lseek, int descriptor, long offset, int whence)
 {
-    struct description *base = descriptors_get(a[0].integer);
+    struct description *base = descriptors_get(descriptor);
     struct file *file = (struct file *)base;
     long error = check(base, -ESPIPE);
     if (error != 0 || base->type == &real_type) {
-        return error != 0
-                   ? error
-                   : result_of(lseek(base->number, a[1].number, a[2].integer));
+        return error != 0 ? error
+                          : result_of(lseek(base->number, offset, whence));
     }
-    if (file->entries.size > 0 && a[2].integer == SEEK_SET) {
-        file->position = lesser(a[1].size, file->entries.size);
+    if (file->entries.size > 0 && whence == SEEK_SET) {
+        file->position = lesser((size_t)offset, file->entries.size);
         file->entries.size = file->position > 0 ? file->entries.size : 0;
-        return a[1].number;
+        return offset;
     }
-    return machine_call("seek", "ini", base->number, a[1].number, a[2].integer);
+    return machine_call("seek", "ini", base->number, offset, whence);
 }
 
-static long call_sendfile(const union argument *a)
+HANDLER(call_sendfile, int to, int from, long *given_offset, size_t most)
 {
-    struct description *to = descriptors_get(a[0].integer);
-    long *given = a[2].pointer;
-    long offset = given != NULL
-                      ? *given
-                      : call_lseek((union argument[]){
-                            a[1], {.number = 0}, {.number = SEEK_CUR}});
+    struct description *target = descriptors_get(to);
+    if (target == NULL) {
+        return -EBADF;
+    }
+    long offset =
+        given_offset != NULL ? *given_offset : call_lseek(from, 0, SEEK_CUR);
     char *data = sim_realloc(NULL, SEND_BYTES, 1);
-    long size = to == NULL ? -EBADF
-                           : call_pread64((union argument[]){
-                                 a[1],
-                                 {.pointer = data},
-                                 {.size = lesser(a[3].size, SEND_BYTES)},
-                                 {.number = offset}});
-    size = size > 0 ? description_write(to, data, (size_t)size) : size;
+    long size =
+        read_at(descriptors_get(from), data, lesser(most, SEND_BYTES), offset);
+    size = size > 0 ? description_write(target, data, (size_t)size) : size;
     free(data);
-    if (size > 0 && given != NULL) {
-        *given += size;
+    if (size > 0 && given_offset != NULL) {
+        *given_offset += size;
     } else if (size > 0) {
-        call_lseek(
-            (union argument[]){a[1], {.number = size}, {.number = SEEK_CUR}});
+        call_lseek(from, size, SEEK_CUR);
     }
     return size;
 }
 
 long files_truncate(struct description *file, long size)
 {
+    assert(file->type == &file_type);
     memory_write_back();
     long error = machine_call("truncate", "in", file->number, size);
     if (error == 0) {
@@ -282,37 +352,43 @@ long files_truncate(struct description *file, long size)
     return error;
 }
 
-static long call_ftruncate(const union argument *a)
+HANDLER(call_ftruncate, int descriptor, long size)
 {
-    struct description *file = descriptors_get(a[0].integer);
+    struct description *file = descriptors_get(descriptor);
     return file == NULL               ? -EBADF
            : file->type != &file_type ? -EINVAL
-                                      : files_truncate(file, a[1].number);
+                                      : files_truncate(file, size);
 }
 
-static long call_fallocate(const union argument *a)
+HANDLER(call_fallocate, int descriptor, int mode, long offset, long size)
 {
-    struct description *file = descriptors_get(a[0].integer);
+    struct description *file = descriptors_get(descriptor);
     struct stat status;
-    if (file == NULL || file->type != &file_type) {
-        return file == NULL || file->type == &real_type ? -EBADF : -ESPIPE;
+    if (file != NULL && (offset < 0 || size <= 0)) {
+        return -EINVAL;
     }
-    if (a[1].integer != 0 || a[3].number <= 0) {
-        return a[3].number <= 0                      ? -EINVAL
-               : a[1].integer == FALLOC_FL_KEEP_SIZE ? 0
-                                                     : -EOPNOTSUPP;
+    if (file == NULL || (file->flags & O_ACCMODE) == O_RDONLY) {
+        return -EBADF;
     }
-    long error =
-        machine_call("allocate", "in", file->number, a[2].number + a[3].number);
+    if (file->type != &file_type) {
+        return -ESPIPE;
+    }
+    if (size > LONG_MAX - offset) {
+        return -EFBIG;
+    }
+    if (mode != 0) {
+        return mode == FALLOC_FL_KEEP_SIZE ? 0 : -EOPNOTSUPP;
+    }
+    long error = machine_call("allocate", "in", file->number, offset + size);
     if (error == 0 && files_stat(file->number, "", &status) == 0) {
         memory_note_change(file, status.st_size, 0);
     }
     return error;
 }
 
-static long call_fsync(const union argument *a)
+HANDLER(call_fsync, int descriptor)
 {
-    const struct description *file = descriptors_get(a[0].integer);
+    const struct description *file = descriptors_get(descriptor);
     long error = check(file, -EINVAL);
     if (error != 0 || file->type == &real_type) {
         return error;
@@ -321,38 +397,71 @@ static long call_fsync(const union argument *a)
     return machine_call("fsync", "i", file->number);
 }
 
-static long call_sync(const union argument *a)
+HANDLER(call_preadv2, int descriptor, const struct iovec *parts, unsigned count,
+        long offset, long unused, int flags)
 {
-    (void)a;
+    (void)unused;
+    if ((flags & ~(SYNC_FLAGS | RWF_HIPRI)) != 0) {
+        return -EOPNOTSUPP;
+    }
+    return offset == FILES_POSITION
+               ? description_readv(descriptors_get(descriptor), parts, count)
+               : call_preadv(descriptor, parts, count, offset);
+}
+
+HANDLER(call_pwritev2, int descriptor, const struct iovec *parts,
+        unsigned count, long offset, long unused, int flags)
+{
+    (void)unused;
+    if ((flags & ~(SYNC_FLAGS | RWF_HIPRI)) != 0) {
+        return -EOPNOTSUPP;
+    }
+    long size =
+        offset == FILES_POSITION
+            ? description_writev(descriptors_get(descriptor), parts, count)
+            : call_pwritev(descriptor, parts, count, offset);
+    long error =
+        size > 0 && (flags & SYNC_FLAGS) != 0 ? call_fsync(descriptor) : 0;
+    /* Only the disk's own errors count, because not all files can be synced. */
+    return error == -EIO || error == -ENOSPC ? error : size;
+}
+
+HANDLER_0(call_sync)
+{
     memory_write_back();
     return machine_call("sync", "");
 }
 
-static long call_flock(const union argument *a)
+HANDLER(call_syncfs, int descriptor)
 {
-    const struct description *file = descriptors_get(a[0].integer);
+    return descriptors_get(descriptor) == NULL ? -EBADF : call_sync();
+}
+
+HANDLER(call_flock, int descriptor, int operation)
+{
+    const struct description *file = descriptors_get(descriptor);
     if (file == NULL || file->type != &file_type) {
         return file == NULL ? -EBADF : 0;
     }
     int number = file->number;
-    long error = machine_call("flock", "ii", number, a[1].integer);
-    while (error == -EAGAIN && (a[1].integer & LOCK_NB) == 0) {
+    long error = machine_call("flock", "ii", number, operation);
+    while (error == -EAGAIN && (operation & LOCK_NB) == 0) {
         threads_wait(SLEEPS, life.now_ns + NS_PER_MS);
-        error = machine_call("flock", "ii", number, a[1].integer);
+        error = machine_call("flock", "ii", number, operation);
     }
     return error;
 }
 
-/* Advice, owners and permissions. sync_file_range() promises nothing either. */
-static long has_no_effect(const union argument *a)
+/* Advice, owners and permissions are not kept, and sync_file_range() promises
+ * nothing about a power failure. */
+HANDLER(has_no_effect, int descriptor)
 {
-    return descriptors_get(a[0].integer) == NULL ? -EBADF : 0;
+    return descriptors_get(descriptor) == NULL ? -EBADF : 0;
 }
 
 /* Not every file system has extended attributes. */
-static long is_unsupported(const union argument *a)
+HANDLER_0(is_unsupported)
 {
-    (void)a;
     return -EOPNOTSUPP;
 }
 
@@ -378,7 +487,8 @@ static void add_entry(struct byte_buffer *entries, const char *name,
     memcpy(room + offsetof(struct dirent64, d_name), name, strlen(name) + 1);
 }
 
-/* What raftsim saves appears while a test runs. */
+/* The files that raftsim saves are hidden, because they appear while a test
+ * runs. */
 static int is_lasting(const struct dirent *entry)
 {
     return strncmp(entry->d_name, "raftsim-", strlen("raftsim-")) != 0 ? 1 : 0;
@@ -426,9 +536,9 @@ static long list(struct file *folder)
     return 0;
 }
 
-static long call_getdents64(const union argument *a)
+HANDLER(call_getdents64, int descriptor, void *entries, unsigned room)
 {
-    struct description *base = descriptors_get(a[0].integer);
+    struct description *base = descriptors_get(descriptor);
     struct file *folder = (struct file *)base;
     long error = base == NULL               ? -EBADF
                  : base->type != &file_type ? -ENOTDIR
@@ -440,45 +550,49 @@ static long call_getdents64(const union argument *a)
     size_t first = folder->position;
     size_t end = first;
     while (end < folder->entries.size &&
-           end + entry_at(&folder->entries, end)->d_reclen - first <=
-               a[2].flags) {
+           end + entry_at(&folder->entries, end)->d_reclen - first <= room) {
         end += entry_at(&folder->entries, end)->d_reclen;
     }
-    memcpy(a[1].pointer, folder->entries.data + first, end - first);
+    if (end == first && end < folder->entries.size) {
+        return -EINVAL;
+    }
+    memcpy(entries, folder->entries.data + first, end - first);
     folder->position = end;
     return (long)(end - first);
 }
 
 const struct call files_calls[] = {
-    {SYS_fstat, files_call_fstat},
-    {SYS_fstatfs, files_call_fstatfs},
-    {SYS_pread64, call_pread64},
-    {SYS_pwrite64, call_pwrite64},
-    {SYS_preadv, call_preadv},
-    {SYS_pwritev, call_pwritev},
-    {SYS_lseek, call_lseek},
-    {SYS_sendfile, call_sendfile},
-    {SYS_ftruncate, call_ftruncate},
-    {SYS_fallocate, call_fallocate},
-    {SYS_fsync, call_fsync},
-    {SYS_fdatasync, call_fsync},
-    {SYS_sync, call_sync},
-    {SYS_syncfs, call_sync},
-    {SYS_flock, call_flock},
-    {SYS_getdents64, call_getdents64},
-    {SYS_fadvise64, has_no_effect},
-    {SYS_readahead, has_no_effect},
-    {SYS_sync_file_range, has_no_effect},
-    {SYS_fchmod, has_no_effect},
-    {SYS_fchown, has_no_effect},
-    {SYS_getxattr, is_unsupported},
-    {SYS_fgetxattr, is_unsupported},
-    {SYS_lgetxattr, is_unsupported},
-    {SYS_listxattr, is_unsupported},
-    {SYS_flistxattr, is_unsupported},
-    {SYS_llistxattr, is_unsupported},
-    {SYS_setxattr, is_unsupported},
-    {SYS_fsetxattr, is_unsupported},
-    {SYS_lsetxattr, is_unsupported},
+    CALL(SYS_fstat, call_fstat),
+    CALL(SYS_fstatfs, call_fstatfs),
+    CALL(SYS_pread64, call_pread64),
+    CALL(SYS_pwrite64, call_pwrite64),
+    CALL(SYS_preadv, call_preadv),
+    CALL(SYS_pwritev, call_pwritev),
+    CALL(SYS_preadv2, call_preadv2),
+    CALL(SYS_pwritev2, call_pwritev2),
+    CALL(SYS_lseek, call_lseek),
+    CALL(SYS_sendfile, call_sendfile),
+    CALL(SYS_ftruncate, call_ftruncate),
+    CALL(SYS_fallocate, call_fallocate),
+    CALL(SYS_fsync, call_fsync),
+    CALL(SYS_fdatasync, call_fsync),
+    CALL(SYS_sync, call_sync),
+    CALL(SYS_syncfs, call_syncfs),
+    CALL(SYS_flock, call_flock),
+    CALL(SYS_getdents64, call_getdents64),
+    CALL(SYS_fadvise64, has_no_effect),
+    CALL(SYS_readahead, has_no_effect),
+    CALL(SYS_sync_file_range, has_no_effect),
+    CALL(SYS_fchmod, has_no_effect),
+    CALL(SYS_fchown, has_no_effect),
+    CALL(SYS_getxattr, is_unsupported),
+    CALL(SYS_fgetxattr, is_unsupported),
+    CALL(SYS_lgetxattr, is_unsupported),
+    CALL(SYS_listxattr, is_unsupported),
+    CALL(SYS_flistxattr, is_unsupported),
+    CALL(SYS_llistxattr, is_unsupported),
+    CALL(SYS_setxattr, is_unsupported),
+    CALL(SYS_fsetxattr, is_unsupported),
+    CALL(SYS_lsetxattr, is_unsupported),
     {0, NULL},
 };

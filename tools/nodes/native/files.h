@@ -8,6 +8,7 @@
 #define NATIVE_FILES_H
 
 #include <sys/stat.h>
+#include <sys/statfs.h>
 
 #include "tools/nodes/native/descriptors.h"
 
@@ -17,12 +18,14 @@ struct file {
     long inode; /* 0 until it is asked for */
     bool was_opened_to_append;
 
-    /* Of a folder, once it is read: its entries in the form of getdents64(). */
+    /* A folder that has been read keeps its entries here, in the form of
+     * getdents64(). */
     struct byte_buffer entries;
     size_t position;
 };
 
-/* A file or folder of the node, and a real or made-up file. */
+/* The first type is that of a file or folder of the node, and the second that
+ * of a real or made-up file. */
 extern const struct description_type file_type, real_type;
 
 extern const struct call files_calls[], paths_calls[], aio_calls[];
@@ -34,8 +37,17 @@ long files_stat(int number, const char *path, struct stat *status);
 
 long files_truncate(struct description *file, long size);
 
-long files_call_fstat(const union argument *a);
-long files_call_fstatfs(const union argument *a);
+long files_fstat(int descriptor, struct stat *status);
+long files_statfs(struct statfs *status);
+
+/* As an offset, this stands for the description's own position. */
+#define FILES_POSITION (-1L)
+
+/* Returns the error that Linux gives before it reads or writes these parts, or
+ * 0. The description may be of any type, or NULL. */
+long files_check_parts(const struct description *description,
+                       const struct iovec *parts, size_t count, long offset,
+                       bool writes);
 
 /* Returns the path of the real file behind an absolute one, to be freed; or
  * NULL if that is hidden. */
