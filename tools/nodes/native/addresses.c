@@ -115,9 +115,12 @@ uint32_t addresses_node_at(struct address address)
 
 static const struct route *route_of(uint32_t node)
 {
+    assert(node >= 1);
+    assert(node <= life.nodes);
     const struct route *route = table.routes;
     while (route->node != node) {
         route++;
+        assert(route < table.routes + table.count);
     }
     return route;
 }

@@ -6,8 +6,8 @@
 
 #define LOOPBACK UINT32_C(0x7f000001)
 
-/* IPv4, in the host's order. The loopback address of IPv6 counts as LOOPBACK.
- */
+/* An address is one of IPv4, in the host's byte order. The loopback address of
+ * IPv6 counts as LOOPBACK. */
 struct address {
     uint32_t host;
     uint16_t port;

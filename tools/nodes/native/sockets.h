@@ -19,7 +19,8 @@ struct traffic {
 
 extern struct traffic traffic;
 
-extern const struct call sockets_calls[];
+extern const struct call sockets_calls[], socket_messages_calls[],
+    socket_options_calls[];
 
 /* Returns a stream to a node's port for the kit itself, or NULL with an error
  * in `*error`. It blocks, and gives up when its timeouts are over. */

@@ -1,0 +1,59 @@
+/* The inside of sockets.h:
+ *
+ *   sockets.c          opening, naming and connecting
+ *   socket_messages.c  reading and writing
+ *   socket_options.c   setsockopt() and getsockopt()
+ */
+#ifndef NATIVE_SOCKETS_INTERNAL_H
+#define NATIVE_SOCKETS_INTERNAL_H
+
+#include <sys/socket.h>
+
+#include "tools/nodes/native/addresses.h"
+#include "tools/nodes/native/sockets.h"
+
+enum ip_kind { IP_FOUR = 1, IP_SIX = 2 };
+
+struct socket {
+    struct description base;
+    int family, type; /* Both are 0 for a pipe. */
+    bool listens, is_six_only, is_connected;
+    bool is_quiet; /* It is the kit's own: it raises no SIGPIPE, and is not
+                      traffic. */
+    uint32_t own_host, peer_host;
+    uint32_t peer; /* the node, or 0 */
+
+    /* bind() sets these. */
+    uint16_t bound_port; /* as the program knows it */
+    bool has_spare_port; /* raftsim knows it by another port */
+    unsigned kinds;      /* a set of enum ip_kind */
+};
+
+extern const struct description_type socket_type;
+
+static inline bool is_remote(uint32_t node)
+{
+    return node != 0 && node != life.node;
+}
+
+/* Returns the socket, or NULL with an error. The glue's connection counts as a
+ * socket. */
+struct socket *socket_at(int descriptor, long *error);
+
+/* These two convert from and to the program's struct sockaddr, and return an
+ * error or 0. Nothing is written if `bytes` is NULL. */
+long socket_read_address(const struct socket *socket, const void *bytes,
+                         int size, struct address *address);
+long socket_write_address(const struct socket *socket, struct address address,
+                          void *bytes, int *size);
+
+/* Returns the error for a buffer whose size is missing or negative, or 0. */
+long socket_check_room(const void *bytes, const int *size);
+
+struct address socket_address_of(uint32_t node, long port);
+
+/* Returns the node that an address leads to, or 0, and notes the attempt in
+ * `traffic`. */
+uint32_t socket_route(struct address address);
+
+#endif
