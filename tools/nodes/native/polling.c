@@ -27,8 +27,8 @@ struct epoll {
     struct description base;
     struct interest *interests;
     size_t count, capacity;
-    size_t first;   /* to look at, so that none is starved */
-    bool is_nested; /* another one has watched it */
+    size_t first;   /* The next look begins here, so no interest is starved. */
+    bool is_nested; /* another epoll has watched it */
     struct epoll *next;
 };
 
@@ -44,11 +44,11 @@ static unsigned events_for(const struct description *description,
 }
 
 /* Looks until something is ready, or the time has come. */
-static long look_until(long (*look)(const union argument *a),
-                       const union argument *a, uint64_t until_ns)
+static long look_until(long (*look)(const void *query), const void *query,
+                       uint64_t until_ns)
 {
-    long count = look(a);
-    for (bool has_time = true; count == 0 && has_time; count = look(a)) {
+    long count = look(query);
+    for (bool has_time = true; count == 0 && has_time; count = look(query)) {
         has_time = threads_wait(WAITS_FOR_EVENT, until_ns);
     }
     if (count > 0) {
@@ -59,11 +59,17 @@ static long look_until(long (*look)(const union argument *a),
 
 /* --- poll and select ------------------------------------------------------ */
 
-static long look_at_list(const union argument *a)
+struct poll_query {
+    struct pollfd *list;
+    size_t count;
+};
+
+static long look_at_list(const void *argument)
 {
-    struct pollfd *list = a[0].pointer;
+    const struct poll_query *query = argument;
+    struct pollfd *list = query->list;
     long count = 0;
-    for (size_t i = 0; i < a[1].flags; i++) {
+    for (size_t i = 0; i < query->count; i++) {
         const struct description *description = descriptors_get(list[i].fd);
         list[i].revents =
             (short)(description != NULL
@@ -75,17 +81,26 @@ static long look_at_list(const union argument *a)
     return count;
 }
 
-static long call_poll(const union argument *a)
+HANDLER(call_poll, struct pollfd *list, unsigned count, int timeout_ms)
 {
-    return look_until(look_at_list, a, clock_after_ms(a[2].integer));
+    return look_until(look_at_list, &(struct poll_query){list, count},
+                      clock_after_ms(timeout_ms));
 }
 
-static long call_ppoll(const union argument *a)
+HANDLER(call_ppoll, struct pollfd *list, unsigned count,
+        const struct timespec *timeout)
 {
-    return clock_is_wrong(a[2].pointer)
+    return clock_is_wrong(timeout)
                ? -EINVAL
-               : look_until(look_at_list, a, clock_after_ns(a[2].pointer));
+               : look_until(look_at_list, &(struct poll_query){list, count},
+                            clock_after_ns(timeout));
 }
+
+struct select_query {
+    size_t n_bits;
+    /* These are for reading, writing and exceptions. Each may be NULL. */
+    uint64_t *sets[3];
+};
 
 static bool has_bit(const uint64_t *set, size_t bit)
 {
@@ -93,15 +108,14 @@ static bool has_bit(const uint64_t *set, size_t bit)
 }
 
 /* Counts what is ready in the sets, and leaves only that if it `answers`. */
-static long go_through_sets(const union argument *a, bool answers)
+static long go_through_sets(const struct select_query *query, bool answers)
 {
     static const unsigned counted[] = {POLLIN | POLLHUP | POLLERR,
                                        POLLOUT | POLLERR, POLLPRI};
     long count = 0;
     for (size_t kind = 0; kind < 3; kind++) {
-        uint64_t *set = a[1 + kind].pointer;
-        for (size_t i = 0; i < lesser(a[0].flags, PROCESS_MAX_DESCRIPTORS);
-             i++) {
+        uint64_t *set = query->sets[kind];
+        for (size_t i = 0; i < query->n_bits; i++) {
             const struct description *description = descriptors_get((int)i);
             if (!has_bit(set, i)) {
                 continue;
@@ -119,36 +133,42 @@ static long go_through_sets(const union argument *a, bool answers)
     return count;
 }
 
-static long look_at_sets(const union argument *a)
+static long look_at_sets(const void *query)
 {
-    return go_through_sets(a, false);
+    return go_through_sets(query, false);
 }
 
-static long call_pselect6(const union argument *a)
+HANDLER(call_pselect6, int n_bits, void *reads, void *writes, void *exceptions,
+        struct timespec *timeout)
 {
-    if (clock_is_wrong(a[4].pointer)) {
+    if (n_bits < 0 || clock_is_wrong(timeout)) {
         return -EINVAL;
     }
-    uint64_t until_ns = clock_after_ns(a[4].pointer);
-    long count = look_until(look_at_sets, a, until_ns);
+    const struct select_query query = {
+        lesser((size_t)n_bits, PROCESS_MAX_DESCRIPTORS),
+        {reads, writes, exceptions}};
+    uint64_t until_ns = clock_after_ns(timeout);
+    long count = look_until(look_at_sets, &query, until_ns);
     if (until_ns != NEVER) {
-        *(struct timespec *)a[4].pointer =
-            clock_span_of(until_ns - lesser(until_ns, life.now_ns));
+        *timeout = clock_span_of(until_ns - lesser(until_ns, life.now_ns));
     }
-    return count < 0 ? count : go_through_sets(a, true);
+    return count < 0 ? count : go_through_sets(&query, true);
 }
 
-static long call_select(const union argument *a)
+HANDLER(call_select, int n_bits, void *reads, void *writes, void *exceptions,
+        struct timeval *timeout)
 {
-    struct timeval *timeout = a[4].pointer;
     struct timespec span = {0, 0};
     if (timeout == NULL) {
-        return call_pselect6(a);
+        return call_pselect6(n_bits, reads, writes, exceptions, NULL);
     }
-    span.tv_sec = timeout->tv_sec + timeout->tv_usec / US_PER_S;
+    /* Some programs wait for ever with the largest number of seconds. */
+    if (__builtin_add_overflow(timeout->tv_sec, timeout->tv_usec / US_PER_S,
+                               &span.tv_sec)) {
+        span.tv_sec = timeout->tv_sec;
+    }
     span.tv_nsec = timeout->tv_usec % US_PER_S * (long)NS_PER_US;
-    long count = call_pselect6(
-        (union argument[]){a[0], a[1], a[2], a[3], {.pointer = &span}});
+    long count = call_pselect6(n_bits, reads, writes, exceptions, &span);
     TIMESPEC_TO_TIMEVAL(timeout, &span);
     return count;
 }
@@ -178,6 +198,7 @@ static unsigned events_of_epoll(const struct description *base)
 static void close_epoll(struct description *base)
 {
     struct epoll **link = &epolls;
+    assert(*link != NULL);
     while (&(*link)->base != base) {
         link = &(*link)->next;
     }
@@ -223,20 +244,32 @@ void polling_pass_on_edge(const struct description *description)
     }
 }
 
-static long call_epoll_create1(const union argument *a)
+HANDLER(call_epoll_create1, int flags)
 {
+    if ((flags & ~EPOLL_CLOEXEC) != 0) {
+        return -EINVAL;
+    }
     struct epoll *epoll = (struct epoll *)description_new(
         &epoll_type, sizeof(struct epoll), O_RDWR);
     epoll->next = epolls;
     epolls = epoll;
-    return descriptors_add(&epoll->base, a[0].integer);
+    return descriptors_add(&epoll->base, flags);
 }
 
-static long call_epoll_ctl(const union argument *a)
+HANDLER(call_epoll_create, int size)
 {
-    struct description *base = descriptors_get(a[0].integer);
-    struct description *target = descriptors_get(a[2].integer);
+    return size <= 0 ? -EINVAL : call_epoll_create1(0);
+}
+
+HANDLER(call_epoll_ctl, int descriptor, int operation, int watched,
+        const struct epoll_event *event)
+{
+    struct description *base = descriptors_get(descriptor);
+    struct description *target = descriptors_get(watched);
     struct epoll *epoll = (struct epoll *)base;
+    if (operation != EPOLL_CTL_DEL && event == NULL) {
+        return -EFAULT;
+    }
     if (base == NULL || target == NULL) {
         return -EBADF;
     }
@@ -244,18 +277,25 @@ static long call_epoll_ctl(const union argument *a)
         target->type->events == NULL) {
         return target->type->events == NULL ? -EPERM : -EINVAL;
     }
+    if (operation < EPOLL_CTL_ADD || operation > EPOLL_CTL_MOD ||
+        (operation == EPOLL_CTL_MOD && (event->events & EPOLLEXCLUSIVE) != 0)) {
+        return -EINVAL;
+    }
     size_t i = 0;
-    while (i < epoll->count &&
-           (epoll->interests[i].description != target ||
-            epoll->interests[i].descriptor != a[2].integer)) {
+    while (i < epoll->count && (epoll->interests[i].description != target ||
+                                epoll->interests[i].descriptor != watched)) {
         i++;
     }
-    if ((i == epoll->count) != (a[1].integer == EPOLL_CTL_ADD)) {
+    if ((i == epoll->count) != (operation == EPOLL_CTL_ADD)) {
         return i == epoll->count ? -ENOENT : -EEXIST;
     }
-    if (a[1].integer == EPOLL_CTL_DEL) {
+    if (operation == EPOLL_CTL_DEL) {
         epoll->interests[i] = epoll->interests[--epoll->count];
         return 0;
+    }
+    if (operation == EPOLL_CTL_MOD &&
+        (epoll->interests[i].event.events & EPOLLEXCLUSIVE) != 0) {
+        return -EINVAL;
     }
     if (watches(target, base)) {
         return -ELOOP;
@@ -266,27 +306,33 @@ static long call_epoll_ctl(const union argument *a)
     epoll->count += i == epoll->count ? 1 : 0;
     epoll->interests = sim_grow(epoll->interests, &epoll->capacity,
                                 epoll->count, sizeof *epoll->interests);
-    epoll->interests[i] =
-        (struct interest){.description = target,
-                          .descriptor = a[2].integer,
-                          .event = *(struct epoll_event *)a[3].pointer,
-                          .edges_told = target->edges - 1};
+    epoll->interests[i] = (struct interest){.description = target,
+                                            .descriptor = watched,
+                                            .event = *event,
+                                            .edges_told = target->edges - 1};
     description_notify(base);
     return 0;
 }
 
-static long look_at_epoll(const union argument *a)
+struct epoll_query {
+    struct epoll *epoll;
+    struct epoll_event *events;
+    int most;
+};
+
+static long look_at_epoll(const void *argument)
 {
-    struct epoll *epoll = a[0].pointer;
-    struct epoll_event *told = a[1].pointer;
+    const struct epoll_query *query = argument;
+    struct epoll *epoll = query->epoll;
     size_t first = epoll->first;
     long count = 0;
-    for (size_t i = 0; i < epoll->count && count < a[2].integer; i++) {
+    for (size_t i = 0; i < epoll->count && count < query->most; i++) {
         struct interest *interest =
             &epoll->interests[(first + i) % epoll->count];
         unsigned events = news_of(interest);
         if (events != 0) {
-            told[count++] = (struct epoll_event){events, interest->event.data};
+            query->events[count++] =
+                (struct epoll_event){events, interest->event.data};
             interest->edges_told = interest->description->edges;
             interest->is_spent = (interest->event.events & EPOLLONESHOT) != 0;
             epoll->first = first + i + 1;
@@ -295,42 +341,45 @@ static long look_at_epoll(const union argument *a)
     return count;
 }
 
-static long wait_for_epoll(const union argument *a, uint64_t until_ns)
+static long wait_for_epoll(int descriptor, struct epoll_event *events, int most,
+                           uint64_t until_ns)
 {
-    struct description *base = descriptors_get(a[0].integer);
-    if (base == NULL || base->type != &epoll_type || a[2].integer <= 0) {
+    struct description *base = descriptors_get(descriptor);
+    if (base == NULL || base->type != &epoll_type || most <= 0) {
         return base == NULL ? -EBADF : -EINVAL;
     }
     base->n_references++;
-    long count =
-        look_until(look_at_epoll,
-                   (union argument[]){{.pointer = base}, a[1], a[2]}, until_ns);
+    long count = look_until(
+        look_at_epoll,
+        &(struct epoll_query){(struct epoll *)base, events, most}, until_ns);
     description_release(base);
     return count;
 }
 
-static long call_epoll_wait(const union argument *a)
+HANDLER(call_epoll_wait, int descriptor, struct epoll_event *events, int most,
+        int timeout_ms)
 {
-    return wait_for_epoll(a, clock_after_ms(a[3].integer));
+    return wait_for_epoll(descriptor, events, most, clock_after_ms(timeout_ms));
 }
 
-static long call_epoll_pwait2(const union argument *a)
+HANDLER(call_epoll_pwait2, int descriptor, struct epoll_event *events, int most,
+        const struct timespec *timeout)
 {
-    return clock_is_wrong(a[3].pointer)
-               ? -EINVAL
-               : wait_for_epoll(a, clock_after_ns(a[3].pointer));
+    return clock_is_wrong(timeout) ? -EINVAL
+                                   : wait_for_epoll(descriptor, events, most,
+                                                    clock_after_ns(timeout));
 }
 
 const struct call polling_calls[] = {
-    {SYS_poll, call_poll},
-    {SYS_ppoll, call_ppoll},
-    {SYS_select, call_select},
-    {SYS_pselect6, call_pselect6},
-    {SYS_epoll_create, call_epoll_create1},
-    {SYS_epoll_create1, call_epoll_create1},
-    {SYS_epoll_ctl, call_epoll_ctl},
-    {SYS_epoll_wait, call_epoll_wait},
-    {SYS_epoll_pwait, call_epoll_wait},
-    {SYS_epoll_pwait2, call_epoll_pwait2},
+    CALL(SYS_poll, call_poll),
+    CALL(SYS_ppoll, call_ppoll),
+    CALL(SYS_select, call_select),
+    CALL(SYS_pselect6, call_pselect6),
+    CALL(SYS_epoll_create, call_epoll_create),
+    CALL(SYS_epoll_create1, call_epoll_create1),
+    CALL(SYS_epoll_ctl, call_epoll_ctl),
+    CALL(SYS_epoll_wait, call_epoll_wait),
+    CALL(SYS_epoll_pwait, call_epoll_wait),
+    CALL(SYS_epoll_pwait2, call_epoll_pwait2),
     {0, NULL},
 };
