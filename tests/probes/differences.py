@@ -61,8 +61,12 @@ DIFFERENCES = [
                "the end, and `fcntl`'s locks always succeed.",
                {"ranges_are_locked": "[True, True]"}),
     Difference(NATIVE, ACCUSATION, "Real links look like their targets. `O_TMPFILE`, "
-               "extended attributes and punching holes give `EOPNOTSUPP`.",
-               {"real_links_are_seen": "False"}),
+               "extended attributes, and punching or zeroing a range give `EOPNOTSUPP`. "
+               "There is no `/dev/zero`.",
+               {"real_links_are_seen": "False", "zeros_can_be_read": "False"}),
+    Difference(NATIVE, REFUSAL, "There is no `splice`, `memfd_create`, inotify, "
+               "`RENAME_EXCHANGE`, `F_GETPIPE_SZ`, or shared map with `O_DSYNC`.",
+               {"files_in_memory_exist": REFUSED}),
 
     # Sockets.
     Difference(ALL, MISS, "Any number is accepted as a socket option.",
@@ -84,17 +88,28 @@ DIFFERENCES = [
     Difference(NATIVE, ACCUSATION, "IPv6 reaches only `::1` and addresses of IPv4. "
                "There is no netlink, so `getifaddrs` fails.",
                {"interfaces_are_listed": "'EAFNOSUPPORT'"}),
-    Difference(NATIVE, REFUSAL, "There is no multicast or control data, and no signal "
-               "from a timer or another thread.", {"signal_to_another_thread": REFUSED}),
+    Difference(NATIVE, ACCUSATION, "If a port is bound at several addresses, the first "
+               "socket gets everything. `SO_RCVLOWAT` has no effect.",
+               {"low_water_mark": "True"}),
+    Difference(NATIVE, REFUSAL, "There is no multicast, control data, `SIOCOUTQ` or "
+               "`SOCK_SEQPACKET`, and no signal from a timer or another thread.",
+               {"signal_to_another_thread": REFUSED}),
 
     # The process.
     Difference(NATIVE, ACCUSATION, "Newer calls, such as `statx` and io_uring's, give "
                "`ENOSYS`. `/proc` and `/sys` have only a few made-up files.",
                {"newer_calls_exist": "('OSError', 'ENOSYS')",
                 "proc_describes_the_process": "False"}),
+    Difference(NATIVE, ACCUSATION, "Processor time passes during a sleep, `signalfd` "
+               "gets nothing, a robust mutex stays locked when its owner ends, and "
+               "`backtrace` stops at a signal handler.",
+               {"processor_time_stands_in_a_sleep": "False"}),
+    Difference(NATIVE, REFUSAL, "There is no priority inheritance or `FUTEX_WAKE_OP`, "
+               "and a bad pointer in a call does not give `EFAULT`."),
+    Difference(NATIVE, MISS, "Unknown clocks are accepted, and `FUTEX_CMP_REQUEUE` does "
+               "not compare."),
     Difference(NATIVE, MISS, "Limits, priorities, affinities and `mlock` have no effect. "
-               "Threads do not switch at a free lock of Rust.",
-               {"limits_are_kept": "-1"}),
+               "Threads do not switch at a free lock of Rust."),
     Difference(ALL, REFUSAL, "There are no child processes or named Unix sockets."),
     Difference(ALL, MISS, "Computing takes no time, and threads switch only where they "
                "block or lock, so races between other statements are not found."),

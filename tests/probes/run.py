@@ -27,6 +27,9 @@ HERE = Path(__file__).resolve().parent
 PATIENCE_S = 1500
 EVENTS = "POLLIN", "POLLOUT", "POLLRDHUP", "POLLHUP", "POLLERR", "POLLNVAL"
 EXIT_REFUSED = 2
+# A probe gives this on a machine that cannot be the judge, such as one whose file system
+# takes O_DIRECT for a hint.
+UNFIT = "'unfit'"
 
 
 def output(*command, **options):
@@ -198,7 +201,9 @@ def problems(kit, probes, native, simulated):
     for probe in probes:
         wanted = listed.get(probe.name, listed.get(probe.name.removesuffix("/peer"), ""))
         got, account = compare(probe, native[probe.name], simulated[probe.name])
-        if {"timeout", "unlimited", "('Empty', None)"} & set(native[probe.name]):
+        if UNFIT in native[probe.name]:
+            print(f"left out: the probe {probe.name}: this machine cannot judge it")
+        elif {"timeout", "unlimited", "('Empty', None)"} & set(native[probe.name]):
             yield f"{probe.name} does not end on Linux: {native[probe.name]}"
         elif got != wanted and not got:
             yield f"{probe.name} no longer differs; remove it from differences.py"

@@ -13,6 +13,7 @@ import socket
 import struct
 import threading
 import time
+import uuid
 from collections.abc import Callable
 
 from language import PATIENCE_S, SHORT_S, attempt, blocked, connected, narrow
@@ -23,6 +24,8 @@ PAGE = mmap.PAGESIZE
 ABSOLUTE = 1  # TFD_TIMER_ABSTIME
 HOUR_S = 3600
 MOST_EVENTS = 2**64 - 2
+MS_SYNC = 4
+UNFIT = "unfit"  # see run.py
 PROBES: dict[str, Callable[[], object]] = {}
 
 
@@ -373,6 +376,169 @@ def signal_to_another_thread() -> object:
     return signal.pthread_kill(threading.main_thread().ident or 0, signal.SIGWINCH)
 
 
+# --- wrong arguments --------------------------------------------------------------------
+
+
+@probe
+def wrong_arguments_of_msync() -> object:
+    mapped = mmap.mmap(new_file("synced_map", bytes(2 * PAGE)), 0)
+    first = ctypes.addressof(ctypes.c_char.from_buffer(mapped))
+    return [call("msync", ctypes.c_void_p(first + offset), 10, flags)
+            for offset, flags in ((PAGE, MS_SYNC), (100, MS_SYNC), (0, MS_SYNC | 1),
+                                  (0, MS_SYNC | 64))]
+
+
+@probe
+def wrong_arguments_of_direct_io() -> object:
+    new_file("direct", bytes(PAGE + 100))
+    file = attempt(os.open, "direct", os.O_RDWR | os.O_DIRECT)
+    aligned = memoryview(mmap.mmap(-1, 2 * PAGE))
+    page = aligned[:PAGE]
+    if not isinstance(file, int) or attempt(os.pwrite, file, aligned[:100], 0) == 100:
+        return UNFIT
+    seen = [fcntl.fcntl(file, fcntl.F_GETFL) & os.O_DIRECT,
+            attempt(os.write, file, aligned[:100]), attempt(os.pwrite, file, page, 7),
+            attempt(os.pwrite, file, aligned[1:PAGE + 1], 0),
+            attempt(os.writev, file, [page, aligned[:100]]),
+            attempt(os.preadv, file, [aligned[:100]], 0), attempt(os.write, file, page),
+            attempt(os.readv, file, [page]), attempt(os.readv, file, [page]),
+            attempt(os.write, file, page), attempt(os.write, file, b"")]
+    fcntl.fcntl(file, fcntl.F_SETFL, 0)
+    return seen, os.write(file, b"a")
+
+
+@probe
+def wrong_arguments_of_options() -> object:
+    near, _ = connected()
+    level = socket.SOL_SOCKET
+    return [attempt(near.setsockopt, *option) for option in (
+        (level, socket.SO_RCVTIMEO, struct.pack("2l", 0, 999999)),
+        (level, socket.SO_RCVTIMEO, struct.pack("2l", 0, 1500000)),
+        (level, socket.SO_SNDTIMEO, struct.pack("2l", 1, -1)),
+        (level, socket.SO_RCVTIMEO, 100), (level, socket.SO_LINGER, 1),
+        (level, socket.SO_REUSEADDR, b"\1"), (socket.SOL_TCP, socket.TCP_NODELAY, b"\1"),
+        (socket.SOL_IP, socket.IP_TTL, b"\1"))]
+
+
+@probe
+def wrong_arguments_of_addresses() -> object:
+    listener, fresh = socket.create_server(("127.0.0.1", 0)), socket.socket()
+    near = socket.create_connection(listener.getsockname())
+    address = ctypes.create_string_buffer(struct.pack("H", socket.AF_INET), 16)
+    negative = ctypes.byref(ctypes.c_int(-5))
+    return (call("bind", fresh.fileno(), address, 8),
+            call("connect", fresh.fileno(), address, 8),
+            call("getsockname", near.fileno(), address, negative),
+            call("getpeername", near.fileno(), address, None),
+            call("getsockopt", near.fileno(), 1, socket.SO_ERROR, address, negative),
+            call("accept4", listener.fileno(), None, None, 1),
+            call("accept", listener.fileno(), address, negative))
+
+
+@probe
+def wrong_arguments_of_epoll() -> object:
+    counter = os.eventfd(0)
+    epoll = watching(counter, select.EPOLLIN | select.EPOLLEXCLUSIVE)
+    return (call("epoll_create", 0), call("epoll_create1", 1),
+            attempt(epoll.modify, counter, select.EPOLLIN),
+            call("epoll_ctl", epoll.fileno(), 9, counter, bytes(12)),
+            call("epoll_ctl", epoll.fileno(), 1, os.eventfd(0), None),
+            call("select", -1, None, None, None, None))
+
+
+@probe
+def wrong_arguments_of_other_calls() -> object:
+    file, room = new_file("misused", b"a"), ctypes.create_string_buffer(256)
+    near, _ = connected()
+    many, long = [b"a"] * 1025, ctypes.c_long
+    return (attempt(os.writev, file, many), attempt(os.pwritev, file, many, 0),
+            attempt(near.sendmsg, many), attempt(os.writev, file, many[1:]),
+            call("dup3", file, file, 0), call("fcntl", file, fcntl.F_DUPFD, -1),
+            call("pipe2", room, 1), call("getrandom", room, 1, 64),
+            call("fallocate", file, 0, long(-1), long(9)),
+            call("fallocate", file, 0, long(2**62), long(2**62)),
+            attempt(os.pread, file, 1, 2**62), call("unlinkat", -100, b"misused", 1),
+            call("readlink", b"misused", room, 0), call("fstatfs", -1, room),
+            call("syncfs", -1), call("getdents64", os.open(".", os.O_RDONLY), room, 1),
+            call("socket", socket.AF_INET, socket.SOCK_STREAM, socket.IPPROTO_UDP),
+            call("socketpair", socket.AF_INET, socket.SOCK_STREAM, 0, room))
+
+
+# --- what servers use -------------------------------------------------------------------
+
+
+@probe
+def servers_sync_with_a_write() -> object:
+    file, room = new_file("written_with_flags", b"abcd"), bytearray(9)
+    return (os.pwritev(file, [b"x"], 2, os.RWF_DSYNC),
+            os.pwritev(file, [b"y"], -1, os.RWF_SYNC),
+            os.preadv(file, [room], -1, os.RWF_HIPRI), room,
+            attempt(os.pwritev, file, [b"z"], 0, 1 << 30))
+
+
+@probe
+def servers_bind_a_port_at_two_hosts() -> object:
+    first = socket.create_server(("127.0.0.1", 0))
+    port = first.getsockname()[1]
+    second = socket.create_server(("127.0.0.2", port))
+    seen = [attempt(socket.socket().bind, (host, port)) for host in ("127.0.0.1", "")]
+    first.close()
+    again = socket.create_server(("127.0.0.1", port))
+    with socket.create_connection(("127.0.0.1", port)):
+        return seen, second.getsockname()[1] == port, again.accept()[0].send(b"a")
+
+
+@probe
+def servers_forget_the_family() -> object:
+    listener, near, far = socket.socket(), *(socket.socket(type=socket.SOCK_DGRAM)
+                                             for _ in range(2))
+    far.bind(("127.0.0.1", 0))
+    address = struct.pack("!HH4s8x", 0, far.getsockname()[1], b"\x7f\0\0\1")
+    return (call("bind", listener.fileno(), address, 16),
+            call("bind", listener.fileno(), bytes(16), 16),
+            call("sendto", near.fileno(), b"a", 1, 0, address, 16), far.recv(9))
+
+
+@probe
+def servers_ask_about_a_connection() -> object:
+    def state(asked: socket.socket) -> tuple[int, int]:
+        info = asked.getsockopt(socket.SOL_TCP, socket.TCP_INFO, 104)
+        return info[0], len(info)
+
+    near, far = connected()
+    seen = [state(socket.socket()), state(socket.create_server(("127.0.0.1", 0))),
+            state(near)]
+    far.close()
+    return (seen, near.recv(1), state(near),
+            near.getsockopt(socket.SOL_SOCKET, socket.SO_PROTOCOL),
+            near.getsockopt(socket.SOL_TCP, socket.TCP_MAXSEG) > 0)
+
+
+@probe
+def servers_name_another_thread() -> object:
+    return call("pthread_setname_np", ctypes.c_ulong(threading.main_thread().ident or 0),
+                b"named")
+
+
+@probe
+def servers_ask_about_the_process() -> object:
+    def text(path: str) -> str:
+        return pathlib.Path("/proc", path).read_text()
+
+    first, second = (uuid.UUID(text("sys/kernel/random/uuid").strip()) for _ in range(2))
+    return (os.getresuid() == (os.getuid(),) * 3, os.getresgid() == (os.getgid(),) * 3,
+            call("setpgid", 0, os.getpgrp()), first.version, first != second,
+            text("sys/kernel/hostname") == socket.gethostname() + "\n",
+            len(text("uptime").split()), len(text("loadavg").split()))
+
+
+@probe
+def servers_set_their_limits() -> object:
+    resource.setrlimit(resource.RLIMIT_CORE, (0, 0))
+    return (resource.getrlimit(resource.RLIMIT_CORE),
+            call("setrlimit", resource.RLIMIT_NOFILE, struct.pack("2l", 9, 8)))
+
+
 # --- the machine ------------------------------------------------------------------------
 
 
@@ -405,9 +571,28 @@ def ranges_are_locked() -> object:
 
 
 @probe
-def limits_are_kept() -> object:
-    resource.setrlimit(resource.RLIMIT_CORE, (0, 0))
-    return resource.getrlimit(resource.RLIMIT_CORE)[0]
+def low_water_mark() -> object:
+    near, far = connected()
+    near.setsockopt(socket.SOL_SOCKET, socket.SO_RCVLOWAT, 4)
+    far.send(b"ab")
+    return bool(select.select([near], [], [], SHORT_S)[0])
+
+
+@probe
+def zeros_can_be_read() -> object:
+    return os.path.exists("/dev/zero")
+
+
+@probe
+def processor_time_stands_in_a_sleep() -> object:
+    before = time.thread_time()
+    time.sleep(SHORT_S)
+    return time.thread_time() - before < SHORT_S
+
+
+@probe
+def files_in_memory_exist() -> object:
+    return os.memfd_create("memory") >= 0
 
 
 @probe

@@ -16,6 +16,7 @@ static const char *const fixed[][2] = {
     {"/etc/passwd", "raft:x:1000:1000::/cwd:/bin/sh\n"},
     {"/etc/group", "raft:x:1000:\n"},
     {"/proc/cpuinfo", "processor\t: 0\n\nprocessor\t: 1\n\n"},
+    {"/proc/loadavg", "0.00 0.00 0.00 1/100 1\n"},
     {"/proc/meminfo", "MemTotal: 4194304 kB\nMemFree: 2097152 kB\n"
                       "MemAvailable: 2097152 kB\n"},
     {"/proc/self/statm", "1000 1000 0 0 0 0 0\n"},
@@ -24,6 +25,16 @@ static const char *const fixed[][2] = {
     {"/sys/devices/system/cpu/possible", PROCESSOR_LIST},
     {"/sys/devices/system/cpu/present", PROCESSOR_LIST},
 };
+
+/* Servers take their identity from this, which is new with each opening. */
+static void put_uuid(struct byte_buffer *text)
+{
+    uint16_t parts[8];
+    process_draw(parts, sizeof parts);
+    bytes_format(text, "%04x%04x-%04x-4%03x-%04x-%04x%04x%04x\n", parts[0],
+                 parts[1], parts[2], parts[3] & 0xfffu,
+                 (parts[4] & 0x3fffu) | 0x8000u, parts[5], parts[6], parts[7]);
+}
 
 bool made_up_text(const char *path, struct byte_buffer *text)
 {
@@ -34,6 +45,12 @@ bool made_up_text(const char *path, struct byte_buffer *text)
     }
     if (strcmp(path, "/etc/hosts") == 0) {
         addresses_put_hosts(text);
+    } else if (strcmp(path, "/proc/sys/kernel/hostname") == 0) {
+        bytes_format(text, "%s\n", addresses_own_name());
+    } else if (strcmp(path, "/proc/sys/kernel/random/uuid") == 0) {
+        put_uuid(text);
+    } else if (strcmp(path, "/proc/uptime") == 0) {
+        bytes_format(text, "%" PRIu64 ".00 0.00\n", life.now_ns / NS_PER_S);
     } else if (strcmp(path, "/proc/self/maps") == 0) {
         /* The C library finds the first thread's stack there. */
         bytes_format(
