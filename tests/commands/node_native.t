@@ -311,7 +311,7 @@ It is a violation if the log stays like that.
   $ wrong 's/"{value}"/"1"/'
   /client/write: the request lacks {value}
   $ wrong 's/{nodes}/{count}/'
-  there is no placeholder {count} here. There are sums such as {node}, {nodes} and {7000+node}, {all(,)TEXT}, {peers(,)TEXT}, and in a request {key} and {value}.
+  there is no placeholder {count} here. There are sums such as {node}, {nodes} and {7000+node}, {all(,)TEXT}, {peers(,)TEXT}, and in a request {key} and {value}. To keep the braces, write {literal:count}.
   $ wrong 's/{nodes}/{peers(,){node}/'
   a list has no end: ,){node}. Write such as {all(,)n{node}}.
   $ wrong "s/{nodes}/'&/"

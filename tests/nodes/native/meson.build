@@ -25,3 +25,7 @@ native_programs += executable('tricks', 'tricks.cc',
 )
 
 native_programs += executable('contained', 'contained.c')
+
+native_programs += executable('replies', 'replies.c',
+  dependencies: dependency('threads'),
+)

@@ -61,18 +61,20 @@ static const struct help_line keys[] = {
 static const struct help_line request[] = {
     {"request", "The command of Redis, the method and path of HTTP, or the "
                 "line."},
-    {"headers", "For HTTP: a list of headers."},
+    {"headers", "For HTTP: a list of headers, such as `Host: kv.example`. "
+                "They replace raftsim's, except for `Content-Length`."},
     {"body", "For HTTP: the body. Unless a header gives its type, that is JSON "
              "if it begins with `{`, `[` or `\"`, and else plain text."},
     {"ok",
      "A pattern, as in the shell, of the reply that means success. A reply of "
      "HTTP is its status and body, as in `200 done`; redirects are not "
      "followed. A string of Redis is its size and text, as in `$2 no`. After "
-     "any other reply, or none within ten of the longest "
-     "election timeouts, a write may still take effect (default for Redis: "
+     "any other reply, or none, a write may still take effect. A late reply "
+     "counts: clients hang up after ten of the longest election timeouts, but "
+     "32 of each node wait for a hundred (default for Redis: "
      "`+OK`, and any string for a read; for HTTP: `2?? *`)."},
     {"missing", "A pattern of a read's reply if the key has no value (default "
-                "for Redis: `$-1`; for HTTP: `404 *`)."},
+                "for Redis: `$-1`, `*-1` and `_`; for HTTP: `404 *`)."},
     {"refused", "A list of patterns of replies after which a write certainly "
                 "has no effect."},
     {NULL, NULL},
@@ -92,7 +94,8 @@ static const struct help_line placeholders[] = {
     {"{node}",
      "The node's number, from 1. Placeholders work in commands, addresses, the "
      "port, files, values of variables and requests, but not in patterns. "
-     "Braces of JSON stay as they are."},
+     "Braces stay as they are in JSON, around a lone number, and in such as "
+     "`${home}` and `%d{yyyy}`."},
     {"{nodes}", "The number of nodes."},
     {"{7000+node}", "A sum; also such as `{node-1}` and `{5000+10*node}`."},
     {"{all(,)TEXT}", "`TEXT` for each node, with the separator that is in the "
@@ -100,6 +103,7 @@ static const struct help_line placeholders[] = {
     {"{peers(,)TEXT}", "The same for each other node."},
     {"{key}", "In a client's request: the key."},
     {"{value}", "In a write: the value, a word of letters and digits."},
+    {"{literal:node}", "`{node}`, and likewise any other text in braces."},
     {NULL, NULL},
 };
 

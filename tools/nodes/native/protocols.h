@@ -11,7 +11,8 @@ struct protocol {
 
     /* What holds unless the settings say otherwise; NULL where they have to. */
     const char *write, *read;
-    const char *write_ok, *read_ok, *missing;
+    const char *write_ok, *read_ok;
+    const char *missing[4]; /* any of them; the list ends with NULL */
 
     /* `line` is the member "request" of `request`, with its words filled in. */
     void (*put_request)(struct byte_buffer *bytes, const char *line,
@@ -19,7 +20,7 @@ struct protocol {
                         const struct request_words *words);
 
     /* If `got` begins with a whole reply, adds its text and returns its size.
-     * Otherwise returns 0. */
+     * Otherwise returns 0. `got` has data, if only its final NUL. */
     size_t (*take_reply)(const struct byte_buffer *got, bool is_at_end,
                          struct byte_buffer *text);
 };

@@ -1,0 +1,138 @@
+/* A store on one node, at the port 7001, that has no protocol of its own. The
+ * variables WRITTEN, FOUND and MISSING are its replies, in which these stand
+ * for something:
+ *
+ *   @v  the value           @n  its size
+ *   @h  its first 10 bytes  @t  the rest    @x  the rest's size in hexadecimal
+ *   @p  a short pause       @w  a wait of WAIT_S seconds    @c  a close
+ *
+ * A request has "key=KEY;", and a write also a value. The store loses a write
+ * to the key "lost", and then answers with LOST. It prints its arguments, and
+ * its first request. */
+#define _GNU_SOURCE
+#include <arpa/inet.h>
+#include <pthread.h>
+#include <stdbool.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#define MAX_KEYS 64
+#define MAX_CONNECTIONS 1024
+#define HEAD_SIZE 10
+
+static struct entry {
+    char key[64], value[512];
+} entries[MAX_KEYS];
+
+static struct entry *entry_of(const char *key)
+{
+    for (struct entry *entry = entries; entry < entries + MAX_KEYS; entry++) {
+        if (entry->key[0] == '\0' || strcmp(entry->key, key) == 0) {
+            snprintf(entry->key, sizeof entry->key, "%s", key);
+            return entry;
+        }
+    }
+    abort();
+}
+
+static const char *variable(const char *name)
+{
+    const char *text = getenv(name);
+    return text != NULL ? text : "";
+}
+
+/* Returns whether the connection stays open. */
+static bool reply(int client, const char *form, const char *value)
+{
+    for (;; form += 2) {
+        int size = (int)strcspn(form, "@");
+        dprintf(client, "%.*s", size, form);
+        form += size;
+        switch (form[0] != '\0' ? form[1] : '\0') {
+        case 'v':
+            dprintf(client, "%s", value);
+            break;
+        case 'n':
+            dprintf(client, "%zu", strlen(value));
+            break;
+        case 'h':
+            dprintf(client, "%.*s", HEAD_SIZE, value);
+            break;
+        case 't':
+            dprintf(client, "%s", value + HEAD_SIZE);
+            break;
+        case 'x':
+            dprintf(client, "%zX", strlen(value) - HEAD_SIZE);
+            break;
+        case 'p':
+            usleep(100);
+            break;
+        case 'w':
+            sleep((unsigned)strtoul(variable("WAIT_S"), NULL, 10));
+            break;
+        default:
+            return form[0] == '\0';
+        }
+    }
+}
+
+static bool answer(int client, const char *request)
+{
+    static bool has_printed;
+    if (!has_printed) {
+        has_printed = true;
+        fprintf(stderr, "%s\n", request);
+    }
+    struct entry seen = {.key = ""};
+    const char *key = strstr(request, "key=");
+    if (key == NULL || sscanf(key, "key=%63[^;]", seen.key) != 1) {
+        return false;
+    }
+    struct entry *entry = entry_of(seen.key);
+    const char *value = strstr(request, "cmd");
+    if (value == NULL) {
+        seen = *entry;
+        const char *form = seen.value[0] != '\0' ? "FOUND" : "MISSING";
+        return reply(client, variable(form), seen.value);
+    }
+    if (strcmp(seen.key, "lost") == 0) {
+        return reply(client, variable("LOST"), "");
+    }
+    sscanf(value, "%511[0-9a-z]", entry->value);
+    return reply(client, variable("WRITTEN"), "");
+}
+
+static void *serve(void *argument)
+{
+    int client = *(int *)argument;
+    for (bool is_open = true; is_open;) {
+        char request[2048] = "";
+        is_open = read(client, request, sizeof request - 1) > 0 &&
+                  answer(client, request);
+    }
+    close(client);
+    return NULL;
+}
+
+int main(int argc, char **argv)
+{
+    static int clients[MAX_CONNECTIONS];
+    for (int i = 1; i < argc; i++) {
+        fprintf(stderr, "argument %s\n", argv[i]);
+    }
+    int listener = socket(AF_INET, SOCK_STREAM, 0);
+    struct sockaddr_in address = {.sin_family = AF_INET,
+                                  .sin_port = htons(7001)};
+    if (bind(listener, (struct sockaddr *)&address, sizeof address) != 0 ||
+        listen(listener, MAX_CONNECTIONS) != 0) {
+        return 1;
+    }
+    for (size_t n = 0;; n = (n + 1) % MAX_CONNECTIONS) {
+        pthread_t thread;
+        clients[n] = accept(listener, NULL, NULL);
+        pthread_create(&thread, NULL, serve, &clients[n]);
+        pthread_detach(thread);
+    }
+}
