@@ -9,6 +9,10 @@
  * statement may have run some of the node's steps before the change shows. */
 #define STEPS_HELD_BACK 16u
 
+/* A save waits for the disk before it renames its file, and the node takes
+ * other steps meanwhile. */
+#define STEPS_OF_A_SAVE 128u
+
 /* A node's last steps reach back so many election timeouts, unless they would
  * be too many to watch. */
 #define LAST_TIMEOUTS 4u
@@ -24,6 +28,15 @@ const char *sim_deed_name(enum sim_deed_kind kind)
         [SIM_DEED_SEND] = "send",         [SIM_DEED_RAISE] = "raise",
     };
     return names[kind];
+}
+
+enum sim_deed_kind sim_deed_named(const char *name)
+{
+    enum sim_deed_kind kind = 0;
+    while (kind < SIM_DEED_KINDS && strcmp(name, sim_deed_name(kind)) != 0) {
+        kind++;
+    }
+    return kind;
 }
 
 /* Goes back from a record by `count` of the node's steps, but only to the first
@@ -88,7 +101,7 @@ static bool did(const struct sim_recorder *rec, uint32_t record,
 static void place_deeds(const struct sim_recorder *rec, uint32_t record,
                         struct sim_blame *blame)
 {
-    blame->deed_step = sim_rec_get(rec, record)->step;
+    blame->deed_step = blame->until_step = sim_rec_get(rec, record)->step;
     blame->from_step = step_before(rec, record, STEPS_HELD_BACK, 0);
 }
 
@@ -268,6 +281,15 @@ static void add_loss(const struct sim_recorder *rec, uint32_t start,
     }
     place_deeds(rec, record, blame);
     add_if_done(rec, record, kind, blame);
+    uint32_t steps = 0;
+    for (uint32_t at = record + 1; at < start && steps < STEPS_OF_A_SAVE;
+         at++) {
+        const struct rec_record *r = sim_rec_get(rec, at);
+        if (r->kind == REC_STEP && r->node == sim_rec_get(rec, start)->node) {
+            blame->until_step = r->step;
+            steps++;
+        }
+    }
     blame->was_lost = true;
     blame->kept_files = why__keeps_files(rec, start);
     if (blame->kept_files && kind == SIM_DEED_VOTE) {

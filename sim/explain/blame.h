@@ -42,8 +42,9 @@ struct sim_blame {
     /* The first of these for which a statement is found is the guilty one. */
     struct sim_deed deeds[SIM_BLAME_MAX_DEEDS];
     size_t n_deeds;
-    uint64_t deed_step; /* in which they showed */
-    uint64_t from_step; /* their statements ran from this step on */
+    uint64_t deed_step;  /* in which they showed */
+    uint64_t from_step;  /* their statements ran from this step on */
+    uint64_t until_step; /* a save that they began may take until this step */
     bool was_lost;   /* they were right, but the restart in `step` lost them */
     bool kept_files; /* that crash has lost nothing that was written */
 
@@ -70,6 +71,9 @@ struct sim_blame {
 
 /* Returns the word of the protocol of programs, such as "truncate". */
 const char *sim_deed_name(enum sim_deed_kind kind);
+
+/* Returns the kind with that word, or SIM_DEED_KINDS. */
+enum sim_deed_kind sim_deed_named(const char *name);
 
 /* Fills in the blame for the story of a recorded run. `violation` is NULL if
  * the run had none. */

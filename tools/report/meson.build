@@ -1,5 +1,4 @@
 command_sources += files(
-  'diagnosis_text.c',
   'ending.c',
   'explain_json.c',
   'features.c',

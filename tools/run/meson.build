@@ -1,15 +1,12 @@
 command_sources += files(
   'adapt.c',
   'death.c',
-  'diagnosis.c',
   'draws.c',
   'guide.c',
   'key_path.c',
   'request.c',
   'runner.c',
   'settings.c',
-  'source.c',
   'values.c',
-  'watch.c',
   'without.c',
 )

@@ -14,15 +14,14 @@
 #include "tools/cli/atomic_file.h"
 #include "tools/cli/input.h"
 #include "tools/cli/output.h"
+#include "tools/diagnosis/diagnosis.h"
 #include "tools/failure/died.h"
 #include "tools/load/node.h"
 #include "tools/load/program.h"
-#include "tools/report/diagnosis_text.h"
 #include "tools/report/explain_json.h"
 #include "tools/report/implementation.h"
 #include "tools/report/origin.h"
 #include "tools/report/report.h"
-#include "tools/run/diagnosis.h"
 #include "tools/view/page.h"
 
 /* This many lines are read at a glance, as in 'raftsim explain'. */
@@ -170,10 +169,10 @@ static void put_run(struct sim_json_writer *json, struct view *view,
                           ? subject->scenario->description
                           : "");
     put_implementation(json, subject);
-    cJSON *diagnosis =
+    struct diagnosis diagnosis =
         diagnosis_make(subject->scenario, &subject->runner, outcome);
-    diagnosis_put(json, diagnosis);
-    cJSON_Delete(diagnosis);
+    diagnosis_put(json, &diagnosis);
+    diagnosis_clear(&diagnosis);
     struct decided decided;
     decided_find(
         subject->scenario, &subject->runner.simulation, &outcome->result,

@@ -13,16 +13,15 @@
 #include "tools/cli/json_tree.h"
 #include "tools/cli/terminal.h"
 #include "tools/commands/explain/explain_mermaid.h"
+#include "tools/diagnosis/diagnosis.h"
 #include "tools/failure/decided.h"
 #include "tools/failure/died.h"
 #include "tools/failure/subject.h"
-#include "tools/report/diagnosis_text.h"
 #include "tools/report/explain_json.h"
 #include "tools/report/features.h"
 #include "tools/report/origin.h"
 #include "tools/report/report.h"
 #include "tools/report/scope.h"
-#include "tools/run/diagnosis.h"
 
 /* This many lines can be read in a minute. */
 #define USUAL_LINES 24u
@@ -41,7 +40,7 @@ struct explanation {
     struct decided decided; /* with `when` */
     enum format format;
     struct runner_outcome outcome;
-    cJSON *diagnosis;
+    struct diagnosis diagnosis;
     struct sim_remarks remarks; /* a scenario's; a saved failure has none */
 };
 
@@ -265,7 +264,7 @@ static void print_story(const struct explanation *explanation,
         fputs("\n  ", out);
         terminal_print(out, TERMINAL_BAD, result->headline);
         fputc('\n', out);
-        diagnosis_print_cause(explanation->diagnosis, 2, out);
+        diagnosis_print_cause(&explanation->diagnosis, 2, out);
     }
     if (story->told) {
         print_path(story, out);
@@ -290,14 +289,14 @@ static void print_story(const struct explanation *explanation,
     }
 }
 
-static void print_source(const cJSON *diagnosis, FILE *out)
+static void print_source(const struct diagnosis *diagnosis, FILE *out)
 {
-    if (json_member(diagnosis, "statement") != NULL) {
+    if (diagnosis->statement.place.text != NULL) {
         fputs("\n  ", out);
         terminal_print(out, TERMINAL_TITLE, "In the source\n");
         diagnosis_print_statement(diagnosis, out);
     }
-    if (json_member(diagnosis, "threads") != NULL) {
+    if (diagnosis->n_threads > 0) {
         fputs("\n  ", out);
         terminal_print(out, TERMINAL_TITLE, "The threads at the end\n");
         diagnosis_print_threads(diagnosis, true, out);
@@ -388,7 +387,7 @@ static void explain_as_json(const struct explanation *explanation,
     explain_put_members(&json, explanation->subject.path, &explanation->outcome,
                         story, explanation->subject.runner.remarks,
                         &explanation->decided, repeat);
-    diagnosis_put(&json, explanation->diagnosis);
+    diagnosis_put(&json, &explanation->diagnosis);
     report_put_implementation(&json, &explanation->subject.runner);
     json_print_line(&json, out);
     free(repeat);
@@ -404,7 +403,7 @@ static void explain_as_text(const struct explanation *explanation,
         return;
     }
     print_story(explanation, story, out);
-    print_source(explanation->diagnosis, out);
+    print_source(&explanation->diagnosis, out);
     if (explanation->when) {
         print_decided(&explanation->decided, out);
     }
@@ -471,7 +470,7 @@ static enum exit_code explain(struct explanation *explanation, FILE *out)
     if (is_explained) {
         sim_why_story_free(&story);
     }
-    cJSON_Delete(explanation->diagnosis);
+    diagnosis_clear(&explanation->diagnosis);
     return exit_code_of(&explanation->outcome.result);
 }
 

@@ -4,12 +4,11 @@
 #include <stdlib.h>
 
 #include "sim/base/memory.h"
-#include "tools/cli/json_tree.h"
 #include "tools/cli/self.h"
 #include "tools/cli/terminal.h"
 #include "tools/commands/replay/gdb.h"
+#include "tools/diagnosis/diagnosis.h"
 #include "tools/failure/died.h"
-#include "tools/run/diagnosis.h"
 
 /* --- the guilty step ------------------------------------------------------ */
 
@@ -26,16 +25,18 @@ struct finding {
     struct found *found; /* shared with a child process */
 };
 
-/* Takes the statement of a diagnosis. Returns its step, or 0 if it has none. */
+/* Takes the statement that led to the failure. Returns its step, or 0 if there
+ * is none. */
 static uint64_t take_statement(struct program_stop *stop,
-                               const cJSON *statement)
+                               const struct diagnosis *diagnosis)
 {
-    uint64_t step = 0;
-    if (json_number(json_member(statement, "step"), &step)) {
-        stop->function = sim_strdup(json_text_or_empty(statement, "function"));
-        json_number(json_member(statement, "line"), &stop->line);
+    const struct diagnosis_place *place = &diagnosis->statement.place;
+    if (!diagnosis->led_there || place->n_frames == 0) {
+        return 0;
     }
-    return step;
+    stop->function = sim_strdup(place->frames->function);
+    stop->line = place->frames->line;
+    return diagnosis->statement.step;
 }
 
 /* Returns the step that broke a rule on the way to the failure, or else the one
@@ -62,12 +63,10 @@ static enum exit_code find(struct died_work *self)
                        &story)) {
         sim_why_story_free(&story);
     }
-    cJSON *diagnosis = diagnosis_make(scenario, &finding->options, &outcome);
-    uint64_t step =
-        cJSON_IsTrue(json_member(diagnosis, "led_there"))
-            ? take_statement(finding->stop, json_member(diagnosis, "statement"))
-            : 0;
-    cJSON_Delete(diagnosis);
+    struct diagnosis diagnosis =
+        diagnosis_make(scenario, &finding->options, &outcome);
+    uint64_t step = take_statement(finding->stop, &diagnosis);
+    diagnosis_clear(&diagnosis);
     struct failure failure;
     failure_of(&failure, &outcome.result, false);
     *finding->found = (struct found){step > 0 ? step : step_to_blame(&outcome),

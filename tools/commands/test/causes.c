@@ -3,8 +3,6 @@
 #include <string.h>
 
 #include "sim/check/checks.h"
-#include "tools/cli/json_tree.h"
-#include "tools/report/diagnosis_text.h"
 
 bool test_is_same_harm(const struct test_finding *a,
                        const struct test_finding *b)
@@ -25,21 +23,18 @@ static bool is_same_rule(const struct test_finding *a,
 
 /* Returns the finding's place in the source, or else the first one that is
  * known for its rule; or NULL. */
-static const cJSON *place_of(const struct test_verdict *verdict,
-                             const struct test_finding *finding)
+static const struct diagnosis_place *
+place_of(const struct test_verdict *verdict, const struct test_finding *finding)
 {
-    const cJSON *place = diagnosis_place(finding->example.diagnosis);
+    const struct diagnosis_place *place =
+        diagnosis_first_place(&finding->example.diagnosis);
     for (size_t i = 0; place == NULL && i < verdict->n_findings; i++) {
         if (is_same_rule(&verdict->findings[i], finding)) {
-            place = diagnosis_place(verdict->findings[i].example.diagnosis);
+            place =
+                diagnosis_first_place(&verdict->findings[i].example.diagnosis);
         }
     }
     return place;
-}
-
-static const cJSON *caller_of(const cJSON *place)
-{
-    return cJSON_GetArrayItem(json_member(place, "callers"), 0);
 }
 
 /* One statement, such as that of a setter, may serve two defects. They then
@@ -48,15 +43,16 @@ static bool is_same_cause(const struct test_verdict *verdict,
                           const struct test_finding *first,
                           const struct test_finding *later)
 {
-    const cJSON *a = place_of(verdict, first);
-    const cJSON *b = place_of(verdict, later);
+    const struct diagnosis_place *a = place_of(verdict, first);
+    const struct diagnosis_place *b = place_of(verdict, later);
     if (b == NULL) {
         return is_same_rule(first, later);
     }
-    return diagnosis_is_same_place(a, b) &&
+    return a != NULL && diagnosis_is_same_line(a, b, 0) &&
            (first->example.rule == NULL || later->example.rule == NULL ||
-            is_same_rule(first, later) || caller_of(a) == caller_of(b) ||
-            diagnosis_is_same_place(caller_of(a), caller_of(b)));
+            is_same_rule(first, later) ||
+            (a->n_frames == 1 && b->n_frames == 1) ||
+            diagnosis_is_same_line(a, b, 1));
 }
 
 static bool fails(const struct test_finding *finding, enum sim_check check)

@@ -18,7 +18,6 @@
 #include "tools/jobs/subcommand.h"
 #include "tools/load/node.h"
 #include "tools/load/program.h"
-#include "tools/report/diagnosis_text.h"
 
 /* Saved files and pages get this much more time, even if the time is up. */
 #define GRACE_US UINT64_C(2000000)
@@ -164,15 +163,13 @@ static char *ask(struct test *test, const char *const *words, const char *saved,
 /* A deviation is itself the breach, so it needs no path to a violation. */
 static void take_breach(struct test_example *example)
 {
-    const char *rule = json_text(example->diagnosis, "rule");
-    if (rule != NULL && example->rule != NULL &&
-        strcmp(rule, example->rule) == 0) {
-        cJSON_ReplaceItemInObjectCaseSensitive(example->diagnosis, "led_there",
-                                               cJSON_CreateTrue());
-        cJSON_DeleteItemFromObjectCaseSensitive(example->diagnosis, "threads");
+    struct diagnosis *diagnosis = &example->diagnosis;
+    if (diagnosis->rule != NULL && example->rule != NULL &&
+        strcmp(diagnosis->rule, example->rule) == 0) {
+        diagnosis->led_there = true;
+        diagnosis->n_threads = 0;
     } else {
-        cJSON_Delete(example->diagnosis);
-        example->diagnosis = NULL;
+        diagnosis_clear(diagnosis);
     }
 }
 
@@ -187,14 +184,12 @@ static void explain(struct test *test, struct test_finding *finding)
                        test->has_budget ? test_left_us(test) / 2 : UINT64_MAX,
                        "explaining failures");
     cJSON *explanation = cJSON_Parse(output);
-    example->diagnosis =
-        cJSON_DetachItemFromObjectCaseSensitive(explanation, "diagnosis");
+    example->diagnosis = diagnosis_read(explanation);
     if (deviates) {
         take_breach(example);
     }
-    const char *rule = json_text(example->diagnosis, "rule");
-    if (example->rule == NULL && rule != NULL &&
-        diagnosis_led_there(example->diagnosis)) {
+    const char *rule = example->diagnosis.rule;
+    if (example->rule == NULL && rule != NULL && example->diagnosis.led_there) {
         example->rule = sim_strdup(rule);
     }
     cJSON_Delete(explanation);

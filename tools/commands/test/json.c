@@ -7,7 +7,6 @@
 #include "tools/cli/json_tree.h"
 #include "tools/cli/terminal.h"
 #include "tools/commands/test/verdict.h"
-#include "tools/report/diagnosis_text.h"
 #include "tools/report/features.h"
 #include "tools/report/implementation.h"
 
@@ -68,7 +67,7 @@ static void put_finding(struct sim_json_writer *json,
     json_put_if_any(json, "stall", sim_stall_kind_name(example->run.stall));
     json_put_if_any(json, "headline", example->run.headline);
     sim_json_put_text(json, "text", example->text);
-    diagnosis_put(json, example->diagnosis);
+    diagnosis_put(json, &example->diagnosis);
     json_put_if_any(json, "saved", example->run.saved);
     json_put_if_any(json, "shrunk", example->shrunk);
     if (example->shrinking.steps_before > 0) {
@@ -212,7 +211,7 @@ static bool read_finding(struct test_verdict *verdict, const cJSON *item)
         sim_stall_kind_read(json_text(item, "stall"), example->run.headline);
     example->text = copy_of(item, "text");
     example->rule = copy_of(item, "rule");
-    example->diagnosis = cJSON_Duplicate(json_member(item, "diagnosis"), true);
+    example->diagnosis = diagnosis_read(item);
     example->run.saved = copy_of(item, "saved");
     example->shrunk = copy_of(item, "shrunk");
     example->shrinking = test_shrinking_read(json_member(item, "shrinking"));

@@ -2,9 +2,7 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
-#include "tools/cli/json_tree.h"
 #include "tools/commands/test/verdict.h"
-#include "tools/report/diagnosis_text.h"
 #include "tools/report/junit.h"
 
 /* Appends the causes of the topic's findings, as on the screen. */
@@ -41,12 +39,12 @@ static const struct test_finding *failure_in(const struct test_verdict *verdict,
 /* Appends the attributes from which CI services link to the source. */
 static void add_place(struct sim_text *text, const struct test_finding *failure)
 {
-    const cJSON *place = diagnosis_place(failure->example.diagnosis);
-    uint64_t line;
-    if (json_number(json_member(place, "line"), &line)) {
+    const struct diagnosis_place *place =
+        diagnosis_first_place(&failure->example.diagnosis);
+    if (place != NULL) {
         sim_text_put(text, " file=\"");
-        junit_add_escaped(text, json_text_or_empty(place, "file"), true);
-        sim_text_add(text, "\" line=\"%" PRIu64 "\"", line);
+        junit_add_escaped(text, place->frames->file, true);
+        sim_text_add(text, "\" line=\"%" PRIu64 "\"", place->frames->line);
     }
 }
 

@@ -9,11 +9,9 @@
 #include "sim/faults/asks.h"
 #include "sim/rules/rules.h"
 #include "tools/cli/github.h"
-#include "tools/cli/json_tree.h"
 #include "tools/cli/quoting.h"
 #include "tools/cli/terminal.h"
 #include "tools/commands/test/verdict.h"
-#include "tools/report/diagnosis_text.h"
 #include "tools/report/features.h"
 #include "tools/report/implementation.h"
 #include "tools/report/report.h"
@@ -175,7 +173,7 @@ void test_print_cause(const struct test_verdict *verdict,
                       FILE *out)
 {
     const char *rule = cause->example.rule;
-    const cJSON *diagnosis = cause->example.diagnosis;
+    const struct diagnosis *diagnosis = &cause->example.diagnosis;
     struct sim_text text = {0};
     enum test_result result = cause->is_allowed ? TEST_ALLOWED : cause->result;
     add_count(&text, test_sum(cause->runs), "run");
@@ -197,7 +195,7 @@ void test_print_cause(const struct test_verdict *verdict,
         sim_text_add(&text, "The rule %s: %s", rule, text_of_rule(rule));
         print_paragraph(&text, INDENT, out);
     }
-    if (diagnosis_led_there(diagnosis)) {
+    if (diagnosis->led_there) {
         diagnosis_print_statement(diagnosis, out);
     }
     diagnosis_print_threads(diagnosis, false, out);
@@ -568,10 +566,10 @@ static void annotate(const struct test_verdict *verdict, const char *program,
             count++ < GITHUB_MAX_ANNOTATIONS) {
             char *command =
                 command_for(verdict, &finding->example, program, "explain");
-            const cJSON *place = diagnosis_place(finding->example.diagnosis);
-            uint64_t line = 0;
-            json_number(json_member(place, "line"), &line);
-            github_annotate(json_text(place, "file"), line,
+            const struct diagnosis_place *place =
+                diagnosis_first_place(&finding->example.diagnosis);
+            github_annotate(place != NULL ? place->frames->file : NULL,
+                            place != NULL ? place->frames->line : 0,
                             failure_check_name(&finding->id),
                             finding->example.text, command, out);
             free(command);

@@ -38,7 +38,7 @@ static void free_example(struct test_example *example)
     failed_run_free(&example->run);
     free(example->text);
     free(example->rule);
-    cJSON_Delete(example->diagnosis);
+    diagnosis_clear(&example->diagnosis);
     free(example->shrunk);
     free(example->page);
 }

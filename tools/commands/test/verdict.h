@@ -14,6 +14,7 @@
 #include <stdio.h>
 
 #include "tools/commands/test/topics.h"
+#include "tools/diagnosis/diagnosis.h"
 #include "tools/failure/failed_run.h"
 #include "tools/jobs/shards.h"
 #include "tools/report/files.h"
@@ -44,12 +45,12 @@ struct test_shrinking {
  * Texts are owned; those that are not known are NULL. */
 struct test_example {
     struct failed_run run;
-    uint64_t place;          /* the scenario's, in the plan */
-    char *scenario;          /* its name */
-    char *text;              /* one sentence */
-    char *rule;              /* whose breach led there */
-    struct cJSON *diagnosis; /* tools/run/diagnosis.h */
-    char *shrunk, *page;     /* paths */
+    uint64_t place;      /* the scenario's, in the plan */
+    char *scenario;      /* its name */
+    char *text;          /* one sentence */
+    char *rule;          /* whose breach led there */
+    char *shrunk, *page; /* paths */
+    struct diagnosis diagnosis;
     struct test_shrinking shrinking;
     /* The scenario, if an attack made it. It is not owned, and in no report. */
     const char *file;

@@ -37,7 +37,8 @@ class Machine:
         self.done = Signal()
         self.postponed: list[Call] = []
         self.write_back: Callable[[], None] | None = None  # while a file is mapped
-        self.on_call: Callable[[Call], None] | None = None  # while a step is watched
+        # While a step is watched, this gets each call and its result.
+        self.on_call: Callable[[Call, int], None] | None = None
 
     def begin(self) -> None:
         still_open = dict(self.readiness)
@@ -51,10 +52,10 @@ class Machine:
             return self.postpone(call)
         if self.write_back is not None:
             self.write_back()
-        if self.on_call is not None:
-            self.on_call(call)
         pipe.write_line(call)
         reply: list[Any] = pipe.read_line()
+        if self.on_call is not None:
+            self.on_call(call, reply[0])
         if ready := reply.pop(1):
             for signal in self.take_events(ready):
                 signal.notify()

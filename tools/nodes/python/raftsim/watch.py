@@ -9,6 +9,7 @@ cycle of references: its sockets would be closed later.
 
 import dis
 import errno
+import os
 import sys
 from types import FrameType
 from typing import Any, NamedTuple
@@ -18,7 +19,7 @@ from .descriptors import table
 from .machine import Call, machine
 from .observer import Observer, common_length, role_named
 from .patching import is_library
-from .paths import Named
+from .paths import Named, paths
 from .pipe import Json
 from .places import Place, exception_item, is_of_raft, outwards, places_of, stack_of
 from .scheduler import scheduler
@@ -93,14 +94,20 @@ class Watch:
         self.look()
         self.add("send", node)
 
-    def note_call(self, call: Call) -> None:
-        what = ACCESSES.get(str(call[0]))
-        if what is not None and scheduler.current is not scheduler.observer:
-            file = table.open.get(int(call[1]))
-            if isinstance(file, Named):
-                self.look()
-                self.items.append({"what": what, "text": file.path,
-                                   "stack": stack_of(self.places)})
+    def note_call(self, call: Call, result: int) -> None:
+        if scheduler.current is scheduler.observer:
+            return
+        item: Json
+        if call[0] in ("rename", "link") and result >= 0:
+            old, new = (os.fsdecode(bytes.fromhex(str(name))) for name in call[2::2])
+            item = {"what": call[0], "text": old, "to": new}
+        elif (call[0] in ACCESSES
+              and isinstance(file := table.open.get(int(call[1])), Named)):
+            item = {"what": ACCESSES[str(call[0])], "text": paths.short(file.path)}
+        else:
+            return
+        self.look()
+        self.items.append(item | {"stack": stack_of(self.places)})
 
     # --- the state ------------------------------------------------------------------
 

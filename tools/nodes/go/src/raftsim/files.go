@@ -49,11 +49,9 @@ func (k *kernel) callPath(trap uintptr, a [6]uintptr) (uintptr, errno) {
 	case trap == syscall.SYS_UNLINKAT:
 		return k.ask("unlink", folder, name)
 	case trap == syscall.SYS_RENAMEAT:
-		toFolder, toName := k.place(a[2], a[3])
-		return k.ask("rename", folder, name, toFolder, toName)
+		return k.giveName("rename", folder, name, a)
 	case trap == syscall.SYS_LINKAT:
-		toFolder, toName := k.place(a[2], a[3])
-		return k.ask("link", folder, name, toFolder, toName)
+		return k.giveName("link", folder, name, a)
 	case trap == syscall.SYS_TRUNCATE:
 		fd, err := k.ask("open", folder, name, uintptr(syscall.O_WRONLY))
 		if err == 0 {
@@ -81,6 +79,22 @@ func (k *kernel) callPath(trap uintptr, a [6]uintptr) (uintptr, errno) {
 		k.folder = path.Clean(string(name))
 	case trap == syscall.SYS_CHDIR:
 		k.folder = path.Join(firstFolder, string(name))
+	}
+	return 0, 0
+}
+
+// giveName renames or links a file. An open file follows a rename, because later writes to it
+// are watched under its name.
+func (k *kernel) giveName(call string, folder int, name []byte, a [6]uintptr) (uintptr, errno) {
+	toFolder, toName := k.place(a[2], a[3])
+	if _, err := k.ask(call, folder, name, toFolder, toName); err != 0 {
+		return 0, err
+	}
+	watch.Names(call, name, toName)
+	for _, d := range k.descriptors {
+		if call == "rename" && d != nil && d.name == string(name) {
+			d.name = string(toName)
+		}
 	}
 	return 0, 0
 }

@@ -17,6 +17,7 @@ type Item struct {
 	Value   int64   `json:"value"`
 	Message *int    `json:"message,omitempty"`
 	Text    string  `json:"text,omitempty"`
+	To      string  `json:"to,omitempty"`
 	Stack   []frame `json:"stack"`
 
 	log *log // in place of What: the statement has left this log
@@ -93,6 +94,14 @@ func Accesses(what, name string) {
 	if name != "" {
 		aside(func() { add(Item{What: what, Text: name, Stack: here(0)}) })
 	}
+}
+
+// Names notes a "rename" or "link" that has given a file or a folder a new name.
+func Names(what string, name, to []byte) {
+	aside(func() {
+		// Without a stack, End would leave the item out.
+		add(Item{What: what, Text: string(name), To: string(to), Stack: append([]frame{}, here(0)...)})
+	})
 }
 
 // Applies notes that the state machine gets an entry or a snapshot.

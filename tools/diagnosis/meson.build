@@ -1,0 +1,9 @@
+command_sources += files(
+  'diagnosis.c',
+  'json.c',
+  'source.c',
+  'statement.c',
+  'text.c',
+  'threads.c',
+  'watch.c',
+)
