@@ -4,6 +4,7 @@
  * when it is submitted. As on a file system without direct I/O, RWF_NOWAIT is
  * not supported. */
 #include <fcntl.h>
+#include <limits.h>
 #include <linux/aio_abi.h>
 #include <stdlib.h>
 #include <string.h>
@@ -150,6 +151,10 @@ static long submit(struct context *context, const struct iocb *request)
     }
     if ((request->aio_rw_flags & ~(SYNC_FLAGS | RWF_HIPRI)) != 0) {
         return -EOPNOTSUPP;
+    }
+    if ((call == SYS_preadv || call == SYS_pwritev) &&
+        request->aio_nbytes > IOV_MAX) {
+        return -EINVAL;
     }
     long descriptor = trap_call(
         SYS_fcntl, (union argument[]){{.number = request->aio_fildes},

@@ -88,6 +88,9 @@ long descriptors_close(int descriptor);
 /* Takes news from raftsim. */
 void descriptors_take_events(int number, unsigned events);
 
+/* Returns Linux's error for a vector with an impossible part, or 0. */
+long vector_check(const struct iovec *parts, size_t count);
+
 /* Joins the parts of a vector, and spreads data over them. */
 void vector_gather(const struct iovec *parts, size_t count,
                    struct byte_buffer *all);

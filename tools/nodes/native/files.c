@@ -99,10 +99,16 @@ const struct description_type file_type = {.read = read_file,
 const struct description_type real_type = {.read = read_real,
                                            .close = close_real};
 
+/* A descriptor with O_PATH only names a file, so it cannot even be synced. */
+static bool is_open(const struct description *description)
+{
+    return description != NULL && (description->flags & O_PATH) == 0;
+}
+
 /* Returns the error for a descriptor that is not a file, or else 0. */
 static long check(const struct description *file, long error)
 {
-    if (file == NULL) {
+    if (!is_open(file)) {
         return -EBADF;
     }
     return file->type == &file_type || file->type == &real_type ? 0 : error;
@@ -189,11 +195,12 @@ long files_check_parts(const struct description *description,
                        bool writes)
 {
     struct stat status;
-    if (description == NULL) {
+    if (!is_open(description)) {
         return -EBADF;
     }
-    if (count > IOV_MAX) {
-        return -EINVAL;
+    long error = count > IOV_MAX ? -EINVAL : vector_check(parts, count);
+    if (error != 0) {
+        return error;
     }
     int flags = description->flags;
     if ((flags & O_DIRECT) == 0 || description->type != &file_type ||
@@ -217,6 +224,15 @@ long files_check_parts(const struct description *description,
     return bits % SECTOR_BYTES != 0 && (writes || offset < status.st_size)
                ? -EINVAL
                : 0;
+}
+
+long files_check_buffer(const struct description *description, void *data,
+                        size_t size, long offset, bool writes)
+{
+    return is_open(description) && !memory_could_hold(data, size)
+               ? -EFAULT
+               : files_check_parts(description, &(struct iovec){data, size}, 1,
+                                   offset, writes);
 }
 
 static long read_at(const struct description *file, void *data, size_t size,
@@ -259,16 +275,14 @@ static long write_at(struct description *file, const void *data, size_t size,
 HANDLER(call_pread64, int descriptor, void *data, size_t size, long offset)
 {
     const struct description *file = descriptors_get(descriptor);
-    long error =
-        files_check_parts(file, &(struct iovec){data, size}, 1, offset, false);
+    long error = files_check_buffer(file, data, size, offset, false);
     return error != 0 ? error : read_at(file, data, size, offset);
 }
 
 HANDLER(call_pwrite64, int descriptor, void *data, size_t size, long offset)
 {
     struct description *file = descriptors_get(descriptor);
-    long error =
-        files_check_parts(file, &(struct iovec){data, size}, 1, offset, true);
+    long error = files_check_buffer(file, data, size, offset, true);
     return error != 0 ? error : write_at(file, data, size, offset);
 }
 
@@ -434,7 +448,7 @@ HANDLER_0(call_sync)
 
 HANDLER(call_syncfs, int descriptor)
 {
-    return descriptors_get(descriptor) == NULL ? -EBADF : call_sync();
+    return is_open(descriptors_get(descriptor)) ? call_sync() : -EBADF;
 }
 
 HANDLER(call_flock, int descriptor, int operation)

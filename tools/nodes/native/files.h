@@ -49,6 +49,10 @@ long files_check_parts(const struct description *description,
                        const struct iovec *parts, size_t count, long offset,
                        bool writes);
 
+/* Does the same for one buffer. */
+long files_check_buffer(const struct description *description, void *data,
+                        size_t size, long offset, bool writes);
+
 /* Returns the path of the real file behind an absolute one, to be freed; or
  * NULL if that is hidden. */
 char *paths_real(const char *path);

@@ -10,6 +10,10 @@
 
 extern const struct call memory_calls[];
 
+/* Returns false for a buffer that cannot be in any program's memory: one at
+ * NULL, or with a size such as -1. The rest of memory is not looked at. */
+bool memory_could_hold(const void *data, size_t size);
+
 /* Returns addresses that nothing has had before. */
 uintptr_t memory_reserve(size_t size);
 

@@ -1,5 +1,6 @@
 /* poll(2), select(2) and epoll(7). */
 #include <fcntl.h>
+#include <limits.h>
 #include <poll.h>
 #include <stdlib.h>
 #include <string.h>
@@ -9,6 +10,7 @@
 #include "sim/base/memory.h"
 #include "tools/nodes/native/clock.h"
 #include "tools/nodes/native/descriptors.h"
+#include "tools/nodes/native/memory.h"
 #include "tools/nodes/native/process.h"
 #include "tools/nodes/native/threads.h"
 
@@ -81,10 +83,20 @@ static long look_at_list(const void *argument)
     return count;
 }
 
+static long wait_for_list(const struct poll_query *query, uint64_t until_ns)
+{
+    if (query->count > INT_MAX) {
+        return -EINVAL;
+    }
+    return memory_could_hold(query->list, query->count * sizeof *query->list)
+               ? look_until(look_at_list, query, until_ns)
+               : -EFAULT;
+}
+
 HANDLER(call_poll, struct pollfd *list, unsigned count, int timeout_ms)
 {
-    return look_until(look_at_list, &(struct poll_query){list, count},
-                      clock_after_ms(timeout_ms));
+    return wait_for_list(&(struct poll_query){list, count},
+                         clock_after_ms(timeout_ms));
 }
 
 HANDLER(call_ppoll, struct pollfd *list, unsigned count,
@@ -92,8 +104,8 @@ HANDLER(call_ppoll, struct pollfd *list, unsigned count,
 {
     return clock_is_wrong(timeout)
                ? -EINVAL
-               : look_until(look_at_list, &(struct poll_query){list, count},
-                            clock_after_ns(timeout));
+               : wait_for_list(&(struct poll_query){list, count},
+                               clock_after_ns(timeout));
 }
 
 struct select_query {

@@ -8,6 +8,7 @@
 #include "sim/base/memory.h"
 #include "tools/nodes/native/glue.h"
 #include "tools/nodes/native/machine.h"
+#include "tools/nodes/native/memory.h"
 #include "tools/nodes/native/sockets_internal.h"
 #include "tools/nodes/native/threads.h"
 #include "tools/nodes/native/trap.h"
@@ -22,6 +23,7 @@ struct transfer {
     char *data;
     size_t size, done;
     int flags;
+    bool drops;    /* What is read is not stored. */
     size_t n_lost; /* of a datagram that did not fit */
     uint32_t node; /* the sender or receiver of a datagram */
     uint16_t port;
@@ -54,7 +56,7 @@ static long try_receive(struct description *base, void *argument)
     assert(size == (size_t)result);
     transfer->n_lost = size - lesser(size, (size_t)room);
     size -= transfer->n_lost;
-    if (size > 0) {
+    if (size > 0 && !transfer->drops) {
         memcpy(transfer->data + transfer->done, data, size);
     }
     transfer->done += size;
@@ -148,6 +150,14 @@ static long carry_out(struct socket *socket, unsigned event,
     if ((transfer->flags & ~KNOWN_MESSAGE_FLAGS) != 0) {
         kit_refuse("the flags %#x of a message", (unsigned)transfer->flags);
     }
+    /* With MSG_TRUNC, a stream's data is dropped, so it needs no buffer. */
+    transfer->drops = event == POLLIN && (transfer->flags & MSG_TRUNC) != 0 &&
+                      socket->type == SOCK_STREAM &&
+                      socket->family != AF_UNIX && transfer->data == NULL;
+    if (!transfer->drops &&
+        !memory_could_hold(transfer->data, transfer->size)) {
+        return -EFAULT;
+    }
     if (base->type == &glue_type) {
         return event == POLLIN
                    ? description_read(base, transfer->data, transfer->size)
@@ -194,7 +204,8 @@ static long receive(int descriptor, struct transfer *transfer, void *address,
 HANDLER(call_recvfrom, int descriptor, void *data, size_t room, int flags,
         void *address, int *address_size)
 {
-    struct transfer transfer = {.data = data, .size = room, .flags = flags};
+    struct transfer transfer = {
+        .data = data, .size = lesser(room, INT_MAX), .flags = flags};
     return receive(descriptor, &transfer, address, address_size);
 }
 
@@ -213,10 +224,21 @@ HANDLER(call_sendto, int descriptor, void *data, size_t size, int flags,
     return error != 0 ? error : carry_out(socket, POLLOUT, &transfer);
 }
 
+static long check_message(const struct msghdr *message)
+{
+    if (message == NULL) {
+        return -EFAULT;
+    }
+    return message->msg_iovlen > IOV_MAX
+               ? -EMSGSIZE
+               : vector_check(message->msg_iov, message->msg_iovlen);
+}
+
 HANDLER(call_recvmsg, int descriptor, struct msghdr *message, int flags)
 {
-    if (message->msg_iovlen > IOV_MAX) {
-        return -EMSGSIZE;
+    long error = check_message(message);
+    if (error != 0) {
+        return error;
     }
     size_t room = vector_size(message->msg_iov, message->msg_iovlen);
     struct transfer transfer = {
@@ -234,8 +256,9 @@ HANDLER(call_recvmsg, int descriptor, struct msghdr *message, int flags)
 HANDLER(call_sendmsg, int descriptor, const struct msghdr *message, int flags)
 {
     struct byte_buffer all = {0};
-    if (message->msg_iovlen > IOV_MAX) {
-        return -EMSGSIZE;
+    long error = check_message(message);
+    if (error != 0) {
+        return error;
     }
     if (message->msg_controllen > 0) {
         kit_refuse("a message with control data");
