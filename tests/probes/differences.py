@@ -8,6 +8,8 @@ ACCUSATION, MISS, REFUSAL = "accusation", "miss", "refusal"
 PYTHON, GO, NATIVE = ("python",), ("go",), ("native",)
 ALL = PYTHON + GO + NATIVE
 REFUSED = "refused"
+LARGE_FILES = ("A file cannot grow beyond 256 MiB: `EFBIG`. Even its holes take "
+               "raftsim's memory.")
 HEAD = """\
 [Probes](../../tests/probes/table.txt) compare each kit with Linux. An *accusation* can
 fail correct code, a *miss* can pass wrong code, and a *refusal* does not run it.
@@ -42,8 +44,8 @@ DIFFERENCES = [
                {"permissions_are_kept": "'0o100644'"}),
     Difference(GO, MISS, "Owners, permissions and times that are set are not kept.",
                {"permissions_are_kept": "-rw-r--r--"}),
-    Difference(ALL, ACCUSATION, "A file cannot grow beyond 256 MiB: `EFBIG`. Even its "
-               "holes take raftsim's memory."),
+    Difference(PYTHON + GO, ACCUSATION, LARGE_FILES),
+    Difference(NATIVE, ACCUSATION, LARGE_FILES, {"missing_large_files": "'EFBIG'"}),
     Difference(ALL, MISS, "Synced data never changes, reads never fail, and a sector "
                "that is overwritten is never torn."),
     Difference(ALL, MISS, "While a node starts, an `fsync` takes no time and does not "
@@ -63,10 +65,13 @@ DIFFERENCES = [
     Difference(NATIVE, ACCUSATION, "Real links look like their targets. `O_TMPFILE`, "
                "extended attributes, and punching or zeroing a range give `EOPNOTSUPP`. "
                "There is no `/dev/zero`.",
-               {"real_links_are_seen": "False", "zeros_can_be_read": "False"}),
+               {"real_links_are_seen": "False", "zeros_can_be_read": "False",
+                "missing_zeroing_of_a_range": "'ENOTSUP'"}),
     Difference(NATIVE, REFUSAL, "There is no `splice`, `memfd_create`, inotify, "
                "`RENAME_EXCHANGE`, `F_GETPIPE_SZ`, or shared map with `O_DSYNC`.",
-               {"files_in_memory_exist": REFUSED}),
+               {"files_in_memory_exist": REFUSED, "missing_splice": REFUSED,
+                "missing_inotify": REFUSED, "missing_exchange_of_names": REFUSED,
+                "missing_size_of_a_pipe": REFUSED, "missing_map_that_syncs": REFUSED}),
 
     # Sockets.
     Difference(ALL, MISS, "Any number is accepted as a socket option.",
@@ -93,7 +98,10 @@ DIFFERENCES = [
                {"low_water_mark": "True"}),
     Difference(NATIVE, REFUSAL, "There is no multicast, control data, `SIOCOUTQ` or "
                "`SOCK_SEQPACKET`, and no signal from a timer or another thread.",
-               {"signal_to_another_thread": REFUSED}),
+               {"signal_to_another_thread": REFUSED,
+                "missing_signal_from_a_timer": REFUSED,
+                "missing_count_of_unsent_bytes": REFUSED,
+                "missing_sequenced_packets": REFUSED}),
 
     # The process.
     Difference(NATIVE, ACCUSATION, "Newer calls, such as `statx` and io_uring's, give "
@@ -103,11 +111,20 @@ DIFFERENCES = [
     Difference(NATIVE, ACCUSATION, "Processor time passes during a sleep, `signalfd` "
                "gets nothing, a robust mutex stays locked when its owner ends, and "
                "`backtrace` stops at a signal handler.",
-               {"processor_time_stands_in_a_sleep": "False"}),
+               {"processor_time_stands_in_a_sleep": "False",
+                "missing_signal_in_a_descriptor": "'EAGAIN'",
+                "missing_robust_mutex": "'EBUSY'",
+                "missing_frames_below_a_handler": "False"}),
     Difference(NATIVE, REFUSAL, "There is no priority inheritance or `FUTEX_WAKE_OP`, "
-               "and a bad pointer in a call does not give `EFAULT`."),
-    Difference(NATIVE, MISS, "Unknown clocks are accepted, and `FUTEX_CMP_REQUEUE` does "
-               "not compare."),
+               "and most bad pointers in calls do not give `EFAULT`.",
+               {"missing_inheritance_of_priorities": REFUSED,
+                "missing_operation_in_a_wake": REFUSED,
+                "missing_error_for_unmapped_memory": REFUSED}),
+    Difference(NATIVE, MISS, "Some wrong arguments, such as unknown clocks or advice, "
+               "are accepted or give another error. `FUTEX_CMP_REQUEUE` does not "
+               "compare.",
+               {"missing_errors_for_arguments": "(0, False, 0, 0)",
+                "missing_comparison_in_a_requeue": "0"}),
     Difference(NATIVE, MISS, "Limits, priorities, affinities and `mlock` have no effect. "
                "Threads do not switch at a free lock of Rust."),
     Difference(ALL, REFUSAL, "There are no child processes or named Unix sockets."),

@@ -25,6 +25,13 @@ ABSOLUTE = 1  # TFD_TIMER_ABSTIME
 HOUR_S = 3600
 MOST_EVENTS = 2**64 - 2
 MS_SYNC = 4
+AT_FDCWD = -100
+RENAME_EXCHANGE = 2
+F_GETPIPE_SZ = 1032
+SIOCOUTQ = 0x5411
+FALLOC_FL_ZERO_RANGE = 16
+SYS_FUTEX = 202
+FUTEX_CMP_REQUEUE, FUTEX_WAKE_OP, FUTEX_UNLOCK_PI = 4, 5, 7
 UNFIT = "unfit"  # see run.py
 PROBES: dict[str, Callable[[], object]] = {}
 
@@ -38,6 +45,12 @@ def call(name: str, *arguments: object) -> int | str:
     """Returns the result of a function of the C library, or the name of its error."""
     result = getattr(LIBC, name)(*arguments)
     return errno.errorcode[ctypes.get_errno()] if result == -1 else result
+
+
+def futex(operation: int, last: int) -> int | str:
+    """Works on two words that are 0, and for which no thread waits."""
+    first, second = (ctypes.byref(ctypes.c_int()) for _ in range(2))
+    return call("syscall", SYS_FUTEX, first, operation, 1, None, second, last)
 
 
 def events(epoll: select.epoll, timeout_s: float = 0) -> list[int]:
@@ -457,11 +470,50 @@ def wrong_arguments_of_other_calls() -> object:
             call("pipe2", room, 1), call("getrandom", room, 1, 64),
             call("fallocate", file, 0, long(-1), long(9)),
             call("fallocate", file, 0, long(2**62), long(2**62)),
-            attempt(os.pread, file, 1, 2**62), call("unlinkat", -100, b"misused", 1),
+            attempt(os.pread, file, 1, 2**62), call("unlinkat", AT_FDCWD, b"misused", 1),
             call("readlink", b"misused", room, 0), call("fstatfs", -1, room),
             call("syncfs", -1), call("getdents64", os.open(".", os.O_RDONLY), room, 1),
             call("socket", socket.AF_INET, socket.SOCK_STREAM, socket.IPPROTO_UDP),
             call("socketpair", socket.AF_INET, socket.SOCK_STREAM, 0, room))
+
+
+@probe
+def wrong_arguments_for_buffers() -> object:
+    """A size of -1 comes from a read whose failure was not looked at."""
+    file, room = new_file("without_buffer", b"ab"), ctypes.create_string_buffer(16)
+    near, far = connected()
+    fresh, none = socket.socket(), ctypes.c_long(-1)
+    part = ctypes.create_string_buffer(struct.pack("Pl", ctypes.addressof(room), -1))
+    message = ctypes.create_string_buffer(
+        struct.pack("PiPlPli0l", 0, 0, ctypes.addressof(part), 1, 0, 0, 0))
+    far.send(b"abc")
+    select.select([near], [], [], PATIENCE_S)
+    return (call("write", file, room, none), call("write", file, None, 3),
+            call("pread", file, room, none, 0), call("writev", file, part, 1),
+            call("writev", file, None, 1), call("write", file, None, 0),
+            call("send", far.fileno(), None, 3, 0),
+            call("sendmsg", far.fileno(), message, 0),
+            call("recvmsg", near.fileno(), message, 0),
+            call("recv", near.fileno(), None, 1, 0),
+            call("recv", near.fileno(), None, 1, socket.MSG_TRUNC),
+            call("recv", near.fileno(), room, none, 0), room.value,
+            call("bind", fresh.fileno(), None, 16),
+            call("connect", fresh.fileno(), None, 16), call("poll", room, none, 0))
+
+
+@probe
+def wrong_arguments_for_memory() -> object:
+    """Such a size comes from a file that was cut off."""
+    return attempt(mmap.mmap, -1, 2**50), call("malloc", ctypes.c_long(2**50))
+
+
+@probe
+def wrong_arguments_with_only_a_path() -> object:
+    new_file("only_named", b"a")
+    folder = os.open(".", os.O_PATH)
+    file = os.open("only_named", os.O_PATH | os.O_TRUNC | os.O_RDWR, dir_fd=folder)
+    return (attempt(os.fsync, folder), call("syncfs", folder), attempt(os.read, file, 1),
+            attempt(os.write, file, b"b"), os.fstat(file).st_size)
 
 
 # --- what servers use -------------------------------------------------------------------
@@ -593,6 +645,127 @@ def processor_time_stands_in_a_sleep() -> object:
 @probe
 def files_in_memory_exist() -> object:
     return os.memfd_create("memory") >= 0
+
+
+@probe
+def missing_splice() -> object:
+    reader, writer = os.pipe()
+    os.write(writer, b"a")
+    return call("splice", reader, None, new_file("spliced", b""), None, 1, 0)
+
+
+@probe
+def missing_inotify() -> object:
+    return call("inotify_init1", -1)
+
+
+@probe
+def missing_exchange_of_names() -> object:
+    return call("renameat2", AT_FDCWD, b"neither", AT_FDCWD, b"nor", RENAME_EXCHANGE)
+
+
+@probe
+def missing_size_of_a_pipe() -> object:
+    return fcntl.fcntl(os.pipe()[0], F_GETPIPE_SZ) > 0
+
+
+@probe
+def missing_map_that_syncs() -> object:
+    new_file("mapped_with_sync", b"a")
+    return len(mmap.mmap(os.open("mapped_with_sync", os.O_RDWR | os.O_DSYNC), 0))
+
+
+@probe
+def missing_count_of_unsent_bytes() -> object:
+    near, _ = connected()
+    return fcntl.ioctl(near, SIOCOUTQ, bytes(4))
+
+
+@probe
+def missing_sequenced_packets() -> object:
+    return len(socket.socketpair(type=socket.SOCK_SEQPACKET))
+
+
+@probe
+def missing_signal_from_a_timer() -> object:
+    signal.setitimer(signal.ITIMER_REAL, HOUR_S)
+    return signal.setitimer(signal.ITIMER_REAL, 0)[0] > 0
+
+
+@probe
+def missing_inheritance_of_priorities() -> object:
+    return futex(FUTEX_UNLOCK_PI, 0)
+
+
+@probe
+def missing_operation_in_a_wake() -> object:
+    return futex(FUTEX_WAKE_OP, 0)
+
+
+@probe
+def missing_error_for_unmapped_memory() -> object:
+    return call("write", new_file("from_nowhere", b""), ctypes.c_void_p(2 * PAGE), 1)
+
+
+@probe
+def missing_comparison_in_a_requeue() -> object:
+    return futex(FUTEX_CMP_REQUEUE, 5)
+
+
+@probe
+def missing_errors_for_arguments() -> object:
+    return (call("clock_gettime", 99, ctypes.create_string_buffer(16)),
+            call("timerfd_create", 99, 0) == "EINVAL", call("access", b".", 99),
+            call("posix_fadvise", new_file("advised", b""), 0, 0, 99))
+
+
+@probe
+def missing_large_files() -> object:
+    return call("ftruncate", new_file("large", b""), 2**30)
+
+
+@probe
+def missing_zeroing_of_a_range() -> object:
+    result = call("fallocate", new_file("zeroed", b"a"), FALLOC_FL_ZERO_RANGE,
+                  ctypes.c_long(0), ctypes.c_long(1))
+    return result if result == 0 or "RAFTSIM_NODE" in os.environ else UNFIT
+
+
+@probe
+def missing_signal_in_a_descriptor() -> object:
+    signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGURG])
+    wanted = struct.pack("Q120x", 1 << signal.SIGURG - 1)
+    descriptor = LIBC.signalfd(-1, wanted, os.O_NONBLOCK)
+    signal.raise_signal(signal.SIGURG)
+    result = call("read", descriptor, ctypes.create_string_buffer(128), 128)
+    signal.pthread_sigmask(signal.SIG_UNBLOCK, [signal.SIGURG])
+    return result
+
+
+@probe
+def missing_robust_mutex() -> object:
+    attributes, mutex = (ctypes.create_string_buffer(64) for _ in range(2))
+    owner = ctypes.c_ulong()
+    LIBC.pthread_mutexattr_setrobust(attributes, 1)
+    LIBC.pthread_mutex_init(mutex, attributes)
+    LIBC.pthread_create(ctypes.byref(owner), None, LIBC.pthread_mutex_lock, mutex)
+    LIBC.pthread_join(owner, None)
+    result = LIBC.pthread_mutex_trylock(mutex)
+    LIBC.pthread_mutex_unlock(mutex)
+    return errno.errorcode[result]
+
+
+@probe
+def missing_frames_below_a_handler() -> object:
+    def depth() -> int:
+        return LIBC.backtrace((ctypes.c_void_p * 999)(), 999)
+
+    depths = [depth()]
+    handler = ctypes.CFUNCTYPE(None, ctypes.c_int)(lambda _: depths.append(depth()))
+    LIBC.signal(signal.SIGURG, handler)
+    call("raise", signal.SIGURG)
+    LIBC.signal(signal.SIGURG, None)
+    return depths[1] > depths[0]
 
 
 @probe
