@@ -25,11 +25,13 @@ type job struct {
 	files      map[string][]byte // laid over the real ones, by absolute path; nil hides one
 	marked     map[string][]byte // laid over those: see marks.go
 	env, flags []string          // more for "go build"
+	symbols    []string          // NAME=VALUE for each string that the linker sets
 	target     string
 	tags       string // more of them, each after a comma
 
 	root, module string // the folder and name of its module, if that needs others
 	inGopath     bool   // see moveToGopath
+	hasNoModules bool   // see withoutModule
 
 	// In a GOPATH: see modules.go.
 	wanted      map[string]wanted
@@ -97,6 +99,9 @@ func (j *job) goCommand(verb string, arguments ...string) ([]byte, error) {
 		return nil, err
 	}
 	all := append([]string{verb, "-tags=faketime,raftsim" + j.tags, "-overlay=" + overlay}, j.flags...)
+	if j.symbols != nil {
+		all = append(all, "-ldflags=-X="+strings.Join(j.symbols, " -X="))
+	}
 	return goCommand(j.dir, append(j.env, "GOROOT="+j.tool.links), append(append(all, arguments...), j.target)...)
 }
 
@@ -148,7 +153,7 @@ func (j *job) moveToGopath() error {
 		return err
 	}
 	j.dir, j.inGopath = filepath.Join(link, below), true
-	j.files, j.env, j.flags, j.target, j.tags = map[string][]byte{}, nil, nil, ".", ""
+	j.files, j.env, j.flags, j.symbols, j.target, j.tags = map[string][]byte{}, nil, nil, nil, ".", ""
 	j.marked = map[string][]byte{}
 	return j.linkWanted()
 }
@@ -176,6 +181,7 @@ func (j *job) withoutModule() {
 		}
 	}
 	roots = append(append(roots, j.roots...), j.tool.gopath, debianLibraries)
+	j.hasNoModules = true
 	j.env = append(j.env, "GO111MODULE=off", "GOPATH="+strings.Join(roots, ":"))
 	if j.tool.minor >= 22 { // as "go run" would: a variable for each turn of a loop
 		j.flags = append(j.flags, fmt.Sprintf("-gcflags=./...=-lang=go1.%d", j.tool.minor))
@@ -240,6 +246,11 @@ var lacksPackage = regexp.MustCompile(`module|go\.sum|cannot find package|not in
 func (j *job) compile() error {
 	if j.inGopath {
 		if err := j.declareSubstituted(); err != nil {
+			return err
+		}
+	}
+	if j.hasNoModules && filepath.Dir(j.given) != j.tool.sources {
+		if err := j.keepVersions(); err != nil {
 			return err
 		}
 	}

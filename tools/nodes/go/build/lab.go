@@ -275,7 +275,7 @@ func (l *lab) build() error {
 	l.dir, l.target = l.folder, filepath.Join(l.folder, "raftsim-main", "main.go")
 	l.files[l.target] = []byte(fmt.Sprintf(labMain, l.pathOf(l.folder)))
 	room := strings.Repeat("_", layoutRoom)
-	l.flags = append(l.flags, "-ldflags=-X=raftsim/lab.surveyed="+room)
+	l.symbols = append(l.symbols, "raftsim/lab.surveyed="+room)
 	if err := l.compile(); err != nil && l.minor > l.tool.minor {
 		return fmt.Errorf("%w\nIts go.mod asks for Go 1.%d, but the Go on the PATH is %s; try a newer one.",
 			err, l.minor, l.tool.version)

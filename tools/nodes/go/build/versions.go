@@ -1,0 +1,109 @@
+package main
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+)
+
+// The line "go" of a go.mod decides what a loop's variable means, and the defaults of
+// GODEBUG, such as whether a pattern of net/http may name its method. Without modules, Go
+// ignores that line, so this file passes on what it says.
+
+const (
+	assumedMinor    = 16 // of a go.mod without that line
+	godebugMinor    = 21 // the first Go whose defaults depend on it
+	sharedLoopMinor = 21 // the last language with one variable for all turns of a loop
+)
+
+var (
+	goLine        = regexp.MustCompile(`(?m)^[ \t]*go[ \t]+1\.(\d+)`)
+	godebugLines  = regexp.MustCompile(`(?m)^[ \t]*godebug[ \t]*(\([^)]*\)|.*)`)
+	debugComments = regexp.MustCompile(`(?m)^//go:debug[ \t].*`)
+)
+
+// minorOf returns the version of Go in a go.mod or a go.work, but at most this Go's.
+func (t *toolchain) minorOf(text []byte) int {
+	minor := assumedMinor
+	if line := goLine.FindSubmatch(text); line != nil {
+		fmt.Sscan(string(line[1]), &minor)
+	}
+	if minor > t.minor {
+		return t.minor
+	}
+	return minor
+}
+
+// keepVersions makes a build without modules behave like one with them.
+func (j *job) keepVersions() error {
+	if j.tool.minor < godebugMinor {
+		return nil
+	}
+	all, err := j.list()
+	if err != nil {
+		return err
+	}
+	for _, p := range all {
+		if p.Standard || p.Dir == "" {
+			continue
+		}
+		if text, err := os.ReadFile(findModule(p.Dir)); err == nil {
+			// Older languages only forbid more, and Debian's patches do not heed that.
+			minor := j.tool.minorOf(text)
+			if minor < sharedLoopMinor {
+				minor = sharedLoopMinor
+			}
+			j.flags = append(j.flags, fmt.Sprintf("-gcflags=%s=-lang=go1.%d", p.ImportPath, minor))
+		}
+	}
+	defaults, err := j.godebugDefaults(all[len(all)-1])
+	j.symbols = append(j.symbols, "runtime.godebugDefault="+defaults)
+	return err
+}
+
+// readMainModule returns the go.work or else the go.mod that rules the build. Without
+// either, it returns what "go run" assumes.
+func (j *job) readMainModule() ([]byte, error) {
+	goMod := findModule(j.given)
+	if j.root != "" {
+		goMod = findModule(j.root)
+	}
+	if goMod == "" {
+		return []byte(fmt.Sprint("go 1.", j.tool.minor)), nil
+	}
+	work, err := findWorkspace(goMod)
+	if err != nil {
+		return nil, err
+	} else if work != nil {
+		return os.ReadFile(work.path)
+	}
+	return os.ReadFile(goMod)
+}
+
+// godebugDefaults asks Go about an empty program that has the settings of the real one.
+func (j *job) godebugDefaults(program listed) (string, error) {
+	text, err := j.readMainModule()
+	if err != nil {
+		return "", err
+	}
+	module := append([]string{"module empty", fmt.Sprint("go 1.", j.tool.minorOf(text))},
+		godebugLines.FindAllString(string(text), -1)...)
+	var source []string
+	for _, name := range program.GoFiles {
+		text, _ := os.ReadFile(filepath.Join(program.Dir, name)) // a generated file has no settings
+		source = append(source, debugComments.FindAllString(string(text), -1)...)
+	}
+	folder := filepath.Join(j.home, "empty")
+	if err := os.MkdirAll(folder, 0o777); err != nil {
+		return "", err
+	}
+	for name, lines := range map[string][]string{"go.mod": module, "main.go": append(source, "package main")} {
+		if err := replace(filepath.Join(folder, name), []byte(strings.Join(lines, "\n")+"\n"), 0o666); err != nil {
+			return "", err
+		}
+	}
+	output, err := goCommand(folder, []string{"GOWORK=off"}, "list", "-f={{.DefaultGODEBUG}}")
+	return strings.TrimSpace(string(output)), err
+}
