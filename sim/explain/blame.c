@@ -62,7 +62,7 @@ static bool did(const struct sim_recorder *rec, uint32_t record,
     sim_tip old_tip = sim_rec_tip_before(rec, record);
     switch (deed->kind) {
     case SIM_DEED_TERM:
-        deed->value = r->view.hard_state.term;
+        deed->value = sim_rec_lowest_term(rec, record);
         return deed->value != was.hard_state.term;
     case SIM_DEED_VOTE:
         deed->value = r->view.hard_state.vote;

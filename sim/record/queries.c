@@ -99,6 +99,19 @@ static uint32_t became(const struct sim_recorder *rec, uint32_t node,
     return REC_NONE;
 }
 
+uint64_t sim_rec_lowest_term(const struct sim_recorder *rec, uint32_t record)
+{
+    const struct rec_record *r = sim_rec_get(rec, record);
+    uint64_t term = r->view.hard_state.term;
+    if (rec->check != SIM_CHECK_DURABLE_TERM_WENT_BACK ||
+        record != rec->failed) {
+        return term;
+    }
+    const struct rec_record *disk = sim_rec_disk(rec, r->node, record);
+    bool has_saved = disk->kind == REC_DURABLE && disk->step == r->step;
+    return has_saved && disk->disk.term < term ? disk->disk.term : term;
+}
+
 bool sim_rec_leads(const struct sim_recorder *rec, uint32_t record)
 {
     struct sim_view before = sim_rec_view_before(rec, record);

@@ -65,6 +65,11 @@ sim_tip sim_rec_tip_before(const struct sim_recorder *rec, uint32_t record);
 const struct rec_record *sim_rec_disk(const struct sim_recorder *rec,
                                       uint32_t node, uint32_t record);
 
+/* Returns the term after a step: the one that the node shows, or an older one
+ * that it has saved in that step, if that has ended the run. A message that
+ * another of its threads sends in that step makes it show the newer one. */
+uint64_t sim_rec_lowest_term(const struct sim_recorder *rec, uint32_t record);
+
 /* Returns whether the node leads its term in the step: after it, or before it,
  * as one that steps down when it has committed its own removal. */
 bool sim_rec_leads(const struct sim_recorder *rec, uint32_t record);

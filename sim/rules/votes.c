@@ -17,11 +17,15 @@ static bool term_falls_at_start(const struct rule_step *s)
 
 static bool term_falls(const struct rule_step *s)
 {
-    return s->after->hard_state.term < s->before->hard_state.term &&
-           rules__say(s->how, ", though it was in term %" PRIu64,
-                      s->before->hard_state.term) &&
-           sim_show_term(s->evidence, "it is in", s->after->hard_state.term) &&
-           sim_show_term(s->evidence, "it was in", s->before->hard_state.term);
+    uint64_t term = sim_rec_lowest_term(s->rec, s->record);
+    uint64_t was = s->before->hard_state.term;
+    return term < was &&
+           (term < s->after->hard_state.term
+                ? rules__say(s->how, ", but saves term %" PRIu64, term)
+                : rules__say(s->how, ", though it was in term %" PRIu64,
+                             was)) &&
+           sim_show_term(s->evidence, "it is in", term) &&
+           sim_show_term(s->evidence, "it was in", was);
 }
 
 /* Returns whether the node may ignore a candidate, because it leads or hears a

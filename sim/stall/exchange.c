@@ -111,7 +111,8 @@ static void take_effects(const struct sim_recorder *rec, uint32_t at,
     const struct rec_record *r = sim_rec_get(rec, at);
     bool leads = r->view.role == SIM_LEADER;
     bool stores =
-        r->tip != sim_rec_tip_before(rec, at) || r->rare->restored.index > 0;
+        r->tip != sim_rec_tip_before(rec, at) ||
+        r->rare->restored.index > sim_rec_view_before(rec, at).last_applied;
     const bool of_sender[N_PURPOSES] = {[FOR_PRE_VOTE] = leads,
                                         [FOR_VOTE] = leads,
                                         [FOR_READ] = r->n_ready > 0};
@@ -212,7 +213,10 @@ static void add_state(struct stall *stall, uint32_t record)
     sim_set_add(&stall->exchangers, r->node);
 }
 
-static void add_series(struct stall *stall, const struct series *series)
+/* `snapshots` are those between the same nodes. A leader falls back on them if
+ * its entries are declined, and so they can repeat together. */
+static void add_series(struct stall *stall, const struct series *series,
+                       const struct series *snapshots)
 {
     const struct rec_message *last = series->last;
     STALL_ADD(stall, SIM_CAUSE_EXCHANGE, .time = series->time, .node = last->to,
@@ -231,6 +235,12 @@ static void add_series(struct stall *stall, const struct series *series)
     add_count(stall, SIM_CAUSE_EXCHANGE_UNANSWERED,
               series->purpose != FOR_HANDOVER &&
                   series->accepted + series->declined == 0);
+    if (series->purpose != FOR_SNAPSHOT &&
+        snapshots->accepted >= FEWEST_REPETITIONS) {
+        STALL_ADD(stall, SIM_CAUSE_EXCHANGE_SNAPSHOTS,
+                  .count = snapshots->accepted,
+                  .entry = snapshots->last->message.place);
+    }
     add_state(stall, last->made);
     add_state(stall, last->arrived);
 }
@@ -239,6 +249,7 @@ bool stall__exchange(struct stall *stall, const struct sim_question *question)
 {
     struct receiver *receiver = sim_calloc(1, sizeof *receiver);
     struct series best = {0};
+    struct series snapshots = {0};
     for (uint32_t node = 1; node <= stall->rec->n; node++) {
         follow(stall->rec, question->time, node, receiver);
         for (uint32_t from = 1; from <= stall->rec->n; from++) {
@@ -248,13 +259,14 @@ bool stall__exchange(struct stall *stall, const struct sim_question *question)
                     (best.count == 0 ||
                      says_more(stall, question->node, series, &best))) {
                     best = *series;
+                    snapshots = receiver->from[from][FOR_SNAPSHOT];
                 }
             }
         }
     }
     free(receiver);
     if (best.count > 0) {
-        add_series(stall, &best);
+        add_series(stall, &best, &snapshots);
     }
     return best.count > 0;
 }

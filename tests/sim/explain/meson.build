@@ -1,3 +1,4 @@
 units += {'sim_explain': files(
+  'test_blame.c',
   'test_why.c',
 )}

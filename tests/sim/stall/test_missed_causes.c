@@ -428,6 +428,39 @@ static bool has_no_entries(struct broken_node *self, struct sim_input *input)
 extern const struct broken_type broken_ignores_entries;
 BROKEN_TYPE(ignores_entries, .input = has_no_entries);
 
+static bool node_3_has_no_entries(struct broken_node *self,
+                                  struct sim_input *input)
+{
+    return self->id != 3 || has_no_entries(self, input);
+}
+
+/* Sends its first snapshot again in place of every other message to node 3. */
+static void repeat_snapshot(struct broken_node *self,
+                            const struct sim_input *input)
+{
+    (void)input;
+    for (size_t i = 0; i < self->count; i++) {
+        struct sim_output *output = &self->items[i];
+        struct sim_message message;
+        if (output->kind != SIM_OUTPUT_SEND || output->send.to != 3) {
+            continue;
+        }
+        broken__classify(output->send.bytes, output->send.size, &message);
+        if (message.kind == SIM_MESSAGE_INSTALL_REQUEST &&
+            message.chunk_size > 0 && self->image_size == 0) {
+            self->image_size = output->send.size;
+            broken__bytes(self, output->send.bytes, output->send.size, 0);
+        } else if (self->image_size > 0 && ++self->tag % 2 == 0) {
+            output->send.bytes = self->bytes;
+            output->send.size = (uint32_t)self->image_size;
+        }
+    }
+}
+
+extern const struct broken_type broken_repeats_a_snapshot;
+BROKEN_TYPE(repeats_a_snapshot, .input = node_3_has_no_entries,
+            .outputs = repeat_snapshot);
+
 Test(missed_causes, an_exchange_is_told_with_its_requests_and_answers)
 {
     static const struct tale tales[] = {
@@ -439,7 +472,17 @@ Test(missed_causes, an_exchange_is_told_with_its_requests_and_answers)
         {.body = "'duration': '300ms', 'expect': {'progress_within': '1s'}",
          .type = &broken_ignores_entries.base,
          .causes = {SIM_CAUSE_EXCHANGE_ENTRIES, SIM_CAUSE_EXCHANGE_UNANSWERED},
+         .never = SIM_CAUSE_EXCHANGE_SNAPSHOTS,
          .words = ", the last with entries from 1 on, and answers none"},
+        {.body = "'duration': '500ms', 'workload': {'clients': 0}, 'raft': "
+                 "{'check_quorum': false, 'by_node': [{'nodes': [2, 3], "
+                 "'election_timeout': '1h'}]}, 'faults': [{'at': '0s', "
+                 "'expire_timer': 1}, {'at': '200ms', 'compact': 1}], "
+                 "'expect': {'progress_within': '3s'}",
+         .type = &broken_repeats_a_snapshot.base,
+         .causes = {SIM_CAUSE_EXCHANGE, SIM_CAUSE_EXCHANGE_SNAPSHOTS},
+         .words = "; meanwhile, it acknowledges a snapshot from that node # "
+                  "times, the last up to entry # of term 1"},
         {.body = "'duration': '400ms', 'snapshots': {'every': 5}, 'raft': "
                  "{'max_bytes_per_message': 64}, 'network': {'messages': "
                  "[{'kind': 'install_response', 'lost': true}]}, 'faults': "
