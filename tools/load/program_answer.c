@@ -66,6 +66,7 @@ const struct help_line program_answer_keys[] = {
      "`snapshot` have the new value; `append`, `truncate` and `apply` the "
      "first index; `send` the receiver, and in `message` its position in "
      "`send`, from 0. `write`, `sync` and `read` have a file's path in `text`. "
+     "`rename` and `link` also have its new path in `to`. "
      "`decide` is the return of a boolean. `raise` "
      "(a crash), `catch` (value 1: a network error) and `wait` have a `text`. "
      "A "

@@ -1,4 +1,5 @@
 tools_units += files(
+  'test_causes.c',
   'test_ranges.c',
   'test_statistics.c',
 )
