@@ -52,12 +52,23 @@ struct sim_data_changes {
     uint64_t sync; /* to be reported when all so far is durable; 0: none */
 };
 
+/* The votes that a step may have given, although the node does not show them:
+ * it wrote to the candidate that its variables named, in the middle of a
+ * change. One is of the state before the step, and one of that after it. */
+struct sim_unshown_votes {
+    struct sim_hard_state items[2];
+    size_t count;
+};
+
 /* The logs of a run. None of them is freed while programs run. */
 struct sim_logs {
     /* Returns entries 1 to `last.index` of the log that ends at `last`, valid
      * for the run, or NULL if no node has it. The caller frees the array. */
     struct sim_entry *(*read)(const struct sim_logs *logs,
                               struct sim_position last);
+    /* Returns whether a running node shows the entry as committed. */
+    bool (*is_committed)(const struct sim_logs *logs,
+                         struct sim_position entry);
     const void *cluster;
     uint32_t node; /* whose own log is searched first */
 };
@@ -133,6 +144,7 @@ struct sim_program {
                   struct sim_image *found);
     /* Return the effects of the last step, which are valid until the next. */
     struct sim_data_changes (*changes)(const struct sim_node *node);
+    struct sim_unshown_votes (*unshown_votes)(const struct sim_node *node);
     struct sim_program_end (*end)(const struct sim_node *node);
 };
 

@@ -4,6 +4,7 @@
 #ifndef SIM_WORLD_OBSERVERS_H
 #define SIM_WORLD_OBSERVERS_H
 
+#include "sim/node/program.h"
 #include "sim/world/cluster.h"
 
 void observers__new(struct sim_cluster *cluster,
@@ -25,6 +26,10 @@ void observers__drop_step(struct sim_cluster *cluster);
 
 /* Reports that a call on the node's files has failed in this life. */
 void observers__disk_failed(struct sim_cluster *cluster, uint32_t node);
+
+/* Reports the votes that a program may have given in its step. */
+void observers__unshown_votes(struct sim_cluster *cluster, uint32_t node,
+                              struct sim_unshown_votes votes);
 
 /* Report a crash, and then that all which survived on the disk was reported. */
 void observers__crash(struct sim_cluster *cluster, uint32_t node);

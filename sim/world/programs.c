@@ -23,6 +23,22 @@ static struct sim_entry *read_log(const struct sim_logs *logs,
     return entries;
 }
 
+static bool is_committed(const struct sim_logs *logs, struct sim_position entry)
+{
+    const struct sim_cluster *cluster = logs->cluster;
+    for (uint32_t i = 1; i <= cluster->n; i++) {
+        const struct sim_machine *machine = &cluster->machines[i];
+        if (machine->node != NULL &&
+            machine->view.commit_index >= entry.index) {
+            sim_tip tip =
+                sim_log_tree_ancestor(cluster->tree, machine->tip, entry.index);
+            return tip != SIM_NO_TIP &&
+                   sim_log_tree_position(cluster->tree, tip).term == entry.term;
+        }
+    }
+    return false;
+}
+
 /* Sets the disk, which stands for what the program shows, to what it found. */
 static void take_recovery(struct sim_cluster *cluster, uint32_t node,
                           const struct sim_image *found)
@@ -58,7 +74,7 @@ bool cluster__begin_program(struct sim_cluster *cluster, uint32_t node,
         .snapshot_keep = cluster->scenario->snapshots.keep,
         .image = image,
         .kernel = machine->kernel,
-        .logs = {read_log, cluster, node},
+        .logs = {read_log, is_committed, cluster, node},
         .served = &cluster->counts.served,
         .longest_wait_us = &cluster->counts.longest_wait_us,
         .applies = &cluster->counts.applies};
@@ -116,6 +132,11 @@ void cluster__take_data(struct sim_cluster *cluster,
     if (changes.sync > 0 && sim_disk_sync(machine->disk, cluster->now_us,
                                           changes.sync, &completes_us)) {
         cluster__await_batch(cluster, node, completes_us);
+    }
+    if (cluster->type->program->unshown_votes != NULL) {
+        observers__unshown_votes(
+            cluster, node,
+            cluster->type->program->unshown_votes(machine->node));
     }
     if (sim_observation_has(seen, SIM_OUTPUT_WRITE)) {
         observers__disk(cluster, node);

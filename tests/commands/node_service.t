@@ -158,7 +158,7 @@ The deposed leader says OK when another entry is committed at the index of the w
   no read has returned a value, although writes of its key are committed. Let the write and the read use the key that they are given, and the same store. If they do, the server does not apply its writes.
   $ sed 's/"keys": 1/"keys": 4/' calm.json >keys.json
   $ cp ../tests/python/store.py .; scenario=keys.json mistake 's/call(\[key/call(["k"/'
-  a read returned a value that was written to another key, k2. Let the write and the read use the key that they are given.
+  a read returned a value that was written to another key, k1. Let the write and the read use the key that they are given.
 
 After many right values, that is the server's defect.
 

@@ -9,9 +9,11 @@ command_sources += files(
   'program_child.c',
   'program_debug.c',
   'program_declare.c',
+  'program_doubt.c',
   'program_input.c',
   'program_log.c',
   'program_repeats.c',
   'program_service.c',
   'program_values.c',
+  'program_view.c',
 )

@@ -26,7 +26,6 @@ static bool shows_errors;
 static bool start_child(struct program_node *node)
 {
     const struct program *program = node->program;
-    node->child.quiet = !shows_errors;
     if (program->is_silent) {
         return program_child_give_up(&node->child);
     }
@@ -39,7 +38,8 @@ static bool start_child(struct program_node *node)
 static void ask(struct program_node *node, const struct sim_input *input)
 {
     char *answer;
-    node->child.quiet = !shows_errors;
+    node->child.quiet = !shows_errors || node->program->is_on_trial;
+    program__end_trial_if_proved(node);
     bool answers = (input->kind != SIM_INPUT_START || start_child(node)) &&
                    program__converse(node, &answer);
     if (answers && node->is_watched) {
@@ -92,7 +92,10 @@ static bool begin(struct sim_node *base, const struct sim_program_start *start,
     node->served = start->served;
     node->longest_wait_us = start->longest_wait_us;
     node->speed = speed_of(node->program, start->usual);
-    node->hard_state = start->image->hard_state;
+    /* Variables have only what the Raft has recovered, and no earlier vote. */
+    if (!node->program->shows_variables) {
+        node->hard_state = start->image->hard_state;
+    }
     sim_answers_init(&node->answers,
                      is_lent ? start->image
                              : &(struct sim_image){.first_index = 1},
@@ -151,7 +154,7 @@ static void take_input(struct program_node *node, const struct sim_input *input)
 {
     uint64_t tag;
     sim_answers_begin(&node->answers);
-    node->n_changes = 0;
+    node->n_changes = node->view.unshown.count = 0;
     node->sync = 0;
     if (input->kind == SIM_INPUT_WRITTEN && node->answers.waits) {
         sim_answers_written(&node->answers, input->written.write_id);
@@ -219,6 +222,11 @@ static struct sim_data_changes changes(const struct sim_node *base)
     const struct program_node *node = (const struct program_node *)base;
     return (struct sim_data_changes){node->changes, node->n_changes,
                                      node->sync};
+}
+
+static struct sim_unshown_votes unshown_votes(const struct sim_node *base)
+{
+    return ((const struct program_node *)base)->view.unshown;
 }
 
 static const char *reason(const struct sim_node *base)
@@ -384,9 +392,11 @@ const struct sim_node_type *program_type(const char *word,
                                 .traits = {.takes_initial = true,
                                            .begin = begin,
                                            .changes = changes,
+                                           .unshown_votes = unshown_votes,
                                            .end = end},
                                 .word = sim_strdup(word),
                                 .words = argv,
+                                .is_on_trial = program__is_trial(),
                                 .before = latest};
     latest = program;
     program->type.name = program->name;

@@ -37,6 +37,12 @@ const struct help_line program_answer_keys[] = {
     {"commit", "Number: the commit index. It counts if `shows` has it, or the "
                "answer to the very first `start`."},
     {"applied", "Number, in place of `apply`: the last applied index."},
+    {"unfinished",
+     "Boolean, with `shows_variables`: a thread may be in [the middle of a "
+     "change](#half-made-changes), because it holds a lock, waits for the disk "
+     "or is held up."},
+    {"sent_to", "List, with `shows_variables`: the nodes to which it has "
+                "written in this step."},
     {"ready",
      "List of the ids of reads that may now be answered from what is applied."},
     {"refused", "List of objects with `id` and `leader`: earlier reads, and "
@@ -78,6 +84,11 @@ const struct help_line program_answer_keys[] = {
                 "can show, such as a commit index of -1. The run fails."},
     {"error", "String, as the only key: why it cannot run, although the Raft "
               "is not at fault. raftsim prints it, and exits with 2."},
+    {"doubt",
+     "Object, also beside `crashed` or `invalid`: a guess that the user's file "
+     "for a kit is wrong. If that file's `commands`, `writes`, `reads` or "
+     "`snapshots`, as `about` says, do not work in a run without faults "
+     "either, raftsim prints the `text` and exits with 2."},
     {"declare", "Object: the declaration. It counts only in the answer to the "
                 "very first `start`, which lacks `life`."},
     {NULL, NULL},
@@ -152,155 +163,6 @@ static void take_data(const struct program_answer *answer)
     if (node->answers.waits && (node->n_changes > 0 || node->sync > 0)) {
         sim_json_refuse(json, answer->top,
                         "\"store\" and \"sync\" need a declared \"storage\"");
-    }
-}
-
-/* --- role, term and vote -------------------------------------------------- */
-
-/* Returns the node's vote in `term`, as far as its messages show it. */
-static uint32_t vote_sent(const struct program_answer *answer, uint64_t term)
-{
-    const struct program_node *node = answer->node;
-    uint32_t vote =
-        term == node->hard_state.term ? node->hard_state.vote : SIM_NONE;
-    PROGRAM_FOR_EACH(item, answer->json, answer->top, "send")
-    {
-        struct sim_message message;
-        program__message(answer->json, item, &message);
-        if (message.term == term && message.kind == SIM_MESSAGE_VOTE_REQUEST) {
-            vote = node->options.id;
-        } else if (message.term == term && message.granted &&
-                   message.kind == SIM_MESSAGE_VOTE_RESPONSE) {
-            vote = (uint32_t)program__number(answer->json, item, "to");
-        }
-    }
-    return vote;
-}
-
-/* Returns the role of a node that does not lead. It is a candidate from its own
- * vote in a new term, until it hears the leader of that term. */
-static enum sim_role role_by_vote(const struct program_answer *answer,
-                                  struct sim_hard_state state)
-{
-    const struct program_node *node = answer->node;
-    const struct sim_input *input = answer->input;
-    struct sim_message got = {.kind = SIM_MESSAGE_OTHER};
-    if (state.vote != node->options.id || input->kind == SIM_INPUT_START) {
-        return SIM_FOLLOWER;
-    }
-    if (state.term != node->hard_state.term ||
-        state.vote != node->hard_state.vote) {
-        return SIM_CANDIDATE;
-    }
-    if (node->role == SIM_CANDIDATE && input->kind == SIM_INPUT_MESSAGE) {
-        program__classify(input->message.bytes, input->message.size, &got);
-    }
-    bool yields =
-        got.term == state.term && (got.kind == SIM_MESSAGE_APPEND_REQUEST ||
-                                   got.kind == SIM_MESSAGE_INSTALL_REQUEST);
-    return node->role == SIM_CANDIDATE && !yields ? SIM_CANDIDATE
-                                                  : SIM_FOLLOWER;
-}
-
-static enum sim_role role_of(const struct program_answer *answer,
-                             struct sim_hard_state state)
-{
-    const char *roles[] = {
-        sim_role_name(SIM_FOLLOWER), sim_role_name(SIM_PRE_CANDIDATE),
-        sim_role_name(SIM_CANDIDATE), sim_role_name(SIM_LEADER)};
-    if (member(answer, "role") != NULL) {
-        return (enum sim_role)program__word(answer->json,
-                                            member(answer, "role"), roles, 4);
-    }
-    if (member(answer, "leads") != NULL) {
-        return program__boolean(answer->json, answer->top, "leads")
-                   ? SIM_LEADER
-                   : role_by_vote(answer, state);
-    }
-    if ((answer->node->base.type->shows & SIM_SHOWS_ROLE) != 0) {
-        sim_json_refuse(answer->json, answer->top, "\"role\" is missing");
-    }
-    return SIM_FOLLOWER;
-}
-
-/* Hides the role and the vote of the old term until the last sync is over. A
- * thread that waits for it may have raised the term, and not yet changed
- * them. */
-static void settle(struct program_node *node, enum sim_role *role,
-                   struct sim_hard_state *state)
-{
-    if (state->term > node->hard_state.term) {
-        node->settled_by = node->last_sync;
-        node->settled_by_ticket = node->n_tickets;
-        node->old_vote = node->shown_vote;
-        node->has_led = node->role == SIM_LEADER;
-    }
-    node->shown_vote = state->vote;
-    node->has_led = node->has_led && *role == SIM_LEADER;
-    node->old_vote = state->vote == node->old_vote ? state->vote : SIM_NONE;
-    if (node->settled_by <= node->last_synced &&
-        node->settled_by_ticket <= node->n_tickets_done) {
-        return;
-    }
-    *role = node->has_led ? SIM_FOLLOWER : *role;
-    if (node->old_vote != SIM_NONE && *role == SIM_FOLLOWER) {
-        state->vote = SIM_NONE;
-    }
-}
-
-/* Returns the vote of a node that may campaign without noting its own vote. Its
- * variable then still names the node that it voted for in an older term. */
-static uint32_t vote_of_campaign(const struct program_answer *answer,
-                                 enum sim_role role,
-                                 struct sim_hard_state state)
-{
-    const struct program_node *node = answer->node;
-    uint32_t self = node->options.id;
-    if (node->old_vote == SIM_NONE || node->old_vote == self) {
-        return state.vote;
-    }
-    uint32_t proven = vote_sent(answer, state.term);
-    if (role == SIM_LEADER || proven == self) {
-        return self;
-    }
-    return role == SIM_CANDIDATE && proven != state.vote ? SIM_NONE
-                                                         : state.vote;
-}
-
-static void take_state(const struct program_answer *answer)
-{
-    struct program_node *node = answer->node;
-    struct sim_json *json = answer->json;
-    bool hides_vote = node->program->traits.hides_vote;
-    struct sim_hard_state state = {
-        .term = program__number(json, answer->top, "term")};
-    if (!hides_vote && sim_json_member(json, answer->top, "vote") == NULL) {
-        sim_json_refuse(json, answer->top, "\"vote\" is missing");
-    }
-    state.vote = hides_vote ? vote_sent(answer, state.term)
-                            : program__node(json, member(answer, "vote"),
-                                            node->options.n_nodes);
-    enum sim_role role = role_of(answer, state);
-    if (answer->input->kind != SIM_INPUT_START) {
-        struct sim_hard_state shown = state;
-        settle(node, &role, &state);
-        /* A message with that vote proves it. */
-        if (state.vote != shown.vote &&
-            vote_sent(answer, state.term) == shown.vote) {
-            state = shown;
-        }
-        state.vote = vote_of_campaign(answer, role, state);
-    } else {
-        node->shown_vote = state.vote;
-    }
-    node->role = role;
-    if (hides_vote && role == SIM_LEADER) {
-        state.vote = node->options.id;
-    }
-    if (state.term != node->hard_state.term ||
-        state.vote != node->hard_state.vote) {
-        sim_answers_hard_state(&node->answers, state.term, state.vote);
-        node->hard_state = state;
     }
 }
 
@@ -502,11 +364,10 @@ static void take_object(const struct program_answer *answer)
     take_data(answer);
     bool shows_state = !answer->node->program->traits.is_black_box;
     if (shows_state) {
-        take_state(answer);
-        program__take_log(answer);
+        program__take_view(answer);
     }
     take_messages(answer);
-    if (shows_state) {
+    if (shows_state && !answer->node->program->shows_variables) {
         program__take_applied(answer);
     }
     take_verdict(answer);
@@ -585,10 +446,15 @@ bool program__take_answer(struct program_node *node,
     if (is_json && program__print_error(node->program, &json)) {
         program_child_abandon(&node->child);
     }
+    bool doubts =
+        is_json && program__member(&json, sim_json_top(&json), "doubt") != NULL;
+    if (doubts) {
+        program__take_doubt(node, &json);
+    }
     if (crash != NULL) {
         program_child_crashed(&node->child, crash);
-    } else if (invalid != NULL &&
-               (sim_json_top(&json)->n_values == 1 || node->is_watched)) {
+    } else if (invalid != NULL && (sim_json_top(&json)->n_values == 1 ||
+                                   node->is_watched || doubts)) {
         program_child_fail(&node->child, "reached an invalid state: %s",
                            invalid);
     } else if (is_json && sim_json_top(&json)->kind == SIM_JSON_OBJECT) {

@@ -172,7 +172,8 @@ bool program__converse(struct program_node *node, char **answer)
                                answer)) {
             return false;
         }
-        if (node->is_debugged && program__serve_debugger(node, *answer)) {
+        if ((node->is_debugged && program__serve_debugger(node, *answer)) ||
+            program__serve_role(node, *answer)) {
             continue;
         }
         if (node->kernel == NULL || strncmp(*answer, "[\"", 2) != 0) {

@@ -43,6 +43,10 @@ const struct help_line program_declaration_keys[] = {
      "the first three). A property that needs more is not evaluated. `[]` "
      "declares a black box, which needs a `service` that writes and reads. Its "
      "answers have no state, and it is held to its `results` alone."},
+    {"shows_variables",
+     "Boolean, with a `storage`: its answers have the Raft's variables as they "
+     "are, also in [the middle of a change](#half-made-changes). They need "
+     "`commit`, up to which raftsim applies the log."},
     {"opaque_messages",
      "Boolean: all its messages have the kind `other`. 'raftsim test' then "
      "names the rules that this turns off."},
@@ -394,6 +398,14 @@ static void take_object(struct program *program, struct sim_json *json,
     take_service(program, json, object);
     take_calls(program, json, object);
     take_shown(program, json, object);
+    program->shows_variables =
+        program__is_true(json, object, "shows_variables");
+    if (program->shows_variables &&
+        (program->traits.storage == SIM_STORAGE_LENT ||
+         (type->shows & SIM_SHOWS_COMMIT_INDEX) == 0)) {
+        sim_json_refuse(json, program__member(json, object, "shows_variables"),
+                        "it needs a \"storage\", and \"commit\" in \"shows\"");
+    }
     take_timeouts(program, json, object);
     take_name(program, json, object);
     take_substituted(program, json, object);

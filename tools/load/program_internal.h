@@ -6,10 +6,12 @@
  *   program_answer.c   the lines that it prints
  *   program_calls.c    of those: its system calls
  *   program_debug.c    of those: its debugger's
+ *   program_doubt.c    whether an oddity is a mistake in the user's file
  *   program_log.c      of those: its log, its snapshots, what it applies
  *   program_repeats.c  which repetitions of a command it is spared
  *   program_service.c  the writes and reads that its own service answers
  *   program_values.c   numbers, words, entries, members, messages
+ *   program_view.c     what the state in an answer means
  */
 #ifndef TOOLS_PROGRAM_INTERNAL_H
 #define TOOLS_PROGRAM_INTERNAL_H
@@ -28,6 +30,15 @@
 /* The size of a configuration, in an entry and first in a snapshot's meta. */
 #define PROGRAM_MEMBERS_SIZE SIM_MAX_NODES
 
+/* The parts of a user's file for a kit, each of which may or may not work. */
+enum program_part {
+    PROGRAM_PROPOSALS,
+    PROGRAM_WRITES,
+    PROGRAM_READS,
+    PROGRAM_SNAPSHOTS,
+    PROGRAM_PARTS,
+};
+
 struct program {
     struct sim_node_type type;
     struct sim_program traits;
@@ -36,6 +47,7 @@ struct program {
     struct arguments words;
     bool declares; /* if not, it gets the inputs of the first protocol only */
     bool stays_alive;
+    bool shows_variables;
     bool watches;
     struct program_watcher *watcher; /* NULL: no input is watched */
     bool debugs;
@@ -45,7 +57,10 @@ struct program {
     struct sim_text errors; /* what it printed while it was loaded */
     struct program_limits limits;
     struct arguments substituted;
-    char *binary; /* or NULL */
+    char *binary;     /* or NULL */
+    bool is_on_trial; /* this process only finds out whether the file works */
+    /* The sizes of clusters at which a trial has shown that a part works. */
+    struct sim_set proved_sizes[PROGRAM_PARTS];
     struct program *before;
 };
 
@@ -72,8 +87,23 @@ struct program_doubt {
     uint64_t term, since_us, applied; /* at the first one */
 };
 
+/* What answers have said of the log, and raftsim has not yet taken. */
+struct program_change {
+    bool waits; /* it is kept for a later answer, because it may be half made */
+    bool has_grown; /* this answer has only added entries to one that waited */
+    bool has_snapshot;
+    struct sim_position snapshot;
+    uint64_t keep_from;
+    char *data;     /* the snapshot's "data", or NULL */
+    bool truncates; /* the entries from `from` on are removed */
+    uint64_t from;  /* the index of the first of `entries` */
+    struct sim_entry *entries;
+    size_t n_entries, capacity;
+};
+
 /* What the program has shown of its log and its state machine. */
 struct program_log {
+    struct program_change change;
     struct sim_entry *entries; /* from index 1 on, also within its snapshot */
     size_t n_entries, capacity;
     struct sim_position snapshot;
@@ -83,6 +113,7 @@ struct program_log {
         keep_from; /* the first entry that the snapshot leaves in the log */
     char *data;    /* the snapshot's "data", or NULL */
     uint64_t applied;
+    uint64_t said_commit, said_applied; /* the last numbers in its answers */
     uint64_t restore;  /* a restore that waits for its snapshot; 0: none */
     uint64_t restored; /* the last restore that was made */
     bool
@@ -109,9 +140,31 @@ struct program_repeats {
     struct program_command commands[PROGRAM_COMMANDS];
 };
 
+struct node_state {
+    enum sim_role role;
+    uint64_t term;
+    uint32_t vote;
+};
+
+/* What program_view.c remembers of earlier answers. */
+struct program_view {
+    struct node_state last; /* as the last answer had it */
+    bool was_unfinished;
+    /* The role or the vote has not changed since the term rose, and the thread
+     * that raised the term may still be about to change it. */
+    bool has_old_role, has_old_vote;
+    bool has_same_vote; /* it names the same node as before the term rose */
+    /* The latest sync and ticket at the time when the term rose. */
+    uint64_t last_old_sync, last_old_ticket;
+    /* It has written to the candidate of a vote that waited: of any in this
+     * term, and of that in `last`. */
+    bool has_sent_vote, has_sent_last_vote;
+    struct sim_unshown_votes unshown; /* those of this step */
+};
+
 struct program_node {
     struct sim_node base; /* first */
-    const struct program *program;
+    struct program *program;
     struct sim_node_options options;
     struct sim_configuration first_members;
     struct sim_logs logs;
@@ -128,6 +181,7 @@ struct program_node {
 
     enum sim_role role;
     struct sim_hard_state hard_state; /* as written last */
+    struct program_view view;
     struct program_log log;
     uint64_t commit;                /* as the program says */
     uint64_t due_commit, due_write; /* shown once that write is durable */
@@ -147,18 +201,12 @@ struct program_node {
     uint8_t *call_bytes; /* the strings of the current call */
     size_t call_bytes_capacity;
     uint64_t n_tickets, n_tickets_done;
-    uint64_t settled_by_ticket; /* as `settled_by`, for the syncs of files */
 
     struct sim_data
         *changes; /* those of this step; the answers own their bytes */
     size_t n_changes, changes_capacity;
     uint64_t sync; /* the one that this step asks for; 0: none */
     uint64_t last_sync, last_synced;
-    uint64_t
-        settled_by; /* until this sync, it may show the state of an old term */
-    bool has_led;   /* it has led that term, and still shows that role */
-    uint32_t old_vote; /* its vote in that term, if it still shows that */
-    uint32_t shown_vote;
 };
 
 /* An answer that is being read. */
@@ -298,15 +346,70 @@ void program__print_problem(const struct program *program, const char *problem);
 bool program__print_error(const struct program *program,
                           const struct sim_json *json);
 
+/* --- program_doubt.c ------------------------------------------------------ */
+
+/* Returns if that part of the user's file is known to work. Otherwise it prints
+ * the problem, and ends the process with EXIT_BAD_INPUT. */
+void program__doubt(struct program_node *node, enum program_part part,
+                    const char *problem);
+
+/* Does that for the "doubt" of an answer, if it has one. */
+void program__take_doubt(struct program_node *node, struct sim_json *json);
+
+/* Returns whether this process was started to give the file a trial. */
+bool program__is_trial(void);
+
+/* Ends such a process once the part that is in doubt has worked. */
+void program__end_trial_if_proved(struct program_node *node);
+
+/* --- program_view.c ------------------------------------------------------- */
+
+/* Takes the role, the term, the vote and the log, as far as they count. With
+ * `shows_variables`, it takes the commit index too. */
+void program__take_view(const struct program_answer *answer);
+
+/* Finds the role that a Raft's own name for it means. Returns false if there is
+ * none. */
+bool program__role_named(const char *text, enum sim_role *role);
+
+/* If the line asks for that, writes the reply to `node->line`, and returns
+ * true. */
+bool program__serve_role(struct program_node *node, const char *line);
+
 /* --- program_log.c -------------------------------------------------------- */
 
 /* Begins a life with the log on a disk that raftsim keeps. */
 void program__load_log(struct program_node *node,
                        const struct sim_image *image);
 
-/* Take "snapshot", "truncate", "append"; then "apply", "applied", "commit". */
-void program__take_log(const struct program_answer *answer);
+bool program__are_same_entries(const struct sim_entry *a,
+                               const struct sim_entry *b);
+
+/* The index has to be within the log, or 0. */
+struct sim_position program__position_of(const struct program_log *log,
+                                         uint64_t index);
+
+/* Adds "snapshot", "truncate" and "append" to the log's change. Returns whether
+ * there is a change now. */
+bool program__read_change(const struct program_answer *answer);
+
+/* Lets the change begin with its first entry that the log does not have. */
+void program__trim_change(struct program_log *log);
+
+/* Returns whether the change has a snapshot that replaces the whole log. */
+bool program__installs(const struct program_log *log);
+
+/* Returns the term of the entry that a trimmed change follows, or 0. */
+uint64_t program__term_before(const struct program_log *log);
+
+/* Makes the change, and forgets it. */
+void program__take_change(const struct program_answer *answer);
+
+/* Takes "apply", "applied" and "commit". */
 void program__take_applied(const struct program_answer *answer);
+
+/* Applies the log's entries up to the index, and its snapshot before them. */
+void program__apply_up_to(struct program_node *node, uint64_t index);
 
 /* Returns all that the answer to "start" showed, and drops its write. */
 struct sim_image program__recovered(struct program_node *node);

@@ -11,6 +11,9 @@
 #include "sim/base/text.h"
 #include "tools/load/program_internal.h"
 
+/* Without a log, each skipped index counts as an entry of the node's own. */
+#define MAX_SKIPPED 1000u
+
 /* --- the copy ------------------------------------------------------------- */
 
 static void cut(struct program_log *log, uint64_t n_entries)
@@ -32,11 +35,25 @@ static void add(struct program_log *log, const struct sim_entry *entry)
         sim_answers_copy(entry->data, entry->size);
 }
 
-static struct sim_position position_of(const struct program_log *log,
-                                       uint64_t index)
+struct sim_position program__position_of(const struct program_log *log,
+                                         uint64_t index)
 {
     return (struct sim_position){index > 0 ? log->entries[index - 1].term : 0,
                                  index};
+}
+
+static bool has_position(const struct program_log *log,
+                         struct sim_position position)
+{
+    return position.index <= log->n_entries &&
+           program__position_of(log, position.index).term == position.term;
+}
+
+bool program__are_same_entries(const struct sim_entry *a,
+                               const struct sim_entry *b)
+{
+    return a->term == b->term && a->kind == b->kind && a->size == b->size &&
+           (a->size == 0 || memcmp(a->data, b->data, a->size) == 0);
 }
 
 /* Takes over the log that ends at `last`. Returns false if none does. */
@@ -54,8 +71,19 @@ static bool replace(struct program_node *node, struct sim_position last)
     return true;
 }
 
+static void forget_change(struct program_change *change)
+{
+    while (change->n_entries > 0) {
+        free((void *)change->entries[--change->n_entries].data);
+    }
+    free(change->entries);
+    free(change->data);
+    *change = (struct program_change){.waits = false};
+}
+
 void program__free_log(struct program_node *node)
 {
+    forget_change(&node->log.change);
     cut(&node->log, 0);
     free(node->log.entries);
     free(node->log.data);
@@ -132,32 +160,52 @@ static void write_snapshot(struct program_node *node)
     log->is_unwritten = false;
 }
 
-static void take_snapshot(const struct program_answer *answer,
-                          const struct sim_json_value *value,
-                          struct sim_position position)
+/* Returns the value to blame for a key, which may be of an earlier answer. */
+static const struct sim_json_value *
+value_of(const struct program_answer *answer, const char *name)
+{
+    const struct sim_json_value *value =
+        program__member(answer->json, answer->top, name);
+    return value != NULL ? value : answer->top;
+}
+
+static void read_snapshot(const struct program_answer *answer,
+                          const struct sim_json_value *value, uint64_t term)
+{
+    struct program_change *change = &answer->node->log.change;
+    struct sim_json *json = answer->json;
+    const struct sim_json_value *data = program__member(json, value, "data");
+    change->has_snapshot = true;
+    change->snapshot =
+        (struct sim_position){term, program__number(json, value, "index")};
+    change->keep_from =
+        program__number_or(json, value, "keep_from", UINT64_MAX);
+    free(change->data);
+    change->data = data == NULL
+                       ? NULL
+                       : sim_format("%.*s", (int)(data->end - data->begin),
+                                    json->text + data->begin);
+}
+
+static void take_snapshot(const struct program_answer *answer)
 {
     struct program_node *node = answer->node;
     struct program_log *log = &node->log;
-    struct sim_json *json = answer->json;
-    const struct sim_json_value *data = program__member(json, value, "data");
-    uint64_t keep_from =
-        program__number_or(json, value, "keep_from", UINT64_MAX);
-    bool is_in_log = position.index <= log->n_entries &&
-                     position_of(log, position.index).term == position.term;
+    const struct sim_position position = log->change.snapshot;
+    const uint64_t keep_from = log->change.keep_from;
+    bool is_in_log = has_position(log, position);
     if (sim_position_compare(position, log->snapshot) == 0) {
         return;
     }
     if (!is_in_log && !replace(node, position)) {
-        sim_json_refuse(json, value,
+        sim_json_refuse(answer->json, value_of(answer, "snapshot"),
                         "no node has entry %" PRIu64 " of term %" PRIu64,
                         position.index, position.term);
         return;
     }
     free(log->data);
-    log->data = data == NULL
-                    ? NULL
-                    : sim_format("%.*s", (int)(data->end - data->begin),
-                                 json->text + data->begin);
+    log->data = log->change.data;
+    log->change.data = NULL;
     log->snapshot = position;
     log->keep_from = keep_from > position.index ? position.index + 1
                      : keep_from > 0            ? keep_from
@@ -170,7 +218,128 @@ static void take_snapshot(const struct program_answer *answer,
     }
 }
 
-/* --- entries -------------------------------------------------------------- */
+/* Takes the snapshot of a program that hides its log. If it covers entries that
+ * this answer applies, it is taken only in the second call, `at_last`. */
+static void take_snapshot_alone(const struct program_answer *answer,
+                                bool at_last)
+{
+    struct program_node *node = answer->node;
+    const struct sim_json_value *snapshot =
+        program__member(answer->json, answer->top, "snapshot");
+    if (snapshot == NULL) {
+        return;
+    }
+    read_snapshot(answer, snapshot, 0);
+    struct sim_entry *entries =
+        node->logs.read(&node->logs, node->log.change.snapshot);
+    if (entries != NULL || at_last) {
+        take_snapshot(answer);
+    }
+    forget_change(&node->log.change);
+    free(entries);
+}
+
+/* --- a change ------------------------------------------------------------- */
+
+/* Keeps only the change's entries from the index `first` to before `end`. */
+static void keep_entries(struct program_change *change, uint64_t first,
+                         uint64_t end)
+{
+    size_t n_kept = 0;
+    for (size_t i = 0; i < change->n_entries; i++) {
+        if (change->from + i >= first && change->from + i < end) {
+            change->entries[n_kept++] = change->entries[i];
+        } else {
+            free((void *)change->entries[i].data);
+        }
+    }
+    change->n_entries = n_kept;
+    change->from = first > change->from ? first : change->from;
+}
+
+bool program__read_change(const struct program_answer *answer)
+{
+    struct program_log *log = &answer->node->log;
+    struct program_change *change = &log->change;
+    struct sim_json *json = answer->json;
+    const struct sim_json_value *top = answer->top;
+    if (answer->node->program->traits.hides_log) {
+        take_snapshot_alone(answer, false);
+        return false;
+    }
+    const struct sim_json_value *snapshot =
+        program__member(json, top, "snapshot");
+    const struct sim_json_value *from = program__member(json, top, "truncate");
+    bool appends = program__first(json, top, "append") != NULL;
+    change->has_grown =
+        change->n_entries > 0 && appends && snapshot == NULL && from == NULL;
+    change->from = change->waits ? change->from : log->n_entries + 1;
+    if (snapshot != NULL) {
+        read_snapshot(answer, snapshot,
+                      program__number(json, snapshot, "term"));
+        if (change->waits) {
+            keep_entries(change, change->snapshot.index + 1, UINT64_MAX);
+        }
+        if (from == NULL && appends) {
+            sim_json_refuse(json, top,
+                            "with \"snapshot\", \"append\" needs \"truncate\": "
+                            "the index of its first entry");
+        }
+    }
+    if (from != NULL) {
+        uint64_t index = program__number(json, top, "truncate");
+        if (index == 0) {
+            sim_json_refuse(json, from, "the first entry has the index 1");
+            return false;
+        }
+        bool leaves_gap = index > change->from + change->n_entries;
+        keep_entries(change, leaves_gap ? index : 0, index);
+        change->from = change->n_entries > 0 ? change->from : index;
+        change->truncates = true;
+    }
+    PROGRAM_FOR_EACH(item, json, top, "append")
+    {
+        struct sim_entry entry = program__entry(answer, item);
+        entry.term = program__number(json, item, "term");
+        entry.data = sim_answers_copy(entry.data, entry.size);
+        change->entries =
+            sim_grow(change->entries, &change->capacity, change->n_entries + 1,
+                     sizeof *change->entries);
+        change->entries[change->n_entries++] = entry;
+    }
+    return change->waits || snapshot != NULL || from != NULL || appends;
+}
+
+bool program__installs(const struct program_log *log)
+{
+    return log->change.has_snapshot && !has_position(log, log->change.snapshot);
+}
+
+void program__trim_change(struct program_log *log)
+{
+    struct program_change *change = &log->change;
+    uint64_t index = change->from;
+    if (program__installs(log)) {
+        change->from = change->truncates ? index : change->snapshot.index + 1;
+        return;
+    }
+    while (index <= log->n_entries &&
+           index - change->from < change->n_entries &&
+           program__are_same_entries(&log->entries[index - 1],
+                                     &change->entries[index - change->from])) {
+        index++;
+    }
+    keep_entries(change, index, UINT64_MAX);
+}
+
+uint64_t program__term_before(const struct program_log *log)
+{
+    uint64_t index = log->change.from - 1;
+    if (log->change.has_snapshot && index == log->change.snapshot.index) {
+        return log->change.snapshot.term;
+    }
+    return index <= log->n_entries ? program__position_of(log, index).term : 0;
+}
 
 static void append(struct program_node *node, const struct sim_entry *entry)
 {
@@ -178,93 +347,57 @@ static void append(struct program_node *node, const struct sim_entry *entry)
     add(&node->log, entry);
 }
 
-/* Takes "truncate" and "append". Entries that the snapshot covers stay. */
+/* Entries that the snapshot covers stay. */
 static void take_entries(const struct program_answer *answer)
 {
     struct program_node *node = answer->node;
     struct program_log *log = &node->log;
-    struct sim_json *json = answer->json;
-    const struct sim_json_value *from =
-        program__member(json, answer->top, "truncate");
-    uint64_t index = log->n_entries + 1;
-    if (from != NULL) {
-        index = program__number(json, answer->top, "truncate");
-    }
-    if (index == 0) {
-        sim_json_refuse(json, from, "the first entry has the index 1");
-        return;
-    }
+    const struct program_change *change = &log->change;
+    uint64_t index = change->truncates ? change->from : log->n_entries + 1;
     if (index > log->n_entries + 1 && node->program->declares) {
-        sim_json_refuse(json, from, "the log ends at %zu", log->n_entries);
+        sim_json_refuse(answer->json, value_of(answer, "truncate"),
+                        "the log ends at %zu", log->n_entries);
         return;
     }
-    if (from != NULL) {
+    if (change->truncates) {
         uint64_t kept =
             index > log->snapshot.index ? index - 1 : log->snapshot.index;
         sim_answers_truncate(&node->answers, kept + 1);
         cut(log, kept);
     }
-    PROGRAM_FOR_EACH(item, json, answer->top, "append")
-    {
-        struct sim_entry entry = program__entry(answer, item);
-        entry.term = program__number(json, item, "term");
-        if (index++ > log->snapshot.index) {
-            append(node, &entry);
+    for (size_t i = 0; i < change->n_entries; i++) {
+        if (index + i > log->snapshot.index) {
+            append(node, &change->entries[i]);
         }
     }
 }
 
-/* Takes the snapshot of a program that hides its log. If it covers entries that
- * this answer applies, it is taken only in the second call, `at_last`. */
-static void take_snapshot_alone(const struct program_answer *answer,
-                                bool at_last)
-{
-    const struct sim_logs *logs = &answer->node->logs;
-    const struct sim_json_value *snapshot =
-        program__member(answer->json, answer->top, "snapshot");
-    if (snapshot == NULL) {
-        return;
-    }
-    struct sim_position position = {
-        0, program__number(answer->json, snapshot, "index")};
-    struct sim_entry *entries = logs->read(logs, position);
-    if (entries != NULL || at_last) {
-        take_snapshot(answer, snapshot, position);
-    }
-    free(entries);
-}
-
-void program__take_log(const struct program_answer *answer)
+void program__take_change(const struct program_answer *answer)
 {
     struct program_node *node = answer->node;
-    struct sim_json *json = answer->json;
-    const struct sim_json_value *top = answer->top;
-    const struct sim_json_value *snapshot =
-        program__member(json, top, "snapshot");
-    if (node->program->traits.hides_log) {
-        take_snapshot_alone(answer, false);
-        return;
+    struct program_log *log = &node->log;
+    const struct program_change *change = &log->change;
+    const struct sim_position end = change->snapshot;
+    /* Alone, a node can append, commit and drop an entry within one step, so
+     * that its variables never show it. */
+    while (node->program->shows_variables && node->options.n_nodes == 1 &&
+           answer->input->kind != SIM_INPUT_START &&
+           end.index > log->n_entries &&
+           end.index - log->n_entries < MAX_SKIPPED) {
+        append(node, &(struct sim_entry){.term = end.term,
+                                         .kind = SIM_ENTRY_INTERNAL});
     }
-    if (snapshot == NULL) {
-        take_entries(answer);
-        return;
+    /* A program may also name the entries that its snapshot has just taken. */
+    bool are_entries_first = change->truncates && change->from <= end.index &&
+                             change->from <= log->n_entries + 1;
+    if (change->has_snapshot && !are_entries_first) {
+        take_snapshot(answer);
     }
-    struct sim_position position = {program__number(json, snapshot, "term"),
-                                    program__number(json, snapshot, "index")};
-    uint64_t from = program__number_or(json, top, "truncate", UINT64_MAX);
-    if (from == UINT64_MAX && program__first(json, top, "append") != NULL) {
-        sim_json_refuse(json, top,
-                        "with \"snapshot\", \"append\" needs \"truncate\": the "
-                        "index of its first entry");
+    take_entries(answer);
+    if (are_entries_first) {
+        take_snapshot(answer);
     }
-    /* It may have logged, applied and compacted entries within the one step. */
-    if (from <= position.index && from <= node->log.n_entries + 1) {
-        take_entries(answer);
-        take_snapshot(answer, snapshot, position);
-    } else {
-        take_snapshot(answer, snapshot, position);
-        take_entries(answer);
-    }
+    forget_change(&log->change);
 }
 
 /* --- the state machine ---------------------------------------------------- */
@@ -298,14 +431,11 @@ static void restore(struct program_node *node, uint64_t index)
         note_wrong_index(log, index, true);
     } else if (index > log->applied && !log->is_out_of_order) {
         const uint8_t *image = image_at(node, index, &size);
-        sim_answers_restore(&node->answers, position_of(log, index), image,
-                            size);
+        sim_answers_restore(&node->answers, program__position_of(log, index),
+                            image, size);
         log->applied = log->restored = index;
     }
 }
-
-/* Without a log, each skipped index counts as an entry of the node's own. */
-#define MAX_SKIPPED 1000u
 
 /* Applies the entries before `index` that are not commands. */
 static void skip_to(struct program_node *node, uint64_t index)
@@ -363,12 +493,9 @@ static void take_entry(const struct program_answer *answer,
     apply(node, &entry);
 }
 
-static void take_counter(const struct program_answer *answer)
+void program__apply_up_to(struct program_node *node, uint64_t index)
 {
-    struct program_node *node = answer->node;
     struct program_log *log = &node->log;
-    uint64_t index =
-        program__number_or(answer->json, answer->top, "applied", 0);
     if (log->is_installed && log->applied < log->snapshot.index) {
         if (index < log->snapshot.index) {
             return;
@@ -389,8 +516,19 @@ void program__take_applied(const struct program_answer *answer)
     struct program_log *log = &node->log;
     struct sim_json *json = answer->json;
     bool starts = answer->input->kind == SIM_INPUT_START;
-    node->commit =
-        program__number_or(json, answer->top, "commit", node->commit);
+    log->said_commit =
+        program__number_or(json, answer->top, "commit", log->said_commit);
+    log->said_applied =
+        program__number_or(json, answer->top, "applied", log->said_applied);
+    if (log->change.waits) {
+        /* These indexes may be of the log that is yet to come. */
+        PROGRAM_FOR_EACH(item, json, answer->top, "apply")
+        {
+            log->restore = program__number(json, item, "restore");
+        }
+        return;
+    }
+    node->commit = log->said_commit;
     if (starts && node->answers.waits) {
         restore(node, log->snapshot.index);
     }
@@ -408,13 +546,15 @@ void program__take_applied(const struct program_answer *answer)
                              log->restore <= node->commit)) {
         restore(node, log->restore);
     }
-    take_counter(answer);
+    program__apply_up_to(node, log->said_applied);
+    log->said_applied = 0;
     if (node->program->traits.hides_log) {
         take_snapshot_alone(answer, true);
     }
     uint64_t least = log->snapshot.index > log->restored ? log->snapshot.index
                                                          : log->restored;
     node->commit = least > node->commit ? least : node->commit;
+    log->said_commit = node->commit;
 }
 
 /* --- lives and steps ------------------------------------------------------ */
@@ -484,7 +624,7 @@ void program__end_step(struct program_node *node, struct sim_outputs *outputs)
         if (log->is_wrong_restore) {
             output->restore.position =
                 log->wrong_index <= log->n_entries
-                    ? position_of(log, log->wrong_index)
+                    ? program__position_of(log, log->wrong_index)
                     : (struct sim_position){.index = log->wrong_index};
         } else {
             static const struct sim_entry any = {.kind = SIM_ENTRY_INTERNAL};

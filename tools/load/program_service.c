@@ -27,10 +27,6 @@
  * less than the shortest wait for progress of 'raftsim test'. */
 #define MISFIT_TIMEOUTS 60u
 
-/* After so many reads with a value of their own key, one with another key's is
- * the server's fault. */
-#define PROVING_READS 16u
-
 #define REASON_SIZE 160
 
 static uint64_t hash_of_key(const struct sim_command *command)
@@ -149,12 +145,11 @@ void program__put_call(struct program_node *node, const struct sim_input *input,
 
 /* --- mistakes in the code that calls the service -------------------------- */
 
-/* Ends the command with exit code 2. */
-static void give_up(struct program_node *node, char *problem)
+static void doubt_calls(struct program_node *node, bool are_reads,
+                        char *problem)
 {
-    program__print_problem(node->program, problem);
+    program__doubt(node, are_reads ? PROGRAM_READS : PROGRAM_WRITES, problem);
     free(problem);
-    program_child_abandon(&node->child);
 }
 
 /* Returns how far the node is seen to have come. */
@@ -201,11 +196,12 @@ static void doubt_write(const struct program_answer *answer,
     if (output->result.outcome != SIM_OUTCOME_OK && node->role == SIM_LEADER &&
         has_lasted(answer, &node->failed_writes, FAILED_TIMEOUTS) &&
         node->log.applied >= node->failed_writes.applied + DOUBT_CALLS) {
-        give_up(node, sim_format("the leader commits writes, but none has been "
-                                 "answered with OK. The last one failed with: "
-                                 "%s. Let the write wait for the server's "
-                                 "answer, and pass its OK on.",
-                                 output->result.reason));
+        doubt_calls(node, false,
+                    sim_format("the leader commits writes, but none has been "
+                               "answered with OK. The last one failed with: "
+                               "%s. Let the write wait for the server's "
+                               "answer, and pass its OK on.",
+                               output->result.reason));
     }
 }
 
@@ -220,20 +216,21 @@ static void doubt_read(const struct program_answer *answer,
     }
     if (output->result.outcome == SIM_OUTCOME_OK) {
         if (has_lasted(answer, &node->empty_reads, EMPTY_TIMEOUTS)) {
-            give_up(node,
-                    sim_format("no read has returned a value, although "
-                               "writes of its key are committed. Let the "
-                               "write and the read use the key that they "
-                               "are given, and the same store. If they do, "
-                               "the server does not apply its writes."));
+            doubt_calls(node, true,
+                        sim_format("no read has returned a value, although "
+                                   "writes of its key are committed. Let the "
+                                   "write and the read use the key that they "
+                                   "are given, and the same store. If they do, "
+                                   "the server does not apply its writes."));
         }
     } else if (node->role == SIM_LEADER && node->served->writes > 0 &&
                has_lasted(answer, &node->failed_reads, FAILED_TIMEOUTS)) {
-        give_up(node, sim_format("writes work, but no read has returned a "
-                                 "value. The leader's last one failed with: "
-                                 "%s. Let the read return the value that the "
-                                 "server answers.",
-                                 output->result.reason));
+        doubt_calls(node, true,
+                    sim_format("writes work, but no read has returned a "
+                               "value. The leader's last one failed with: "
+                               "%s. Let the read return the value that the "
+                               "server answers.",
+                               output->result.reason));
     }
 }
 
@@ -267,17 +264,17 @@ static void doubt_read_of_box(const struct program_answer *answer,
         node->n_written < doubt->applied + DOUBT_CALLS) {
         return;
     }
-    give_up(node,
-            is_empty
-                ? sim_format("no read has returned a value, although writes "
-                             "of its key are answered with OK. Let the write "
-                             "and the read use the key that they are given. "
-                             "If they do, the server does not apply its "
-                             "writes.")
-                : sim_format("writes work, but no read has returned a value. "
-                             "The last one failed with: %s. Check the "
-                             "request of the read.",
-                             output->result.reason));
+    doubt_calls(
+        node, true,
+        is_empty ? sim_format("no read has returned a value, although writes "
+                              "of its key are answered with OK. Let the write "
+                              "and the read use the key that they are given. "
+                              "If they do, the server does not apply its "
+                              "writes.")
+                 : sim_format("writes work, but no read has returned a value. "
+                              "The last one failed with: %s. Check the "
+                              "request of the read.",
+                              output->result.reason));
 }
 
 /* Only the code that makes a call can tell a wrong port from a lost election.
@@ -292,10 +289,11 @@ static void doubt_fit(const struct program_answer *answer, bool is_misfit,
         (is_read ? node->served->values : node->served->writes) > 0) {
         doubt->count = 0;
     } else if (has_lasted(answer, doubt, MISFIT_TIMEOUTS)) {
-        give_up(node,
-                sim_format("no %s has worked. The last one failed with: "
-                           "%s. Check its port and its request.",
-                           is_read ? "read" : "write", output->result.reason));
+        doubt_calls(node, is_read,
+                    sim_format("no %s has worked. The last one failed with: "
+                               "%s. Check its port and its request.",
+                               is_read ? "read" : "write",
+                               output->result.reason));
     }
 }
 
@@ -315,16 +313,18 @@ static void take_value(const struct program_answer *answer,
                        "leave \"value\" out if the key has none");
         return;
     }
-    if (!sim_command_decode(bytes, size, &command) ||
-        (hash_of_key(&command) != request->key &&
-         answer->node->served->values >= PROVING_READS)) {
+    bool is_write = sim_command_decode(bytes, size, &command);
+    if (is_write && hash_of_key(&command) != request->key) {
+        doubt_calls(answer->node, true,
+                    sim_format("a read returned a value that was written to "
+                               "another key, %.*s. Let the write and the read "
+                               "use the key that they are given.",
+                               (int)command.key_size,
+                               (const char *)command.key));
+        is_write = false;
+    }
+    if (!is_write) {
         command = (struct sim_command){.value = bytes, .value_size = size};
-    } else if (hash_of_key(&command) != request->key) {
-        give_up(answer->node,
-                sim_format("a read returned a value that was written to "
-                           "another key, %.*s. Let the write and the read use "
-                           "the key that they are given.",
-                           (int)command.key_size, (const char *)command.key));
     }
     output->result.value = command.value_size > 0 ? command.value : bytes;
     output->result.size = command.value_size;

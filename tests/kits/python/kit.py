@@ -24,6 +24,16 @@ def give_up(answer: dict[str, str]) -> NoReturn:
     raise Ended(f"{key}: {text}")
 
 
+def doubt(_: str, text: str) -> NoReturn:
+    """Ends as raftsim does if the file does not work in its trial either."""
+    raise Ended(f"error: {text}")
+
+
+def ask(_: str, name: str) -> list[str]:
+    """Knows only the plainest names. tests/tools/load has the others."""
+    return [role for role in ("follower", "candidate", "leader") if role in name.lower()]
+
+
 def module(name: str) -> Any:
     return importlib.import_module(f"raftsim.{name}")
 
@@ -31,6 +41,8 @@ def module(name: str) -> Any:
 sys.modules["raftsim"] = types.ModuleType("raftsim")
 sys.modules["raftsim"].__path__ = [str(FOLDER)]
 module("pipe").pipe.give_up = give_up
+module("pipe").pipe.ask = ask
+module("problems").doubt = doubt
 module("problems").show = lambda error: None
 
 

@@ -21,10 +21,10 @@ class Node(module("node").Node):
         return entry[0], entry[1]
 
 
-def step(role="follower", term=1, vote=None, log=(), commit=0, told=(), busy=False):
-    """Returns a step that ends in this state. The node has written to the nodes `told`
+def step(role="follower", term=1, vote=None, log=(), commit=0, sent_to=(), busy=False):
+    """Returns a step that ends in this state. The node has written to the nodes `sent_to`
     in it. If it is `busy`, a thread is in the middle of a change."""
-    return {"state": (role, term, vote, log, commit), "told": set(told), "busy": busy}
+    return {"state": (role, term, vote, log, commit), "sent_to": set(sent_to), "busy": busy}
 
 
 FRESH = step(term=0)
@@ -43,14 +43,14 @@ def answer_to(watcher, steps):
     for each in steps:
         answer = {}
         scheduler.unfinished = int(each["busy"])
-        watcher.update(each["state"], each["told"], answer)
+        watcher.update(each["state"], each["sent_to"], answer)
         watcher.report(answer)
     return answer
 
 
 class Role(enum.IntEnum):
     FOLLOWER = 0
-    PRE_CANDIDATE = 1
+    CANDIDATE = 1
 
 
 class LeaderState:
@@ -60,10 +60,7 @@ class LeaderState:
 class Roles(Table):
     ROWS = {
         "a word": ("Follower", "follower"),
-        "a letter": ("C", "candidate"),
-        "another word for the leader": ("MASTER", "leader"),
-        "a pre-vote": ("prevote", "pre-candidate"),
-        "a member of an Enum": (Role.PRE_CANDIDATE, "pre-candidate"),
+        "a member of an Enum": (Role.CANDIDATE, "candidate"),
         "a class": (LeaderState, "leader"),
         "an object": (LeaderState(), "leader"),
         "a number": (0, mistake(
@@ -158,10 +155,10 @@ class Logs(Table):
             step(log=LONG, commit=6), step(log=LONG[4:], commit=6),
             mistake(LOST.format(4))),
         "a leader's snapshot takes all of it": (
-            step(log=LONG, commit=8), step("leader", log=[], commit=8, told=[1]),
+            step(log=LONG, commit=8), step("leader", log=[], commit=8, sent_to=[1]),
             mistake(LOST.format(8))),
         "a follower drops it as it answers": (
-            step(log=LONG, commit=8), step(log=[], commit=8, told=[1]), (1, [])),
+            step(log=LONG, commit=8), step(log=[], commit=8, sent_to=[1]), (1, [])),
         "it loses entries that are not committed": (
             step(log=LONG, commit=2), step(log=LONG[7:], commit=2), (1, ["07"])),
     }
@@ -181,25 +178,23 @@ SHIFTED = ("snapshot() says that 4 entries come before the log in state(), but t
 
 
 class Snapshots(Table):
-    """The snapshot's index, the change of the log, and the commit index."""
+    """The snapshot's index, and the change of the log."""
 
     ROWS = {
-        "its own": (WHOLE, after(4, log=LONG[4:] + [C], commit=6), (4, 9, ["0c"], 6)),
+        "its own": (WHOLE, after(6, log=LONG[6:] + [C], commit=6),
+                    (6, 7, ["06", "07", "0c"])),
         "the log goes on": (WHOLE, after(4, log=LONG[4:], commit=6),
-                            after(4, log=LONG[4:7] + [C], commit=7),
-                            (None, 8, ["0c"], 7)),
-        "a leader's": (WHOLE, after(20, 2, log=[C], commit=20), (20, 21, ["0c"], 20)),
-        "it is recovered": (after(20, 2, log=[C]), (20, 21, ["0c"], 20)),
+                            after(4, log=LONG[4:7] + [C], commit=7), (None, 8, ["0c"])),
+        "a leader's": (WHOLE, after(20, 2, log=[C], commit=20), (20, 21, ["0c"])),
+        "it is recovered": (after(20, 2, log=[C]), (20, 21, ["0c"])),
         "the log is cut first": (
-            WHOLE, after(0, log=LONG[4:], commit=6, busy=True), (None, None, [], 6)),
+            WHOLE, after(0, log=LONG[6:], commit=6, busy=True), (None, 1, ["06", "07"])),
+        "and its index follows": (
+            WHOLE, after(0, log=LONG[6:], commit=6, busy=True),
+            after(6, log=LONG[6:], commit=6), (6, 7, ["06", "07"])),
         "the index is set first": (
-            WHOLE, after(20, 2, log=LONG, commit=20, busy=True), (None, None, [], 6)),
-        "the commit index is set first": (
-            WHOLE, after(0, log=LONG, commit=20, busy=True), (None, None, [], 6)),
-        "both are set": (
-            WHOLE, after(4, log=LONG[4:], commit=6, busy=True), (4, 9, [], 6)),
-        "committed entries are lost": (
-            WHOLE, after(2, log=[], commit=6), (2, 3, [], 2)),
+            after(0, log=[A], commit=1), after(1, log=[A], commit=1, busy=True),
+            (1, 2, ["0a"])),
         "indexes from 0": (WHOLE, after(4, log=LONG[5:], commit=6),
                            mistake(SHIFTED.format(5))),
         "a placeholder": (WHOLE, after(4, log=LONG[3:], commit=6),
@@ -210,92 +205,23 @@ class Snapshots(Table):
         "another term": (WHOLE, after(4, 2, log=LONG[4:], commit=6), finding(
             "its snapshot has the term 2, but ends with an entry of term 1")),
     }
-    nodes = [1, 2, 3]
 
     def run_row(self, *steps):
         positions = (each["snapshot"] for each in steps)
-        watcher = watch(snapshot=lambda _: next(positions), nodes=self.nodes)
+        watcher = watch(snapshot=lambda _: next(positions))
         answer = answer_to(watcher, steps)
-        return answer.get("snapshot", {}).get("index"), *short(answer), answer["commit"]
-
-
-class SnapshotsAlone(Table):
-    ROWS = {"entries that were never shown": (
-        WHOLE, after(10, log=[C], commit=10), (10, 9, [1, 1, "0c"], 10))}
-    nodes, run_row = [2], Snapshots.run_row
+        return answer.get("snapshot", {}).get("index"), *short(answer)
 
 
 class ChangesInPlace(Table):
     ROWS = {"the last entry": (3, (4, ["ff"])),
-            "the first entry that is not applied": (1, (2, ["ff", 2, "0c"]))}
+            "the first entry that is not committed": (1, (2, ["ff", 2, "0c"]))}
 
     def run_row(self, position):
         watcher, log = watch(), copy.deepcopy([A, B, NO_OP, C])
         answer_to(watcher, [step(log=log, commit=1)])
         log[position][1] = "cmdffx"
         return short(answer_to(watcher, [step(log=log, commit=1)]))
-
-
-class Commits(Table):
-    ROWS = {
-        "what is committed is applied": (step(log=[A, B], commit=1), (1, 1)),
-        "only once": (step(log=[A], commit=1), step(log=[A], commit=1), (1, None)),
-        "not beyond the log": (step(log=[A], commit=5), (1, 1)),
-        "a commit index may fall": (step(log=[A], commit=1), step(log=[A]), (0, None)),
-    }
-
-    def run_row(self, *steps):
-        answer = answer_to(watch(), steps)
-        return answer["commit"], answer.get("applied")
-
-
-LEADS = step("leader", 2, 2)
-
-
-class RolesAndVotes(Table):
-    ROWS = {
-        "a leader that notes no vote has its own": (step("leader", 2), ("leader", 2)),
-        "a vote that is cleared stands": (step(vote=1), step(), ("follower", 1)),
-        "but not in the next term": (step(vote=1), step(term=2), ("follower", 0)),
-        "a second vote is shown": (step(vote=1), step(vote=3), ("follower", 3)),
-        "a leader has raised its term, and not yet stepped down": (
-            LEADS, step("leader", 3, 2, busy=True), ("follower", 0)),
-        "it stays so while the thread is held up": (
-            LEADS, *[step("leader", 3, 2, busy=True)] * 2, ("follower", 0)),
-        "at rest, it is believed": (
-            LEADS, step("leader", 3, 2, busy=True), step("leader", 3, 2), ("leader", 2)),
-        "a candidate has won, raised its term, and not yet stepped down": (
-            step("candidate", 2, 2), step("leader", 3, busy=True), ("follower", 0)),
-        "one that goes on leading in that term is shown": (
-            step("candidate", 2, 2), step("leader", 3, busy=True), step("leader", 3),
-            ("leader", 2)),
-        "a winner may take its term and its own vote late": (
-            step("candidate", 2, 2), step("leader", 3, 2, [[3, None]], busy=True),
-            ("leader", 2)),
-        "a deposed winner has saved its term, and not yet cleared its vote": (
-            step("candidate", 2, 2), step("leader", 3, 2, busy=True), ("follower", 0)),
-        "a candidate has adopted a term, and not yet become a follower": (
-            step("candidate", 2, 2), step("candidate", 3, busy=True), ("follower", 0)),
-        "its own vote may be left over too, whatever it sends": (
-            step("candidate", 2, 2), step("candidate", 3, 2, told=[1], busy=True),
-            ("follower", 0)),
-        "so it can still vote for another node": (
-            step("candidate", 2, 2), step("candidate", 3, 2, busy=True),
-            step("follower", 3, 1, busy=True), ("follower", 1)),
-        "one that campaigns again is shown when it is done": (
-            step("candidate", 2, 2), step("candidate", 3, 2, busy=True),
-            step("candidate", 3, 2), ("candidate", 2)),
-        "a new vote waits for its term": (
-            step(vote=1), step(vote=3, busy=True), ("follower", 1)),
-        "an answer shows that an old vote was given again": (
-            step(vote=1), step(term=2, vote=1, told=[1], busy=True), ("follower", 1)),
-        "a candidate's old vote is left to raftsim": (
-            step(vote=1), step("candidate", 2, 1, busy=True), ("candidate", 1)),
-    }
-
-    def run_row(self, *steps):
-        answer = answer_to(watch(), steps)
-        return answer["role"], answer["vote"]
 
 
 class Mistakes(Table):
@@ -321,7 +247,7 @@ class Mistakes(Table):
         "nor one whose number for no vote is 0": (
             step(term=0, vote=0), step("candidate", vote=0), 0),
         "nor a candidate that later votes for a rival": (
-            FRESH, step("candidate", vote=2), step("candidate", vote=1, told=[1]), 1),
+            FRESH, step("candidate", vote=2), step("candidate", vote=1, sent_to=[1]), 1),
         "a name for the leader that shows only after an election": (
             FRESH, step("candidate", vote=2), step("primary", vote=2),
             mistake("the role in state() is 'primary'")),

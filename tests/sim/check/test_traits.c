@@ -251,6 +251,36 @@ Test(traits, carries_votes_does_not_excuse_a_vote_that_was_given)
     paper_finish(vote_again(changed, 1), SIM_ONE_VOTE_PER_TERM);
 }
 
+/* Node 3 is in term 1, and may have voted for node 1 without showing it. */
+static struct paper *vote_unshown(struct paper *c)
+{
+    paper_follow(c, 3, 1);
+    paper_store(c, 3);
+    sim_checker_unshown_vote(c->checker, 3, (struct sim_hard_state){1, 1});
+    return c;
+}
+
+Test(traits, an_unshown_vote_counts_against_its_node_only_if_it_was_needed)
+{
+    struct paper *unused = vote_unshown(start(&storing, LATE));
+    vote(unused, 3, 1, 2);
+    paper_finish(unused, HOLDS);
+
+    struct paper *won = vote_unshown(start(&storing, LATE));
+    paper_elect(won, 1, 1);
+    paper_finish(won, HOLDS);
+
+    struct paper *needed = vote_unshown(start(&storing, LATE));
+    paper_elect(needed, 1, 1);
+    vote(needed, 3, 1, 2);
+    paper_finish(needed, SIM_ONE_VOTE_PER_TERM);
+
+    struct paper *shown = vote_unshown(start(&storing, LATE));
+    vote(shown, 3, 1, 1);
+    vote(shown, 3, 1, 2);
+    paper_finish(shown, SIM_ONE_VOTE_PER_TERM);
+}
+
 /* --- hides_vote ----------------------------------------------------------- */
 
 static struct paper *lead_alone(struct paper *c, uint32_t id)

@@ -9,6 +9,7 @@
 #ifndef NATIVE_CLIENTS_H
 #define NATIVE_CLIENTS_H
 
+#include "sim/base/json_write.h"
 #include "tools/nodes/native/settings.h"
 
 /* Fails if the settings of the client cannot work. */
@@ -19,7 +20,7 @@ void clients_check(void);
 void clients_call(int64_t id, const char *key, const char *digits);
 
 /* Adds the results so far to an answer. */
-void clients_report(struct byte_buffer *answer);
+void clients_report(struct sim_json_writer *answer);
 
 /* For a thread of the kit: makes a request of a node, as the settings describe
  * one. Returns whether the answer, which it adds to `reply`, is an OK. */

@@ -129,13 +129,14 @@ static void declare(struct byte_buffer *line)
     bytes_format(
         line,
         ",\"stays_alive\":true,\"calls\":true,\"storage\":\"files\","
-        "\"opaque_messages\":true,"
+        "\"opaque_messages\":true,\"shows_variables\":%s,"
         "\"assumes\":[\"ticks\",\"late_messages\"%s],"
         "\"offers\":[\"snapshots\",\"reads\"],\"features\":[%s],"
         "\"service\":[%s],\"shows\":[%s%s],"
         "\"election_timeout_us\":[%" PRIu64 "000,%" PRIu64 "000],"
         "\"max_commands\":%d,\"max_value_bytes\":%d,"
         "\"min_nodes\":%" PRIu64 ",\"max_nodes\":%" PRIu64 "}}",
+        shows ? "true" : "false",
         settings.has_leases ? ",\"steady_clocks\"" : "",
         settings.has_snapshots && settings.shows_state ? "\"snapshots\"" : "",
         settings.client != NULL && !forms ? "\"write\",\"read\"" : "",

@@ -8,10 +8,10 @@
 
 /* What the program has done on the network. */
 struct traffic {
-    bool is_begun;         /* it listens, or has tried to reach another node */
-    bool has_reached_peer; /* in this life */
-    struct sim_set told;   /* in this step; the step clears it */
-    bool has_dialed;       /* another node, likewise */
+    bool is_begun;          /* it listens, or has tried to reach another node */
+    bool has_reached_peer;  /* in this life */
+    struct sim_set sent_to; /* in this step; the step clears it */
+    bool has_dialed;        /* another node, likewise */
     struct byte_buffer ports; /* on which it listens, for people */
     struct byte_buffer
         astray; /* an address that led to no other node, or empty */

@@ -1,15 +1,16 @@
 #include "tools/nodes/native/state.h"
 
+#include <assert.h>
 #include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
+#include "tools/nodes/native/answer.h"
 #include "tools/nodes/native/glue.h"
 #include "tools/nodes/native/machine.h"
 #include "tools/nodes/native/settings.h"
-#include "tools/nodes/native/sockets.h"
 #include "tools/nodes/native/threads.h"
 
 /* Committed entries are compared only in one of so many steps. */
@@ -21,21 +22,17 @@
 /* Every reader of JSON keeps 53 bits of a number. */
 #define MAX_NUMBER (UINT64_C(1) << 52)
 
-/* With so many commands in vain, over so many election timeouts, the glue is
- * wrong. */
+/* So many commands in vain, over so many election timeouts, put the glue in
+ * doubt. */
 #define PATIENCE_COMMANDS 8u
 #define PATIENCE_TIMEOUTS 3u
 
-/* No Raft that waits for its timer campaigns so often in one election timeout.
- */
-#define RESTLESS_CAMPAIGNS 10u
+/* A Raft has only a few names for its roles. */
+#define KNOWN_ROLES 8u
 
-enum role { FOLLOWER, PRE_CANDIDATE, CANDIDATE, LEADER };
-
-struct standing {
-    enum role role;
-    uint64_t term;
-    uint32_t vote;
+struct node_state {
+    const char *role; /* as the protocol names it */
+    uint64_t term, vote, commit;
 };
 
 struct entry {
@@ -51,34 +48,27 @@ struct log {
 };
 
 static struct {
-    /* What raftsim was told last. */
-    struct standing shown;
+    /* These are what raftsim was told last. */
+    struct node_state node;
     struct log log;
-    uint64_t commit, applied;
 
-    struct standing raw; /* as the glue told it */
-    bool has_stale_role, has_stale_vote;
-    uint64_t campaigns_from_ns;
-    uint32_t n_campaigns, n_looks, n_proposals;
+    struct {
+        char *name, *role;
+    } roles[KNOWN_ROLES];
+    uint32_t n_roles, n_looks, n_proposals;
     uint64_t first_proposal_ns;
     bool has_seen_command;
-} state = {.log.first = 1};
+} state = {.node.role = "follower", .log.first = 1};
 
-/* --- reading an answer ---------------------------------------------------- */
+/* --- reading the glue's lines --------------------------------------------- */
 
-/* What cannot be read at first is a mistake in the glue. Later, the Raft's own
- * variables have become impossible. */
-static _Noreturn void refuse(const char *line, const char *advice)
+/* Ends the run for a line that cannot be read. The glue may be wrong, or else
+ * the Raft's own variables have become impossible. */
+static _Noreturn void refuse(const char *about, const char *line,
+                             const char *advice)
 {
-    struct byte_buffer answer = {0};
-    if (life.is_first && state.commit == 0) {
-        kit_fail("the glue has told \"%.100s\". %s", line, advice);
-    }
-    bytes_put(&answer, "{\"invalid\":");
-    bytes_put_quoted(&answer, sim_format("its glue told \"%.100s\"", line));
-    bytes_put(&answer, "}");
-    machine_send(&answer);
-    _Exit(2);
+    answer_doubt(about, "the glue has told \"%.100s\". %s", line, advice);
+    answer_invalid("its glue told \"%.100s\"", line);
 }
 
 static bool read_number(const char **at, uint64_t *number)
@@ -93,29 +83,50 @@ static bool read_number(const char **at, uint64_t *number)
     return *number < MAX_NUMBER;
 }
 
-static void read_standing(char *line, struct standing *standing,
-                          uint64_t *commit)
+/* Returns the role that the first `size` bytes name, or NULL. */
+static const char *role_named(const char *name, size_t size)
 {
-    static const char *const signs[] = {"follow", "pre", "cand", "lead"};
-    size_t size = strcspn(line, " ");
-    const char *at = line + size;
-    uint64_t vote = 0;
-    size_t role = 0;
-    for (; role <= LEADER; role++) {
-        const char *found = strcasestr(line, signs[role]);
-        if (found != NULL && found < at) {
-            break;
+    static struct sim_json_writer question;
+    static struct byte_buffer line;
+    for (uint32_t i = 0; i < lesser(state.n_roles, KNOWN_ROLES); i++) {
+        if (strncmp(state.roles[i].name, name, size) == 0 &&
+            state.roles[i].name[size] == '\0') {
+            return state.roles[i].role;
         }
     }
-    if (role > LEADER || !read_number(&at, &standing->term) ||
-        !read_number(&at, &vote) || vote > life.nodes ||
-        !read_number(&at, commit)) {
-        refuse(line, "It should be a role, the term, the vote and the commit "
-                     "index, as in \"leader 3 1 17\". Nodes count from 1, and "
-                     "0 is no vote.");
+    char *copy = strndup(name, size);
+    sim_json_rewind(&question);
+    sim_json_open_list(&question, NULL);
+    sim_json_put_text(&question, NULL, "role");
+    answer_put_text(&question, NULL, copy);
+    sim_json_close_list(&question);
+    bytes_add(&line, question.text, question.size);
+    machine_send(&line);
+    const char *reply = strchr(machine_receive(), '"');
+    if (reply == NULL) {
+        free(copy);
+        return NULL;
     }
-    standing->role = (enum role)role;
-    standing->vote = settings.shows_vote ? (uint32_t)vote : 0;
+    uint32_t slot = state.n_roles++ % KNOWN_ROLES;
+    state.roles[slot].name = copy;
+    state.roles[slot].role = strndup(reply + 1, strcspn(reply + 1, "\""));
+    return state.roles[slot].role;
+}
+
+static void read_node_state(const char *line, struct node_state *node)
+{
+    size_t size = strcspn(line, " ");
+    const char *at = line + size;
+    node->role = role_named(line, size);
+    if (node->role == NULL || !read_number(&at, &node->term) ||
+        !read_number(&at, &node->vote) || node->vote > life.nodes ||
+        !read_number(&at, &node->commit)) {
+        refuse(
+            "commands", line,
+            "It should be a role, the term, the vote and the commit index, "
+            "as in \"leader 3 1 17\". Nodes count from 1, and 0 is no vote.");
+    }
+    node->vote = settings.shows_vote ? node->vote : 0;
 }
 
 static void cut(struct log *log, size_t count)
@@ -141,8 +152,9 @@ static bool read_entry(const char *line, struct log *log)
     size_t size = 0;
     if (!read_number(&at, &index) || !read_number(&at, &entry.term) ||
         (entry.term == 0 && index >= log->first)) {
-        refuse(line, "An entry should be its index, its term and any text. "
-                     "Both numbers count from 1.");
+        refuse("commands", line,
+               "An entry should be its index, its term and any text. "
+               "Both numbers count from 1.");
     }
     if (index < log->first || index != log->first + log->count) {
         return index < log->first;
@@ -158,7 +170,8 @@ static void read_snapshot(const char *line, struct log *log)
     const char *at = line + strlen("snapshot");
     if (!read_number(&at, &log->snapshot) ||
         !read_number(&at, &log->snapshot_term)) {
-        refuse(line, "A snapshot should be the index and term of its end.");
+        refuse("snapshots", line,
+               "A snapshot should be the index and term of its end.");
     }
     if (log->snapshot > 0 && !settings.has_snapshots) {
         kit_fail("the glue shows a snapshot. Add \"snapshots\": true.");
@@ -184,15 +197,14 @@ static char *next_line(char **rest)
 }
 
 /* Asks the glue. Returns false if it is blocked or not ready. */
-static bool ask(uint64_t from, struct standing *standing, uint64_t *commit,
-                struct log *log)
+static bool ask(uint64_t from, struct node_state *node, struct log *log)
 {
     char *rest = glue_ask(from);
     char *line = next_line(&rest);
     if (line == NULL) {
         return false;
     }
-    read_standing(line, standing, commit);
+    read_node_state(line, node);
     cut(log, 0);
     log->first = from;
     log->snapshot = log->snapshot_term = 0;
@@ -203,11 +215,11 @@ static bool ask(uint64_t from, struct standing *standing, uint64_t *commit,
             if (threads_are_unfinished()) {
                 return false; /* half of a compaction */
             }
-            kit_fail(
-                "the glue has told \"%.100s\", but the next entry is %llu. "
-                "Show all entries from the index that it is given, or "
-                "else the snapshot that covers them.",
-                line, (unsigned long long)log->first + log->count);
+            refuse("snapshots", line,
+                   sim_format("The next entry is %llu. Show all entries from "
+                              "the index that it is given, or else the "
+                              "snapshot that covers them.",
+                              (unsigned long long)log->first + log->count));
         }
     }
     return true;
@@ -227,265 +239,114 @@ static bool is_same(const struct entry *a, const struct entry *b)
                                       : strcmp(a->command, b->command) == 0);
 }
 
-/* Returns the first index at which the shown log is not the new one. */
-static uint64_t first_change(const struct log *new)
+/* Returns the first index at which the reported log is not the one seen. */
+static uint64_t first_change(const struct log *seen)
 {
     const struct log *old = &state.log;
-    uint64_t index = greater(new->first, old->first);
-    while (index <= lesser(last_of(old), last_of(new)) &&
+    uint64_t index = greater(seen->first, old->first);
+    while (index <= lesser(last_of(old), last_of(seen)) &&
            is_same(&old->entries[index - old->first],
-                   &new->entries[index - new->first])) {
+                   &seen->entries[index - seen->first])) {
         index++;
     }
     return index;
 }
 
-static bool are_same(const struct entry *a, const struct entry *b, size_t count)
+static bool has_moved(const struct log *seen)
 {
-    size_t i = 0;
-    while (i < count && is_same(&a[i], &b[i])) {
-        i++;
-    }
-    return i == count;
+    return seen->snapshot != state.log.snapshot ||
+           seen->snapshot_term != state.log.snapshot_term;
 }
 
-/* Returns whether only one of the log and the snapshot may have moved on, so
- * that the glue gives old entries other indexes. */
-static bool may_be_half_compacted(const struct log *new)
+/* Adds the change of the log to the answer: after a new snapshot, all of it. */
+static void report_log(struct log *seen)
 {
-    const struct log *old = &state.log;
-    if (new->snapshot != old->snapshot) {
-        return old->count > 0 &&
-               new->count >= old->count &&are_same(new->entries, old->entries,
-                                                   old->count);
-    }
-    return first_change(new) <= state.commit ||
-           (new->first ==
-            old->first &&new->count <
-                old->count &&are_same(new->entries,
-                                      old->entries + (old->count - new->count),
-                                      new->count));
-}
-
-static void put_entry(struct byte_buffer *list, const struct entry *entry)
-{
-    bytes_put(list, list->size > 0 ? ",{\"term\":" : "{\"term\":");
-    bytes_put_number(list, (int64_t)entry->term);
-    if (entry->command != NULL) {
-        bytes_format(list, ",\"command\":\"%s\"", entry->command);
-        state.has_seen_command = true;
-    }
-    bytes_put(list, "}");
-}
-
-/* Drops the entries that a new snapshot covers, or all if they differ from it.
- */
-static void move_snapshot(const struct log *new, struct byte_buffer *answer)
-{
+    struct sim_json_writer *answer = answer_object();
     struct log *log = &state.log;
-    size_t covered = new->snapshot - log->snapshot;
-    bool is_in_log = new->snapshot > log->snapshot &&covered <= log->count &&
-                     log->entries[covered - 1].term == new->snapshot_term;
-    bytes_format(answer, "\"snapshot\":{\"index\":%llu,\"term\":%llu},",
-                 (unsigned long long)new->snapshot,
-                 (unsigned long long)new->snapshot_term);
-    if (!is_in_log) {
+    bool is_new = has_moved(seen);
+    if (is_new) {
+        sim_json_open_object(answer, "snapshot");
+        sim_json_put_number(answer, "index", seen->snapshot);
+        sim_json_put_number(answer, "term", seen->snapshot_term);
+        sim_json_close_object(answer);
         cut(log, 0);
-        covered = 0;
+        log->snapshot = seen->snapshot;
+        log->snapshot_term = seen->snapshot_term;
+        log->first = seen->snapshot + 1;
     }
-    for (size_t i = 0; i < log->count; i++) {
-        if (i < covered) {
-            free(log->entries[i].command);
-        } else {
-            log->entries[i - covered] = log->entries[i];
-        }
-    }
-    log->count -= covered;
-    log->snapshot = new->snapshot;
-    log->snapshot_term = new->snapshot_term;
-    log->first = log->snapshot + 1;
-}
-
-static void take_log(struct log *new, struct byte_buffer *answer)
-{
-    struct log *log = &state.log;
-    struct byte_buffer list = {0};
-    bool has_moved = new->snapshot != log->snapshot;
-    uint64_t truncate = 0;
-    /* Alone, a node can append, commit and drop an entry within one step. */
-    for (uint64_t index = last_of(log) + 1;
-         life.nodes == 1 && !life.is_starting && index <= new->snapshot;
-         index++) {
-        truncate = last_of(log) + 1;
-        put_entry(&list, &(struct entry){.term = new->snapshot_term});
-    }
-    if (has_moved) {
-        move_snapshot(new, answer);
-    }
-    uint64_t first = first_change(new);
-    if (truncate == 0 && (has_moved || first <= last_of(log))) {
-        truncate = first;
+    uint64_t first = first_change(seen);
+    assert(first <= last_of(log) + 1);
+    if (is_new || first <= last_of(log)) {
+        sim_json_put_number(answer, "truncate", first);
     }
     cut(log, first - log->first);
-    for (size_t i = first - new->first; i < new->count; i++) {
-        put_entry(&list, &new->entries[i]);
-        append(log, new->entries[i]);
-        new->entries[i].command = NULL;
+    if (first > last_of(seen)) {
+        return;
     }
-    if (truncate > 0) {
-        bytes_format(answer, "\"truncate\":%llu,",
-                     (unsigned long long)truncate);
+    sim_json_open_list(answer, "append");
+    for (size_t i = first - seen->first; i < seen->count; i++) {
+        struct entry *entry = &seen->entries[i];
+        sim_json_open_object(answer, NULL);
+        sim_json_put_number(answer, "term", entry->term);
+        if (entry->command != NULL) {
+            sim_json_put_text(answer, "command", entry->command);
+            state.has_seen_command = true;
+        }
+        sim_json_close_object(answer);
+        append(log, *entry);
+        entry->command = NULL;
     }
-    if (list.size > 0) {
-        bytes_format(answer, "\"append\":[%s],", list.data);
-    }
-    bytes_free(&list);
-}
-
-/* --- role, term and vote -------------------------------------------------- */
-
-static bool is_restless(void)
-{
-    if (life.now_ns >= state.campaigns_from_ns + life.timeout_ns) {
-        state.campaigns_from_ns = life.now_ns;
-        state.n_campaigns = 0;
-    }
-    return ++state.n_campaigns >= RESTLESS_CAMPAIGNS;
-}
-
-/* A thread may be held up between two assignments, as in "term = 7; save();
- * role = FOLLOWER". While one is, the old role or vote does not count in the
- * new term. */
-static void find_stale(struct standing now)
-{
-    const struct standing before = state.raw;
-    const struct log *log = &state.log;
-    bool is_own = now.vote == life.node;
-    if (now.term > before.term) {
-        /* A candidate that campaigns again looks like one that is about to
-         * follow. */
-        state.has_stale_role =
-            now.role == LEADER ||
-            (now.role == CANDIDATE &&
-             (before.role == CANDIDATE || now.term > before.term + 1) &&
-             !(is_own && is_restless()));
-        state.has_stale_vote = true;
-    } else if (now.role != before.role) {
-        state.has_stale_role = false;
-    }
-    if (is_own && log->count > 0 &&
-        log->entries[log->count - 1].term == now.term) {
-        state.has_stale_role = false; /* a winner may take its term late */
-    }
-    /* A node that answers the one it has voted for may have done so again. */
-    state.has_stale_vote =
-        state.has_stale_vote &&
-        ((now.vote == before.vote &&
-          (now.vote == 0 || !sim_set_has(&traffic.told, now.vote))) ||
-         (is_own && state.has_stale_role));
-}
-
-static void take_standing(struct standing now, bool is_log_same)
-{
-    struct standing *shown = &state.shown;
-    bool may_be_half = threads_are_unfinished() && life.nodes > 1;
-    state.has_stale_role = state.has_stale_role && may_be_half;
-    state.has_stale_vote = state.has_stale_vote && may_be_half;
-    if (may_be_half) {
-        find_stale(now);
-    }
-    state.raw = now;
-    if (state.has_stale_role && shown->role == CANDIDATE &&
-        now.role == CANDIDATE && now.vote == life.node && is_log_same &&
-        sim_set_count(&traffic.told) == 0) {
-        return; /* nobody has heard of the new term yet */
-    }
-    now.role = state.has_stale_role ? FOLLOWER : now.role;
-    now.vote = state.has_stale_vote && now.role != CANDIDATE ? 0 : now.vote;
-    /* Many Rafts do not note their own vote, or clear it once they know the
-     * leader. The vote stands all the same. */
-    if (now.term == shown->term && shown->vote != 0 &&
-        (now.vote == 0 || may_be_half)) {
-        now.vote = shown->vote;
-    }
-    now.vote = now.vote == 0 && now.role == LEADER ? life.node : now.vote;
-    *shown = now;
+    sim_json_close_list(answer);
 }
 
 /* --- a look --------------------------------------------------------------- */
 
-bool state_look(struct byte_buffer *answer)
+bool state_look(void)
 {
     static struct log seen;
-    const struct log *log = &state.log;
-    struct standing standing;
-    uint64_t commit = 0;
-    uint64_t from =
-        ++state.n_looks % STEPS_PER_WHOLE_LOG == 0 || state.commit <= log->first
-            ? 1
-            : state.commit;
-    if (!ask(from, &standing, &commit, &seen)) {
+    struct node_state node;
+    uint64_t from = lesser(state.node.commit, last_of(&state.log));
+    if (++state.n_looks % STEPS_PER_WHOLE_LOG == 0 || from <= state.log.first) {
+        from = 1;
+    }
+    if (!ask(from, &node, &seen)) {
         return false;
     }
-    if (from > 1 &&
-        (seen.snapshot != log->snapshot || first_change(&seen) == from) &&
-        !ask(1, &standing, &commit, &seen)) {
+    if (from > 1 && (has_moved(&seen) || first_change(&seen) == from) &&
+        !ask(1, &node, &seen)) {
         return false;
     }
     /* raftsim has yet to see the logs of the nodes that start after this one.
      */
-    commit = life.is_first && life.is_starting ? 0 : commit;
-    size_t size = answer->size;
-    uint64_t commit_before = state.commit;
-    if (life.is_starting || !threads_are_unfinished() ||
-        !may_be_half_compacted(&seen)) {
-        take_log(&seen, answer);
-        if (commit <= last_of(log) || !threads_are_unfinished()) {
-            state.commit = lesser(commit, last_of(log));
-        }
-        state.commit =
-            greater(lesser(state.commit, last_of(log)), log->snapshot);
-    }
-    take_standing(standing,
-                  answer->size == size && state.commit == commit_before);
+    node.commit = life.is_first && life.is_starting ? 0 : node.commit;
+    report_log(&seen);
+    state.node = node;
     return true;
 }
 
-void state_report(struct byte_buffer *answer)
+void state_report(void)
 {
-    static const char *const roles[] = {"follower", "pre-candidate",
-                                        "candidate", "leader"};
-    bytes_put(answer, "\"role\":\"");
-    bytes_put(answer, roles[state.shown.role]);
-    bytes_put(answer, "\",\"term\":");
-    bytes_put_number(answer, (int64_t)state.shown.term);
+    struct sim_json_writer *answer = answer_object();
+    sim_json_put_text(answer, "role", state.node.role);
+    sim_json_put_number(answer, "term", state.node.term);
     if (settings.shows_vote) {
-        bytes_put(answer, ",\"vote\":");
-        bytes_put_number(answer, state.shown.vote);
+        sim_json_put_number(answer, "vote", state.node.vote);
     }
-    bytes_put(answer, ",\"commit\":");
-    bytes_put_number(answer, (int64_t)state.commit);
-    if (state.commit > state.applied) {
-        state.applied = state.commit;
-        bytes_put(answer, ",\"applied\":");
-        bytes_put_number(answer, (int64_t)state.applied);
-    }
-    bytes_put(answer, ",");
+    sim_json_put_number(answer, "commit", state.node.commit);
 }
 
 bool state_has_news(void)
 {
     static struct log none;
-    struct standing now;
-    uint64_t commit = 0;
-    return ask(BEYOND_LOG, &now, &commit, &none) &&
-           (now.role != state.raw.role || now.term != state.raw.term ||
-            now.vote != state.raw.vote);
+    struct node_state now;
+    return ask(BEYOND_LOG, &now, &none) &&
+           (strcmp(now.role, state.node.role) != 0 ||
+            now.term != state.node.term || now.vote != state.node.vote);
 }
 
 bool state_leads(void)
 {
-    return state.shown.role == LEADER;
+    return strcmp(state.node.role, "leader") == 0;
 }
 
 void state_note_proposal(void)
@@ -493,14 +354,15 @@ void state_note_proposal(void)
     if (state.n_proposals++ == 0) {
         state.first_proposal_ns = life.now_ns;
     }
-    if (!state.has_seen_command && life.is_first && state.shown.term <= 3 &&
+    if (!state.has_seen_command && life.is_first &&
         state.n_proposals > PATIENCE_COMMANDS &&
         life.now_ns >
             state.first_proposal_ns + PATIENCE_TIMEOUTS * life.timeout_ns) {
-        kit_fail("the glue was given %u commands on the leader, but none is in "
-                 "the %zu entries that it shows. It has to make the leader "
-                 "append the text that it is given, and show each entry with "
-                 "that text.",
-                 state.n_proposals - 1, state.log.count);
+        answer_doubt("commands",
+                     "the glue was given %u commands on the leader, but none "
+                     "is in the %zu entries that it shows. It has to make the "
+                     "leader append the text that it is given, and show each "
+                     "entry with that text.",
+                     state.n_proposals - 1, state.log.count);
     }
 }

@@ -1,22 +1,24 @@
-/* Turns what the glue tells into the keys of an answer. */
+/* Passes the glue's lines on as the keys of an answer. raftsim decides what a
+ * half-made change means. */
 #ifndef NATIVE_STATE_H
 #define NATIVE_STATE_H
 
-#include "tools/nodes/native/bytes.h"
+#include <stdbool.h>
 
 /* Asks the glue, and adds the changes of the log to the answer. Returns false
  * if the state cannot be seen now. */
-bool state_look(struct byte_buffer *answer);
+bool state_look(void);
 
 /* Adds the role, term, vote and commit index that were seen last. */
-void state_report(struct byte_buffer *answer);
+void state_report(void);
 
 /* Returns whether the role, the term or the vote is not the one seen last. */
 bool state_has_news(void);
 
 bool state_leads(void);
 
-/* Counts a command that the glue was given, and fails if none ever shows. */
+/* Counts a command that the glue was given, and doubts the glue if none ever
+ * shows. */
 void state_note_proposal(void);
 
 #endif

@@ -185,6 +185,9 @@ func start(n *raftsim.Node) raftsim.Raft {
 	}
 	var err error
 	s.raft, err = raft.NewRaft(c, s.machine, s.store, s.store, s.store, t)
+	if err != nil && n.Life > 1 {
+		panic(err) // the library cannot start from what it has stored
+	}
 	must(err)
 	s.commit = reflect.ValueOf(s.raft).Elem().FieldByName("commitIndex")
 	return raftsim.Raft{

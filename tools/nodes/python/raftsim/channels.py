@@ -40,7 +40,7 @@ class Traffic:
     """What the life needs to know of the Raft's use of the network."""
 
     def __init__(self) -> None:
-        self.told: set[int] = set()  # the nodes that the Raft has written to in this step
+        self.sent_to: set[int] = set()  # the nodes that it has written to in this step
         self.after_write: Callable[[int], None] = lambda node: None
         self.ports: list[int] = []  # at which it has listened
         self.has_sent = False  # or connected, to another node
@@ -53,10 +53,11 @@ class Traffic:
         self.n_datagrams = self.n_datagrams + 1 if sender == self.sender else 1
         self.sender = sender
         if self.n_datagrams >= FLOOD_DATAGRAMS:
-            problems.mistake(
-                f"a loop{problems.here()} has sent {FLOOD_DATAGRAMS:,} datagrams without "
-                "waiting. Let it sleep. If it should already, look for an exception that "
-                "it catches after the send.")
+            flood = (f"a loop{problems.here()} has sent {FLOOD_DATAGRAMS:,} datagrams "
+                     "without waiting")
+            problems.doubt("commands", f"{flood}. Let it sleep. If it should already, look "
+                           "for an exception that it catches after the send.")
+            problems.invalid(flood)
 
     def route(self, address: tuple[str, int]) -> int:
         node = addresses.node_at(address)
@@ -137,7 +138,7 @@ class Channel(Description):
             size = retry(number, (name, number, chunk.hex(), *to), POLLOUT, seconds)[0]
             n_sent += max(size, 0)
             if size >= 0 and node:
-                traffic.told.add(node)
+                traffic.sent_to.add(node)
                 traffic.after_write(node)
             if size < 0 or n_sent == len(data) or seconds == 0:
                 break

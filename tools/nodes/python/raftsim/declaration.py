@@ -72,7 +72,7 @@ def declare(kind: Any) -> Json:
             "service": [name for name in ("write", "read") if defines(kind, name)],
             "offers": ["snapshots", "reads"], "opaque_messages": True,
             "shows": ["role", "log", "commit"] + ["vote"] * kind.shows_vote,
-            "calls": True, "watches": True, "debugs": True,
+            "shows_variables": True, "calls": True, "watches": True, "debugs": True,
             "storage": "files", "election_timeout_us": timeouts_us(kind),
             "min_nodes": kind.min_nodes, "stays_alive": True,
             "max_commands": MAX_COMMANDS, "max_value_bytes": MAX_VALUE_BYTES,

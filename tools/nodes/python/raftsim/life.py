@@ -101,13 +101,14 @@ class Life:
         except BaseException as error:
             if not isinstance(error, SystemExit) or error.code:
                 if self.starting and self.is_started_wrongly(error):
-                    problems.raised("start()", error, problems.advice_for(error))
+                    problems.doubt("commands", problems.text_of("start()", error,
+                                                             problems.advice_for(error)))
                 problems.crashed(error)
         while True:
             scheduler.block((), None)
 
     def is_started_wrongly(self, error: BaseException) -> bool:
-        """Tells whether start() is to blame. Another node than 1 fails where node 1 has
+        """Tells whether start() may be to blame. Another node than 1 fails where node 1 has
         started. That is the Raft's fault, unless it counts its nodes from 0."""
         node = self.node
         if isinstance(error, OSError) and error.errno in (errno.EIO, errno.ENOSPC):
@@ -176,9 +177,10 @@ class Life:
             state = self.state_at_start() if self.starting else self.state()
             if state is None:
                 return
-            self.observer.update(state, traffic.told, answer)
-        if traffic.told:
-            traffic.told.clear()
+            self.observer.update(state, traffic.sent_to, answer)
+        if traffic.sent_to:
+            answer["sent_to"] = sorted(traffic.sent_to)
+            traffic.sent_to.clear()
             self.n_quiet_steps = 0
         self.observer.report(answer)
         self.service.report(answer)
@@ -269,11 +271,13 @@ class Life:
         given = f"address({self.node.me}) is {self.node.address(self.node.me)!r}"
         advice = "Define address(self, node) to return the host and port of each node."
         if addresses.unknown and not traffic.has_sent and age_us > self.longest_us:
-            problems.mistake(f"node {self.node.me} reaches no other node: it has tried "
-                             f"{', '.join(addresses.unknown)}, but {given}. {advice}")
+            problems.doubt(
+                "commands", f"node {self.node.me} reaches no other node: it has tried "
+                f"{', '.join(addresses.unknown)}, but {given}. {advice}")
         if not set(own) & set(ports) and age_us > LONELY_TIMEOUTS * self.longest_us:
-            problems.mistake(f"node {self.node.me} listens on {ports or 'no port'}, but "
-                             f"{given}. start() must start the server. {advice}")
+            problems.doubt(
+                "commands", f"node {self.node.me} listens on {ports or 'no port'}, but "
+                f"{given}. start() must start the server. {advice}")
 
 
 def run(kind: type[Node]) -> NoReturn:

@@ -12,6 +12,9 @@ from .threads import threads
 # Gets what the method has returned, and what it has raised.
 Ended = Callable[[Any, BaseException | None], None]
 
+# What has to work in a run without faults, if a method is not to be blamed.
+PARTS = {"propose": "commands", "write": "writes", "read": "reads", "compact": "snapshots"}
+
 # asyncio does not keep its tasks alive.
 tasks: set[Any] = set()
 
@@ -26,7 +29,7 @@ def no_loop(name: str) -> str:
             "run the loop in start()")
 
 
-def is_mistake(error: BaseException) -> bool:
+def may_be_mistake(error: BaseException) -> bool:
     """A TypeError about None usually means that the server has given no answer."""
     is_misuse = isinstance(error, TypeError) and "NoneType" not in str(error)
     return (is_misuse or isinstance(error, NameError)) and problems.is_in_glue(error)
@@ -36,8 +39,9 @@ def call(node: Any, name: str, arguments: tuple[str, ...], ended: Ended) -> None
     method = getattr(node, name)
 
     def end(result: Any, error: BaseException | None) -> None:
-        if error is not None and is_mistake(error):
-            problems.raised(f"{name}()", error)
+        if error is not None and may_be_mistake(error):
+            problems.show(error)
+            problems.doubt(PARTS[name], problems.text_of(f"{name}()", error))
         if inspect.iscoroutine(result):
             problems.mistake(f"{name}() returned a coroutine. Write 'async def {name}', "
                              "and await the call in it.")
@@ -65,8 +69,8 @@ def call(node: Any, name: str, arguments: tuple[str, ...], ended: Ended) -> None
         task.add_done_callback(tasks.remove)
 
     if not can_call(method):
-        problems.mistake(no_loop(name) + ".")
-    if inspect.iscoroutinefunction(method):
+        problems.doubt(PARTS[name], no_loop(name) + ".")
+    elif inspect.iscoroutinefunction(method):
         loop = next(loop for loop in event_loops if loop.is_running())
         loop.call_soon_threadsafe(start_task, loop)
     else:

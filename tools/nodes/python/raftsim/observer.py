@@ -1,29 +1,25 @@
-"""Turns what state(), entry() and snapshot() return into the keys of an answer."""
+"""Turns what state(), entry() and snapshot() return into the keys of an answer.
+
+It reports the variables as they are. raftsim decides what a half-made change means.
+"""
 
 import enum
 import functools
 import operator
 import re
-from collections import deque
 from typing import Any, NoReturn
 
 from . import problems
 from .addresses import addresses
 from .node import Node, defines
-from .pipe import Json
+from .pipe import Json, pipe
 from .scheduler import scheduler
 
 # A command is one word, which is found again in whatever the Raft wraps around it.
 COMMAND = re.compile("cmd((?:[0-9a-f]{2})*)x")
 
-ROLES = {"pre-candidate": re.compile("pre.?(cand|vot)"),
-         "candidate": re.compile("cand|^c$"), "leader": re.compile("lead|master|^l$"),
-         "follower": re.compile("follow|slave|^f$")}
 NO_VOTES = "None", "-1", "0", "", "False", "null"
 STATE = "return role, term, vote, log, number_of_committed_entries"
-
-# No Raft that waits for its timer campaigns so often in one election timeout.
-RESTLESS_CAMPAIGNS = 10
 
 
 def word_of(command: str) -> str:
@@ -50,7 +46,7 @@ def role_named(value: Any) -> str | None:
 
 @functools.cache
 def role_in(name: str) -> str | None:
-    return next((role for role, sign in ROLES.items() if sign.search(name.lower())), None)
+    return next(iter(pipe.ask("role", name)), None)
 
 
 class Observer:
@@ -64,11 +60,7 @@ class Observer:
         self.role, self.term, self.vote, self.commit = "follower", 0, 0, 0
         self.snapshot = (0, 0)  # the index and term of the entry before `log`
         self.log: list[Json] = []
-        self.applied = 0
         self.elements: list[Any] = []  # the Raft's own, of which `log` was made
-        self.raw_role, self.raw_vote, self.raw_term = "follower", 0, 0
-        self.stale_role = self.stale_vote = False
-        self.campaigns_us: deque[int] = deque(maxlen=RESTLESS_CAMPAIGNS)
         self.has_seen_command = self.is_numbering_checked = False
         self.no_vote = "None"  # what state() returned as the vote in term 0
         # What the user's file has shown correctly in this life. See is_untried().
@@ -97,19 +89,19 @@ class Observer:
     def may_be_in_first_election(self) -> bool:
         return self.is_untried("leader") and self.vote in (0, self.node.me)
 
-    def refuse(self, is_mistake: bool, problem: str, advice: str) -> NoReturn:
-        """Ends the run for a value that cannot be read. The first value of its kind is
-        a mistake in the user's file. A later one is the Raft's, and a finding."""
-        if is_mistake:
-            problems.mistake(f"{problem}. {advice}")
-        problems.invalid(problem)
+    def refuse(self, is_first: bool, problem: str, advice: str,
+               later: str = "") -> NoReturn:
+        """Ends the run for a value that cannot be read, which is a finding. If it is the
+        first of its kind, it may be a mistake in the user's file instead."""
+        if is_first:
+            problems.doubt("commands", f"{problem}{advice and '. '}{advice}")
+        problems.invalid(later or problem)
 
-    def refuse_error(self, is_mistake: bool, call: str, error: Exception,
+    def refuse_error(self, is_first: bool, call: str, error: Exception,
                      advice: str = "") -> NoReturn:
-        if is_mistake or isinstance(error, NameError) and problems.is_in_glue(error):
-            problems.raised(call, error, advice)
         problems.show(error)
-        problems.invalid(f"{call} raised {problems.describe(error)}")
+        self.refuse(is_first or isinstance(error, NameError) and problems.is_in_glue(error),
+                    problems.text_of(call, error), advice)
 
     def whole_number(self, value: Any, kind: str, what: str, advice: str,
                      later: str) -> int:
@@ -117,12 +109,10 @@ class Observer:
         try:
             if operator.index(value) >= 0:
                 return operator.index(value)
-            problem = f"{what} is {value}. {advice}"
+            problem = f"{what} is {value}"
         except TypeError:
-            problem = f"{what} is {value!r:.80}, but must be an int."
-        if self.is_untried(kind):
-            problems.mistake(problem)
-        problems.invalid(f"{later} {value!r:.80}")
+            problem, advice = f"{what} is {value!r:.80}, but must be an int.", ""
+        self.refuse(self.is_untried(kind), problem, advice, f"{later} {value!r:.80}")
 
     def change_of(self, name: str, before: int) -> str:
         if "state" not in self.shown:
@@ -209,34 +199,9 @@ class Observer:
             term, "entry", "the term from snapshot()", "Terms begin at 0: add 1.",
             "its snapshot has the term")
 
-    def is_half_compacted(self, snapshot: tuple[int, int], elements: list[Any]) -> bool:
-        """Tells whether only one of the log and the snapshot has moved on."""
-        old = self.elements
-        if snapshot == self.snapshot:
-            return len(elements) < len(old) and elements == old[len(old) - len(elements):]
-        return bool(old) and elements[:len(old)] == old
-
-    def move_snapshot(self, snapshot: tuple[int, int], elements: list[Any],
-                      answer: Json) -> None:
-        """Drops the entries that a new snapshot covers, or all if they differ from it."""
-        index, term = snapshot
-        covered = index - self.snapshot[0]
-        is_in_log = 0 < covered <= len(self.log) and self.log[covered - 1]["term"] == term
-        if covered > 0 and index <= self.commit:
-            self.check_own_snapshot(index, term, elements)
-        answer["snapshot"] = {"index": index, "term": term}
-        is_alone = len(self.node.nodes) == 1
-        if is_alone and covered > len(self.log) and "state" in self.shown:
-            # Alone, a node can append, commit and drop an entry within one step.
-            answer.update(truncate=self.last_index() + 1,
-                          append=[{"term": term}] * (index - self.last_index()))
-        self.log = self.log[covered:] if is_in_log else []
-        self.elements = self.elements[covered:] if is_in_log else []
-        self.snapshot = snapshot
-
-    def check_own_snapshot(self, index: int, term: int, elements: list[Any]) -> None:
+    def check_snapshot(self, index: int, term: int, elements: list[Any]) -> None:
         """Checks a snapshot of entries that the node has committed. At the first one, a
-        log that is off by one, or whole, is a mistake in counting."""
+        log that is off by one, or whole, may be a mistake in counting."""
         def begins_after(count: int) -> bool:
             rest = self.log[count:]
             return [self.entry_of(element) for element in elements[:len(rest)]] == rest
@@ -246,118 +211,64 @@ class Observer:
                 if count <= self.commit and begins_after(count) and (
                         not begins_after(index) or count < index
                         and any("command" in entry for entry in self.log[count:index])):
-                    problems.mistake(
-                        f"snapshot() says that {index} entries come before the log in "
-                        f"state(), but that has lost {count}. If your indexes begin at "
-                        "0, add 1. Leave a placeholder and older entries out of the log.")
+                    problems.doubt(
+                        "snapshots", f"snapshot() says that {index} entries come before the "
+                        f"log in state(), but that has lost {count}. If your indexes "
+                        "begin at 0, add 1. Leave a placeholder and older entries out of "
+                        "the log.")
         logged = self.log[index - self.snapshot[0] - 1]["term"]
         if term != logged:
             problems.invalid(f"its snapshot has the term {term}, but ends with an entry "
                              f"of term {logged}")
 
     def read_log(self, elements: list[Any], may_compact: bool, answer: Json) -> None:
-        before = self.snapshot[0]
-        applied = max(self.applied - before, 0)
+        """Puts the change of the log in the answer: after a new snapshot, all of it."""
+        if self.compacts and (snapshot := self.read_snapshot()) != self.snapshot:
+            if (self.snapshot[0] < snapshot[0] <= min(self.commit, self.last_index())
+                    and (elements[:len(self.elements)] != self.elements
+                         or not scheduler.unfinished)):
+                self.check_snapshot(*snapshot, elements)
+            answer["snapshot"] = {"index": snapshot[0], "term": snapshot[1]}
+            self.snapshot, self.log, self.elements = snapshot, [], []
+        committed = max(self.commit - self.snapshot[0], 0)
         is_same = self.elements == elements
         same = len(elements) if is_same else common_length(self.elements, elements)
         # An element that was changed in place still equals itself.
-        if applied < same and not isinstance(elements[same - 1], tuple):
-            for i in {applied, same - 1}:
+        if committed < same and not isinstance(elements[same - 1], tuple):
+            for i in {committed, same - 1}:
                 if self.entry_of(elements[i]) != self.log[i]:
                     same, is_same = 0, False
-        if is_same and same and "snapshot" not in answer:
+        if is_same and same:
             self.elements = elements
             return
         tail = [self.entry_of(element) for element in elements[same:]]
         first = same + common_length(self.log[same:], tail)
-        if first == 0 and self.applied > 1 and not self.compacts:
+        if first == 0 and self.commit > 1 and not self.compacts:
             self.check_compaction(tail, may_compact)
-        if first < len(self.log) or "snapshot" in answer and "append" not in answer:
-            answer["truncate"] = before + first + 1
+        if first < len(self.log) or "snapshot" in answer:
+            answer["truncate"] = self.snapshot[0] + first + 1
         self.log[same:], self.elements = tail, elements
         if first < len(self.log):
-            answer["append"] = answer.get("append", []) + self.log[first:]
+            answer["append"] = self.log[first:]
 
     def check_compaction(self, new: list[Json], may_compact: bool) -> None:
         """Dropping a committed prefix must not be taken for the loss of it."""
         may_be_all = may_compact and not new
-        for dropped in range(1, self.applied + 1):
+        for dropped in range(1, min(self.commit, len(self.log)) + 1):
             rest = self.log[dropped:]
             if new[:len(rest)] == rest and (rest or may_be_all and dropped >= 5):
-                problems.mistake(
-                    f"the log in state() has lost its first {dropped} entries, as by a "
-                    "snapshot. Define snapshot(self) to return the index and term of the "
-                    "last entry that is gone.")
-
-    def read_entries(self, elements: list[Any], commit: int, may_compact: bool,
-                     answer: Json) -> int:
-        """Reads the snapshot and the log, and returns how much of them is committed. A
-        thread that is held up while it changes both leaves raftsim with the old ones."""
-        if self.compacts:
-            snapshot = self.read_snapshot()
-            if scheduler.unfinished and self.is_half_compacted(snapshot, elements):
-                return self.commit
-            if scheduler.unfinished and commit > snapshot[0] + len(elements):
-                commit = self.commit  # it may be that of a snapshot which is yet to come
-            if snapshot != self.snapshot:
-                self.move_snapshot(snapshot, elements, answer)
-        self.read_log(elements, may_compact, answer)
-        return max(min(commit, self.last_index()), self.snapshot[0])
-
-    def hide_half_changes(self, role: str, term: int, vote: int,
-                          answers: bool) -> tuple[str, int]:
-        """A thread may be held up between two assignments, as in 'term = 7; save();
-        role = FOLLOWER'. While one is, the old role or vote does not count in the new
-        term, and a vote that changes waits for its term. But a node that `answers` the
-        one it has voted for may well have done so again."""
-        if not scheduler.unfinished:
-            self.raw_role, self.raw_vote, self.raw_term = role, vote, term
-            self.stale_role = self.stale_vote = False
-            return role, vote
-        if term > self.raw_term:
-            # It may also have won the old term within this step. A candidate that
-            # campaigns again looks like one that is about to follow, until it is done.
-            self.stale_role = role == "leader" or role == "candidate" and (
-                self.raw_role == role or term > self.raw_term + 1)
-            if role == "candidate" and vote == self.node.me and self.is_restless():
-                self.stale_role = False
-            self.stale_vote = True
-        else:
-            self.stale_role &= role == self.raw_role
-        if vote == self.node.me and self.log and self.log[-1]["term"] == term:
-            self.stale_role = False  # a winner may take its term late
-        self.stale_vote &= (vote == self.raw_vote and not answers
-                            or vote == self.node.me and self.stale_role)
-        self.raw_role, self.raw_vote, self.raw_term = role, vote, term
-        if len(self.node.nodes) == 1:
-            return role, vote
-        if self.stale_role:
-            role = "follower"
-        if self.stale_vote and role != "candidate":  # raftsim sees to a candidate's
-            vote = 0
-        if term == self.term and self.vote:
-            vote = self.vote
-        return role, vote
-
-    def is_restless(self) -> bool:
-        """Counts a campaign, and tells whether the node does not wait between them. Its
-        threads are then never done."""
-        self.campaigns_us.append(scheduler.now_us)
-        return (len(self.campaigns_us) == RESTLESS_CAMPAIGNS
-                and scheduler.now_us - self.campaigns_us[0] < scheduler.timeout_us)
-
-    def vote_given(self, role: str, term: int, vote: int) -> int:
-        """Many Rafts do not note their own vote, or clear the variable once they know
-        the leader. The vote stands all the same, so only a second one is a finding."""
-        if vote or term == self.term and self.vote:
-            return vote or self.vote
-        return self.node.me if role == "leader" else 0
+                problems.doubt(
+                    "snapshots", f"the log in state() has lost its first {dropped} "
+                    "entries, as by a snapshot. Define snapshot(self) to return the index "
+                    "and term of the last entry that is gone.")
+                problems.invalid("its log has lost its first entries. If that is a "
+                                 "snapshot, define snapshot(self)")
 
     def is_news(self, state: Any) -> bool:
         return (self.role_of(state[0]), state[1], self.vote_of(state[2])) != (
-            self.raw_role, self.raw_term, self.raw_vote)
+            self.role, self.term, self.vote)
 
-    def update(self, state: Any, told: set[int], answer: Json) -> None:
+    def update(self, state: Any, sent_to: set[int], answer: Json) -> None:
         """Takes what state() has returned, and puts changes of the log in the answer."""
         if not isinstance(state, (tuple, list)) or len(state) != 5:
             self.refuse(self.is_untried("state"), f"state() returned {state!r:.80}",
@@ -374,19 +285,12 @@ class Observer:
                 "It is the number of committed entries, and so begins at 0. If your "
                 "indexes begin at 0, add 1.", self.change_of("commit index", self.commit))
         # A follower that answers, and commits nothing, has no reason for a snapshot.
-        may_compact = role == "leader" or commit > self.commit or not told
-        shown = self.read_entries(self.elements_of(log), commit, may_compact, answer)
+        may_compact = role == "leader" or commit > self.commit or not sent_to
+        self.read_log(self.elements_of(log), may_compact, answer)
         if self.term <= 1 and self.node.first_start:
             self.check_first(term, commit)
-            self.check_numbering(role, term, name, vote, told)
-        campaigns = self.role == role == "candidate" and vote == self.node.me
-        role, vote = self.hide_half_changes(role, term, vote, vote in told)
-        if (campaigns and self.stale_role and shown == self.commit and not told
-                and not {"append", "truncate", "snapshot"} & answer.keys()):
-            return  # it may well campaign again, and nobody has heard of the term yet
-        self.role = role
-        self.vote = self.vote_given(self.role, term, vote)
-        self.term, self.commit = term, shown
+            self.check_numbering(role, term, name, vote, sent_to)
+        self.role, self.term, self.vote, self.commit = role, term, vote, commit
         self.shown.add("state")
 
     def report(self, answer: Json) -> None:
@@ -394,30 +298,30 @@ class Observer:
         answer["commit"] = self.commit
         if self.node.shows_vote:
             answer["vote"] = self.vote
-        if self.commit > self.applied:
-            answer["applied"] = self.applied = self.commit
+        if scheduler.unfinished:
+            answer["unfinished"] = True
 
     def check_first(self, term: int, commit: int) -> None:
         """A mistake in counting entries shows before the first election."""
         if term == 0 and commit > 0 and not self.log and self.is_untried("state"):
-            problems.mistake(f"state() says that {commit} entries are committed in an "
-                             f"empty log. Subtract {commit} from its last value.")
+            problems.doubt("commands", f"state() says that {commit} entries are committed "
+                           f"in an empty log. Subtract {commit} from its last value.")
 
     def check_numbering(self, role: str, term: int, name: Any, vote: int,
-                        told: set[int]) -> None:
+                        sent_to: set[int]) -> None:
         """Checks that a node which begins term 1 votes for itself. One that has followed
         or voted in that term may call itself a candidate before it raises the term."""
         if term == 0:
             self.no_vote = str(name)
         if term != 1 or self.is_numbering_checked:
             return
-        begins = role == "candidate" != self.raw_role and self.raw_term == 0
-        has_voted = vote == self.node.me or told == {vote} and not begins
+        begins = role == "candidate" != self.role and self.term == 0
+        has_voted = vote == self.node.me or sent_to == {vote} and not begins
         # A later vote for another node is the Raft's own fault.
         self.is_numbering_checked = has_voted or not scheduler.unfinished
         if (role == "candidate" and not has_voted and not scheduler.unfinished
                 and str(name) != self.no_vote and (vote or str(name) == "0")):
-            problems.mistake(
-                f"node {self.node.me} campaigns, and its vote in state() is "
+            problems.doubt(
+                "commands", f"node {self.node.me} campaigns, and its vote in state() is "
                 f"{name!r:.80}. raftsim numbers nodes from 1. Define node_id(self, node) "
                 "to return what your Raft calls them, such as node - 1.")

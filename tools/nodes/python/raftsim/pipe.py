@@ -18,6 +18,7 @@ class Pipe:
         self.input, self.output = 0, 1
         self.owes_answer = False
         self.is_watched = False  # the last input is
+        self.doubt: Json | None = None  # for the next answer
         # json.dumps() makes this anew for each call.
         parts: Any = json.encoder
         self.encode = parts.c_make_encoder(None, None, parts.encode_basestring_ascii,
@@ -58,8 +59,16 @@ class Pipe:
         return event
 
     def answer(self, answer: Json) -> None:
+        if self.doubt is not None:
+            answer["doubt"], self.doubt = self.doubt, None
         self.owes_answer = False
         self.write_line(answer)
+
+    def ask(self, *question: str) -> list[Any]:
+        """Asks raftsim within a step."""
+        self.write_line(question)
+        reply: list[Any] = self.read_line()
+        return reply
 
     def give_up(self, answer: Json) -> NoReturn:
         """Gives this answer from now on. No 'except' of the Raft can prevent that."""

@@ -23,6 +23,12 @@ def invalid(text: str) -> NoReturn:
     pipe.give_up({"invalid": text})
 
 
+def doubt(about: str, text: str) -> None:
+    """Adds to the step's answer that the user's file may be wrong. raftsim tries that
+    part of it in a run without faults, and prints the text only if it fails there."""
+    pipe.doubt = pipe.doubt or {"about": about, "text": text}
+
+
 def culprit(frames: traceback.StackSummary) -> traceback.FrameSummary | None:
     """Returns the user's innermost frame, or else that of an installed package."""
     own = [f for f in frames if not is_library(f.filename)]
@@ -77,16 +83,20 @@ def show(error: BaseException) -> None:
     write(2, "".join(report.format()).encode(errors="replace"))
 
 
+def text_of(method: str, error: BaseException, advice: str = "") -> str:
+    return f"{method} raised {describe(error)}{advice and '. '}{advice}"
+
+
 def raised(method: str, error: BaseException, advice: str = "") -> NoReturn:
-    """Reports an exception in the user's file as a mistake."""
+    """Reports an exception that cannot be the Raft's as a mistake."""
     show(error)
-    mistake(f"{method} raised {describe(error)}{advice and '. '}{advice}")
+    mistake(text_of(method, error, advice))
 
 
 def crashed(error: BaseException) -> NoReturn:
     """Reports a crash without values of the run, because its text identifies it."""
     if is_in_glue(error):
-        raised(os.path.basename(GLUE), error)
+        doubt("commands", text_of(os.path.basename(GLUE), error))
     show(error)
     answer: Json = {"crashed": identify(error)}
     if pipe.is_watched:

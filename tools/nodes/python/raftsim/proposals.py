@@ -10,7 +10,7 @@ from .node import defines
 from .observer import Observer, word_of
 from .scheduler import scheduler
 
-# After so many calls in vain, over so many election timeouts, the user's file is wrong.
+# So many calls in vain, over so many election timeouts, put the user's file in doubt.
 PATIENCE_CALLS = 5
 PATIENCE_TIMEOUTS = 3
 
@@ -49,19 +49,21 @@ class Proposals:
                 or waited_us < PATIENCE_TIMEOUTS * scheduler.timeout_us
                 or not self.node.first_start or self.observer.term > 3):
             return
+        problems.doubt("commands", self.guess_mistake())
+
+    def guess_mistake(self) -> str:
         elements = self.observer.elements
         if len(elements) >= PATIENCE_CALLS:
-            problems.mistake(
-                f"the log grows, but entry() returns no command: for "
-                f"{elements[-1]!r:.120} it returned "
-                f"{self.node.entry(elements[-1])!r:.120}. Its second value must contain "
-                f"the text that {self.name}() was given; decode it if need be.")
+            return (f"the log grows, but entry() returns no command: for "
+                    f"{elements[-1]!r:.120} it returned "
+                    f"{self.node.entry(elements[-1])!r:.120}. Its second value must "
+                    f"contain the text that {self.name}() was given; decode it if need be.")
         if self.error is not None:
             is_async = inspect.iscoroutinefunction(getattr(self.node, self.name))
-            problems.raised(f"each call of {self.name}()", self.error,
-                            f"For a Raft on asyncio, write 'async def {self.name}'."
-                            if event_loops and not is_async else "")
-        problems.mistake(
-            f"{self.name}() was called {self.n_ended} times on the leader, but the log "
-            "in state() has none of the commands. It must make the leader append the "
-            "text that it is given, in the form that your Raft accepts.")
+            return problems.text_of(
+                f"each call of {self.name}()", self.error,
+                f"For a Raft on asyncio, write 'async def {self.name}'."
+                if event_loops and not is_async else "")
+        return (f"{self.name}() was called {self.n_ended} times on the leader, but the "
+                "log in state() has none of the commands. It must make the leader append "
+                "the text that it is given, in the form that your Raft accepts.")

@@ -1,7 +1,7 @@
 """Hands clients' writes and reads to write() and read(), and reports what they return.
 
 Only True, a value and "" are answers. Whatever might also be the sign of a failure is
-unknown, or a mistake, because a wrong answer would accuse the Raft.
+unknown, because a wrong answer would accuse the Raft.
 """
 
 import reprlib
@@ -26,9 +26,10 @@ def result_of_write(returned: Any, error: BaseException | None) -> Json:
     if returned is True:
         return {"outcome": "ok"}
     if returned is not None and returned is not False:
-        problems.mistake(f"write() returned {reprlib.repr(returned)}. Return True if "
-                         "that is the server's OK, and False otherwise.")
-    return {"outcome": "unknown", "reason": f"write() returned {returned}, not True"}
+        problems.doubt("writes", f"write() returned {reprlib.repr(returned)}. Return "
+                       "True if that is the server's OK, and False otherwise.")
+    return {"outcome": "unknown",
+            "reason": f"write() returned {reprlib.repr(returned)}, not True"}
 
 
 def result_of_read(key: str, returned: Any, error: BaseException | None) -> Json:
@@ -40,12 +41,18 @@ def result_of_read(key: str, returned: Any, error: BaseException | None) -> Json
     if isinstance(text, str) and not text:
         return {"outcome": "ok"}
     found = COMMAND.findall(text) if isinstance(text, str) else []
-    if len(found) != 1:
-        problems.mistake(
-            f"read() returned {reprlib.repr(returned)}. Return the value that write() "
-            "was given, or \"\" if the server says that the key has none. Raise an "
-            "exception if the server refuses, fails or does not answer.")
-    return {"outcome": "ok", "value": found[0]}
+    if len(found) == 1:
+        return {"outcome": "ok", "value": found[0]}
+    problem = f"read() returned {reprlib.repr(returned)}"
+    problems.doubt(
+        "reads",
+        f"{problem}. Return the value that write() was given, or \"\" if the server says "
+        "that the key has none. Raise an exception if the server refuses, fails or does "
+        "not answer.")
+    if returned is not None:
+        problems.invalid("read() returned a value that no client has written: "
+                         + reprlib.repr(returned))
+    return {"outcome": "unknown", "reason": problem}
 
 
 class Service:
@@ -83,7 +90,7 @@ class Service:
         def ended(_: Any, error: BaseException | None) -> None:
             self.is_compacting = False
             if isinstance(error, AttributeError) and problems.is_in_glue(error):
-                problems.raised("compact()", error)
+                problems.doubt("snapshots", problems.text_of("compact()", error))
             if error is not None:
                 print("compact() raised", repr(error), file=sys.stderr)
 

@@ -168,13 +168,13 @@ func (n *Node) describe(method string, args, reply interface{}) *Message {
 func encode(value interface{}) []byte {
 	b, err := Encode(value)
 	if err != nil {
-		Fail("a %T cannot be sent: %v", value, err)
+		blame(false, "a %T cannot be sent: %v", value, err)
 	}
 	return b
 }
 
 func decode(body []byte, value interface{}) {
 	if err := Decode(body, value); err != nil {
-		Fail("a %T cannot be received: %v", value, err)
+		blame(false, "a %T cannot be received: %v", value, err)
 	}
 }

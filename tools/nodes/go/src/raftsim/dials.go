@@ -4,7 +4,7 @@ import "syscall"
 
 func (k *kernel) connect(fd int, d *descriptor, to endpoint) errno {
 	if to.node == 0 {
-		Fail("the program connects to port %d, which belongs to no node. Give it the addresses "+
+		blame(false, "the program connects to port %d, which belongs to no node. Give it the addresses "+
 			"of Node.Address, or set Options.NodeOfPort or NodeOfHost", to.port)
 	}
 	k.hasActed, d.dialed, d.wantsPort = true, to, false

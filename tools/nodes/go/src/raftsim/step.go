@@ -312,14 +312,23 @@ func (s *step) end(key, text string) {
 	exit(2)
 }
 
-// blame ends the run for something that no answer can show. If the same has
-// worked before, the Raft has gone wrong, which is a finding. Otherwise the adapter
-// is wrong from the start.
+// blame ends the run for something that no answer can show, which is a finding. Unless
+// the same has worked before, raftsim first looks whether the adapter is wrong.
 func blame(hasWorked bool, format string, values ...interface{}) {
+	text := fmt.Sprintf(format, values...)
 	if hasWorked {
-		the.step.end("invalid", fmt.Sprintf(format, values...))
+		the.step.end("invalid", text)
 	}
-	Fail(format, values...)
+	doubt("commands", text, text)
+}
+
+// doubt ends the run with the finding, unless that part of the adapter does not work in a
+// run without faults either. raftsim then prints the mistake.
+func doubt(about, mistake, finding string) {
+	the.turns.open = false
+	the.step.pipe.send(map[string]interface{}{"invalid": finding,
+		"doubt": map[string]string{"about": about, "text": mistake}})
+	exit(2)
 }
 
 // isOfKit tells whether the goroutine runs only raftsim's code. Its stack would then say

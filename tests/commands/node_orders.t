@@ -1,0 +1,75 @@
+A Raft whose steps end in the middle of a change. tests/tools/load/test_program_orders.c generates
+each order without a program; here real threads make them.
+
+  $ if /usr/bin/python3 -S -c 'import sys; assert sys.version_info >= (3, 11)' 2>/dev/null; then
+  >   mkdir .bin; ln -s /usr/bin/python3 .bin; PATH=$PWD/.bin:$PATH
+  > fi
+  $ cp ../tests/python/{any_order,compacting,threaded,compacting_raft,store_raft,threaded_raft}.py .
+  $ scenario '"nodes": 3, "workload": {"clients": 2, "rate": "30/s", "sessions": false},
+  >   "snapshots": {"every": 5, "keep": 0}, "disk": {"fsync": {"uniform": ["1ms", "15ms"]}},
+  >   "nemeses": [{"every": "450ms", "isolate": "leader", "for": "400ms"}],
+  >   "expect": {"keeps_rules": true, "progress_within": "20s"}' | sed 's/"1s"/"2s"/' >busy.json
+  $ run() { raftsim run "${@:2}" --node "./$1" 2>&1 | unnamed | pick '^(AS EXP|FAILED)'; }
+
+## A Raft that assigns its variables in any order is not accused
+
+  $ run any_order.py busy.json --seed 1
+  AS EXPECTED
+
+## It is not accused in any topic (long)
+
+  $ raftsim test --node ./any_order.py --runs 80 --rules | tail -n 1 | pick -o '^[A-Z]+'
+  PASSED
+
+## A leader that takes a higher term and goes on leading is found
+
+  $ DEFECT=role_changed_later run any_order.py test/churn --portable --seed 3
+  FAILED: election_safety was violated
+  [1]
+
+## A vote that is cleared after the next one was given is found
+
+  $ DEFECT=vote_cleared_later run any_order.py test/second-vote --portable --seed 2
+  FAILED: one_vote_per_term was violated
+  [1]
+
+## A vote that is saved before its term is found
+
+  $ DEFECT=vote_saved_first run any_order.py test/files --portable --seed 2
+  FAILED: durable_before_acknowledged was violated
+  [1]
+
+## A truncation that is saved before the entries that replace it is found
+
+  $ DEFECT=truncation_saved_first run any_order.py test/churn --portable --seed 1
+  FAILED: committed_on_quorum was violated
+  [1]
+
+## A second vote is seen while an unrelated thread holds a lock
+
+  $ cat >busy.py <<'END'
+  > import threading, time
+  > import raftsim, threaded_raft
+  > class Busy(threaded_raft.Raft):
+  >     def serve(self):
+  >         threading.Thread(target=self.unrelated).start()
+  >         super().serve()
+  >     def unrelated(self):
+  >         with threading.Lock():
+  >             time.sleep(500)
+  > threaded_raft.Raft = Busy
+  > import threaded
+  > END
+  $ run busy.py test/second-vote --portable --seed 1
+  AS EXPECTED
+  $ sed -i 's/self.vote not in (None, request\["from"\])/self.vote == self.me/' threaded_raft.py
+  $ run busy.py test/second-vote --portable --seed 1
+  FAILED: election_safety was violated
+  [1]
+
+## The name of a role may mention the leader
+
+  $ sed 's/return raft.role,/return raft.role.replace("follower", "leaderless_follower"),/' \
+  >   threaded.py >named.py
+  $ scenario >calm.json; run named.py calm.json
+  AS EXPECTED
