@@ -2,6 +2,7 @@
 
 #include <string.h>
 #include <sys/resource.h>
+#include <sys/time.h>
 #include <sys/times.h>
 
 #include "tools/nodes/native/threads.h"
@@ -15,6 +16,7 @@
 uint64_t clock_read_ns(void)
 {
     threads_poll();
+    assert(life.now_ns < NEVER - READING_NS);
     life.now_ns += READING_NS;
     return life.now_ns;
 }
@@ -33,10 +35,13 @@ bool clock_is_wrong(const struct timespec *time)
 
 uint64_t clock_ns_of(const struct timespec *span)
 {
-    return span == NULL || span->tv_sec > MAX_SECONDS ? NEVER
-           : span->tv_sec < 0
-               ? 0
-               : (uint64_t)span->tv_sec * NS_PER_S + (uint64_t)span->tv_nsec;
+    if (span == NULL || span->tv_sec > MAX_SECONDS) {
+        return NEVER;
+    }
+    if (span->tv_sec < 0) {
+        return 0;
+    }
+    return (uint64_t)span->tv_sec * NS_PER_S + (uint64_t)span->tv_nsec;
 }
 
 struct timespec clock_span_of(uint64_t ns)
@@ -70,82 +75,91 @@ static struct timespec read_clock(int clock)
     return clock_span_of(now_ns + (clock_is_of_day(clock) ? life.day_ns : 0));
 }
 
-static long call_clock_gettime(const union argument *a)
+HANDLER(call_clock_gettime, int clock, struct timespec *time)
 {
-    *(struct timespec *)a[1].pointer = read_clock(a[0].integer);
+    if (time == NULL) {
+        return -EFAULT;
+    }
+    *time = read_clock(clock);
     return 0;
 }
 
-static long call_clock_getres(const union argument *a)
+HANDLER(call_clock_getres, int clock, struct timespec *resolution)
 {
-    if (a[1].pointer != NULL) {
-        *(struct timespec *)a[1].pointer = clock_span_of(1);
+    (void)clock;
+    if (resolution != NULL) {
+        *resolution = clock_span_of(1);
     }
     return 0;
 }
 
-static long call_gettimeofday(const union argument *a)
+HANDLER(call_gettimeofday, struct timeval *time, struct timezone *zone)
 {
     struct timespec now = read_clock(CLOCK_REALTIME);
-    if (a[0].pointer != NULL) {
-        *(struct timeval *)a[0].pointer =
-            (struct timeval){now.tv_sec, now.tv_nsec / (long)NS_PER_US};
+    if (time != NULL) {
+        *time = (struct timeval){now.tv_sec, now.tv_nsec / (long)NS_PER_US};
     }
-    if (a[1].pointer != NULL) {
-        memset(a[1].pointer, 0, sizeof(struct timezone));
+    if (zone != NULL) {
+        *zone = (struct timezone){0};
     }
     return 0;
 }
 
-static long call_time(const union argument *a)
+HANDLER(call_time, time_t *seconds)
 {
     time_t now = read_clock(CLOCK_REALTIME).tv_sec;
-    if (a[0].pointer != NULL) {
-        *(time_t *)a[0].pointer = now;
+    if (seconds != NULL) {
+        *seconds = now;
     }
     return now;
 }
 
-static long call_times(const union argument *a)
+HANDLER(call_times, struct tms *times)
 {
-    if (a[0].pointer != NULL) {
-        memset(a[0].pointer, 0, sizeof(struct tms));
+    if (times != NULL) {
+        *times = (struct tms){0};
     }
     return (long)(clock_read_ns() / NS_PER_CLOCK_TICK);
 }
 
-static long call_getrusage(const union argument *a)
+HANDLER(call_getrusage, int whose, struct rusage *usage)
 {
-    memset(a[1].pointer, 0, sizeof(struct rusage));
+    (void)whose;
+    if (usage == NULL) {
+        return -EFAULT;
+    }
+    memset(usage, 0, sizeof *usage);
     return 0;
 }
 
-static long call_clock_nanosleep(const union argument *a)
+/* No signal ends a sleep, so the time that is left is never written. */
+HANDLER(call_clock_nanosleep, int clock, int flags, const struct timespec *time)
 {
-    const struct timespec *time = a[2].pointer;
+    if (time == NULL) {
+        return -EFAULT;
+    }
     if (clock_is_wrong(time)) {
         return -EINVAL;
     }
-    threads_wait(SLEEPS, (a[1].integer & TIMER_ABSTIME) != 0
-                             ? clock_at_ns(time, clock_is_of_day(a[0].integer))
+    threads_wait(SLEEPS, (flags & TIMER_ABSTIME) != 0
+                             ? clock_at_ns(time, clock_is_of_day(clock))
                              : clock_after_ns(time));
     return 0;
 }
 
-static long call_nanosleep(const union argument *a)
+HANDLER(call_nanosleep, const struct timespec *span)
 {
-    return call_clock_nanosleep(
-        (union argument[]){{.number = CLOCK_MONOTONIC}, {.number = 0}, a[0]});
+    return call_clock_nanosleep(CLOCK_MONOTONIC, 0, span);
 }
 
 const struct call clock_calls[] = {
-    {SYS_clock_gettime, call_clock_gettime},
-    {SYS_clock_getres, call_clock_getres},
-    {SYS_gettimeofday, call_gettimeofday},
-    {SYS_time, call_time},
-    {SYS_times, call_times},
-    {SYS_getrusage, call_getrusage},
-    {SYS_clock_nanosleep, call_clock_nanosleep},
-    {SYS_nanosleep, call_nanosleep},
+    CALL(SYS_clock_gettime, call_clock_gettime),
+    CALL(SYS_clock_getres, call_clock_getres),
+    CALL(SYS_gettimeofday, call_gettimeofday),
+    CALL(SYS_time, call_time),
+    CALL(SYS_times, call_times),
+    CALL(SYS_getrusage, call_getrusage),
+    CALL(SYS_clock_nanosleep, call_clock_nanosleep),
+    CALL(SYS_nanosleep, call_nanosleep),
     {0, NULL},
 };

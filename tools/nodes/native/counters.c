@@ -33,6 +33,7 @@ static long read_counter(struct description *base, void *data, size_t size)
     if (counter->count == MAX_COUNT) {
         description_notify(base);
     }
+    assert(taken <= counter->count);
     counter->count -= taken;
     memcpy(data, &taken, sizeof taken);
     return sizeof taken;
@@ -43,6 +44,7 @@ static long write_counter(struct description *base, const void *data,
 {
     struct counter *counter = (struct counter *)base;
     uint64_t added;
+    assert(counter->count <= MAX_COUNT);
     if (size < sizeof added) {
         return -EINVAL;
     }
@@ -67,6 +69,7 @@ static void close_timer(struct description *base)
     struct counter **link = &timers;
     while (&(*link)->base != base) {
         link = &(*link)->next;
+        assert(*link != NULL);
     }
     *link = (*link)->next;
 }
@@ -105,46 +108,51 @@ uint64_t counters_run(void)
 
 /* --- calls ---------------------------------------------------------------- */
 
-static long call_eventfd2(const union argument *a)
+HANDLER(call_eventfd2, unsigned count, int flags)
 {
-    struct counter *counter = new_counter(&event_type, a[1].integer);
-    counter->count = a[0].flags;
-    counter->is_semaphore = (a[1].integer & EFD_SEMAPHORE) != 0;
-    return descriptors_add(&counter->base, a[1].integer);
+    struct counter *counter = new_counter(&event_type, flags);
+    counter->count = count;
+    counter->is_semaphore = (flags & EFD_SEMAPHORE) != 0;
+    return descriptors_add(&counter->base, flags);
 }
 
-static long call_eventfd(const union argument *a)
+HANDLER(call_eventfd, unsigned count)
 {
-    return call_eventfd2((union argument[]){a[0], {.number = 0}});
+    return call_eventfd2(count, 0);
 }
 
-static long call_timerfd_create(const union argument *a)
+HANDLER(call_timerfd_create, int clock, int flags)
 {
-    struct counter *timer = new_counter(&timer_type, a[1].integer);
-    timer->is_of_day = clock_is_of_day(a[0].integer);
+    struct counter *timer = new_counter(&timer_type, flags);
+    timer->is_of_day = clock_is_of_day(clock);
     timer->due_ns = NEVER;
     timer->next = timers;
     timers = timer;
-    return descriptors_add(&timer->base, a[1].integer);
+    return descriptors_add(&timer->base, flags);
 }
 
-static long call_signalfd4(const union argument *a)
+/* A timer that is never set stands in for the signals that never come. */
+HANDLER(call_signalfd4, int descriptor, const void *mask, size_t mask_size,
+        int flags)
 {
-    return a[0].integer >= 0
-               ? a[0].integer
-               : call_timerfd_create((union argument[]){{.number = 0}, a[3]});
+    (void)mask;
+    (void)mask_size;
+    return descriptor >= 0 ? descriptor
+                           : call_timerfd_create(CLOCK_REALTIME, flags);
 }
 
-static long call_timerfd_gettime(const union argument *a)
+/* `setting` may be NULL here, because timerfd_settime() allows that. */
+HANDLER(call_timerfd_gettime, int descriptor, struct itimerspec *setting)
 {
-    const struct description *base = descriptors_get(a[0].integer);
-    const struct counter *timer = (const struct counter *)base;
+    const struct description *base = descriptors_get(descriptor);
     if (base == NULL || base->type != &timer_type) {
         return base == NULL ? -EBADF : -EINVAL;
     }
+    const struct counter *timer = (const struct counter *)base;
     counters_run();
-    if (a[1].pointer != NULL) {
-        *(struct itimerspec *)a[1].pointer = (struct itimerspec){
+    assert(timer->due_ns > life.now_ns);
+    if (setting != NULL) {
+        *setting = (struct itimerspec){
             clock_span_of(timer->period_ns),
             clock_span_of(timer->due_ns != NEVER ? timer->due_ns - life.now_ns
                                                  : 0)};
@@ -152,35 +160,42 @@ static long call_timerfd_gettime(const union argument *a)
     return 0;
 }
 
-static long call_timerfd_settime(const union argument *a)
+HANDLER(call_timerfd_settime, int descriptor, int flags,
+        const struct itimerspec *setting, struct itimerspec *old_setting)
 {
-    const struct itimerspec wanted = *(const struct itimerspec *)a[2].pointer;
+    if (setting == NULL) {
+        return -EFAULT;
+    }
+    const struct itimerspec wanted = *setting; /* Both may be the same. */
     if (clock_is_wrong(&wanted.it_value) ||
         clock_is_wrong(&wanted.it_interval)) {
         return -EINVAL;
     }
-    long error = call_timerfd_gettime((union argument[]){a[0], a[3]});
+    long error = call_timerfd_gettime(descriptor, old_setting);
     if (error != 0) {
         return error;
     }
-    struct counter *timer = (struct counter *)descriptors_get(a[0].integer);
+    struct counter *timer = (struct counter *)descriptors_get(descriptor);
     uint64_t period_ns = clock_ns_of(&wanted.it_interval);
     timer->count = 0;
     timer->period_ns = period_ns != NEVER ? period_ns : 0;
-    timer->due_ns = clock_ns_of(&wanted.it_value) == 0 ? NEVER
-                    : (a[1].integer & TFD_TIMER_ABSTIME) != 0
-                        ? clock_at_ns(&wanted.it_value, timer->is_of_day)
-                        : clock_after_ns(&wanted.it_value);
+    if (clock_ns_of(&wanted.it_value) == 0) {
+        timer->due_ns = NEVER;
+    } else if ((flags & TFD_TIMER_ABSTIME) != 0) {
+        timer->due_ns = clock_at_ns(&wanted.it_value, timer->is_of_day);
+    } else {
+        timer->due_ns = clock_after_ns(&wanted.it_value);
+    }
     counters_run();
     return 0;
 }
 
 const struct call counters_calls[] = {
-    {SYS_eventfd, call_eventfd},
-    {SYS_eventfd2, call_eventfd2},
-    {SYS_signalfd4, call_signalfd4},
-    {SYS_timerfd_create, call_timerfd_create},
-    {SYS_timerfd_gettime, call_timerfd_gettime},
-    {SYS_timerfd_settime, call_timerfd_settime},
+    CALL(SYS_eventfd, call_eventfd),
+    CALL(SYS_eventfd2, call_eventfd2),
+    CALL(SYS_signalfd4, call_signalfd4),
+    CALL(SYS_timerfd_create, call_timerfd_create),
+    CALL(SYS_timerfd_gettime, call_timerfd_gettime),
+    CALL(SYS_timerfd_settime, call_timerfd_settime),
     {0, NULL},
 };
