@@ -89,6 +89,10 @@ void sim_fs_write(struct sim_fs *fs, struct sim_inode *file, size_t offset,
                   const uint8_t *bytes, size_t size);
 void sim_fs_resize(struct sim_fs *fs, struct sim_inode *file, size_t size);
 
+/* Lets no kill fall just before a change that was made since that moment. A
+ * power failure still can. */
+void sim_fs_continue(struct sim_fs *fs, uint64_t moment);
+
 /* --- syncs; an inode of NULL stands for all ------------------------------- */
 
 /* Returns the number of changes so far, which names what a sync covers. */

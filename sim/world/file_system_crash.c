@@ -35,6 +35,14 @@ static void add_change(struct sim_text *text, const struct sim_fs *fs, size_t i)
     }
 }
 
+void sim_fs_continue(struct sim_fs *fs, uint64_t moment)
+{
+    for (size_t i = fs->n_changes; i > 0 && fs->changes[i - 1].moment >= moment;
+         i--) {
+        fs->changes[i - 1].continues = true;
+    }
+}
+
 bool sim_fs_take_back(struct sim_fs *fs, struct sim_prng *prng,
                       struct sim_text *told)
 {
@@ -46,6 +54,10 @@ bool sim_fs_take_back(struct sim_fs *fs, struct sim_prng *prng,
     if (prng != NULL && first < fs->n_changes) {
         cut += (size_t)sim_prng_below(prng, fs->n_changes - first + 1);
         cut += cut > first && fs->changes[cut - 1].is_joined;
+        while (cut > first && cut < fs->n_changes &&
+               fs->changes[cut].continues) {
+            cut++;
+        }
     }
     bool takes_back = cut < fs->n_changes;
     if (takes_back && cut > first) {

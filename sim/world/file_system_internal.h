@@ -22,6 +22,7 @@ enum fs_change_kind {
 struct fs_change {
     enum fs_change_kind kind;
     bool is_joined; /* to the next one, as the halves of a rename are */
+    bool continues; /* see sim_fs_continue() */
     bool is_chosen; /* see fs__make_chosen_durable() */
     uint64_t moment;
     struct sim_inode *inode;  /* for FS_SYNC, NULL stands for all */

@@ -244,6 +244,20 @@ int64_t files__pwrite(struct sim_kernel *kernel,
     return offset < 0 ? -LINUX_EINVAL : write_at(file, data, &at);
 }
 
+/* A kit finds the changed pages of its maps, but not the order of the stores.
+ * Only all of them together are a state that a killed process can leave. */
+int64_t files__store(struct sim_kernel *kernel,
+                     const struct sim_call_value *arguments)
+{
+    uint64_t moment = sim_fs_moment(kernel->fs);
+    bool joins = arguments[3].number != 0;
+    int64_t result = files__pwrite(kernel, arguments);
+    if (joins) {
+        sim_fs_continue(kernel->fs, moment);
+    }
+    return result;
+}
+
 /* lseek(2) allows a file system to take a whole file for data, with the only
  * hole at its end. */
 int64_t files__seek(struct sim_kernel *kernel,

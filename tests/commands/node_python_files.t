@@ -146,6 +146,19 @@ The count at the start of the file is written after the byte that it counts.
   False True
   True True
 
+The count may also be in another file.
+
+  $ code='files = [open(name, "a+b") for name in ("count", "bytes")]
+  > m, n = (file.truncate(9000) and mmap.mmap(file.fileno(), 0) for file in files)
+  > count, = struct.unpack_from("i", m)
+  > print(count > 0, count == 0 or n[count] == 1)
+  > for count in range(count + 1, 4000):
+  >     struct.pack_into("b", n, count, 1); struct.pack_into("i", m, 0, count)
+  >     if count % 5 == 0: time.sleep(0.01)'
+  $ plan=.often.json lives "$code" "$code" | sort -u
+  False True
+  True True
+
 ## A commit of sqlite3 is atomic under any power failure, and state() can read meanwhile (long)
 
   $ code='db = sqlite3.connect("db"); db.execute("pragma journal_mode=" + os.environ["journal"])

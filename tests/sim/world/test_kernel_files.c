@@ -157,6 +157,33 @@ Test(kernel_files, a_file_that_is_rotated_keeps_one_of_its_names)
     }
 }
 
+Test(kernel_files, a_kill_keeps_joined_stores_together_and_a_power_failure_not)
+{
+    static const char *const outcomes[] = {"....", "abc.", "abcd", "a...",
+                                           "ab.."};
+    unsigned seen[2] = {0, 0};
+    for (uint64_t seed = 1; seed <= 160; seed++) {
+        bool loses_power = seed % 2 == 0;
+        struct pair *pair = pair_new(seed);
+        int fd = durable(pair, "map", "....");
+        call(pair, 1, "store", fd, "a", 0, 0);
+        call(pair, 1, "store", fd, "b", 1, 1);
+        call(pair, 1, "store", fd, "c", 2, 1);
+        call(pair, 1, "store", fd, "d", 3, 0);
+        sim_kernel_end_step(sim_kernel_of(pair->kernels, 1), false);
+        crash(pair, 1, loses_power, SIM_UNFINISHED_RANDOM);
+        restart(pair, 1);
+        unsigned i = 0;
+        for (; !holds(pair, "map", outcomes[i]); i++) {
+            cr_assert_lt(i, 4);
+        }
+        seen[loses_power] |= 1u << i;
+        pair_free(pair);
+    }
+    cr_assert_eq(seen[false], 0x07);
+    cr_assert_eq(seen[true], 0x1f);
+}
+
 Test(kernel_files, a_kill_falls_between_any_two_calls_of_the_last_step)
 {
     static const char *const outcomes[] = {"old", "", "n", "new"};

@@ -393,6 +393,7 @@ HANDLER(call_fallocate, int descriptor, int mode, long offset, long size)
     if (mode != 0) {
         return mode == FALLOC_FL_KEEP_SIZE ? 0 : -EOPNOTSUPP;
     }
+    memory_write_back();
     long error = machine_call("allocate", "in", file->number, offset + size);
     if (error == 0 && files_stat(file->number, "", &status) == 0) {
         memory_note_change(file, status.st_size, 0);

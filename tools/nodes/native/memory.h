@@ -2,7 +2,7 @@
  *
  * A file that is mapped has a copy in memory, which all its maps share. Writes
  * to the file go there too, and what the program changes there is written to
- * the file before any other use of it, and at the end of each step. */
+ * the file before any file is read or changed, and at the end of each step. */
 #ifndef NATIVE_MEMORY_H
 #define NATIVE_MEMORY_H
 
@@ -17,7 +17,8 @@ bool memory_could_hold(const void *data, size_t size);
 /* Returns addresses that nothing has had before. */
 uintptr_t memory_reserve(size_t size);
 
-/* Writes what the program has changed through maps to their files. */
+/* Writes what the program has changed through maps to their files. A kill
+ * keeps all of that or nothing, because the order of the stores is unknown. */
 void memory_write_back(void);
 
 /* Brings the maps of a file up to date after a write. An `offset` of -1 is just

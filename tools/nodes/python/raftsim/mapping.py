@@ -46,17 +46,20 @@ class Copy:
             self.now[part] = self.written[part] = bytes.fromhex(text)
             start += count
 
-    def write_back(self) -> None:
-        """Makes one call, because the order of the changes is not known."""
+    def write_back(self, joins: bool) -> bool:
+        """Returns whether anything has changed. The order of the changes is not known,
+        so a kill keeps all or none."""
         if self.written == self.now:
-            return
+            return False
         with memoryview(self.now) as now:
             start = self.first_change(now, 0, len(now))
             end = self.first_change(now, len(now), 0)
             while start < end:
-                size = machine.call("pwrite", self.number, now[start:end].hex(), start)[0]
+                size = machine.call("store", self.number, now[start:end].hex(), start,
+                                    int(joins))[0]
                 self.written[start:start + size] = now[start:start + size]
                 start += size
+        return True
 
     def first_change(self, now: memoryview, near: int, far: int) -> int:
         while abs(far - near) > 1:
@@ -72,9 +75,10 @@ copies: dict[int, Copy] = {}  # by the file's inode
 
 def write_back() -> None:
     machine.write_back = None
+    has_stored = False
     for inode, copy in list(copies.items()):
         try:
-            copy.write_back()
+            has_stored |= copy.write_back(has_stored)
         except OSError as failure:  # Linux would send SIGBUS
             problems.crashed(failure)
         if all(one.closed for one in copy.maps):

@@ -27,7 +27,7 @@ from .scheduler import scheduler
 ROLES = "follower", "pre-candidate", "candidate", "leader"
 
 ACCESSES = {"read": "read", "pread": "read", "write": "write", "pwrite": "write",
-            "fsync": "sync"}
+            "store": "write", "fsync": "sync"}
 
 UNREACHABLE = errno.EHOSTUNREACH, errno.ENETUNREACH
 
