@@ -20,6 +20,7 @@
 #ifndef SIM_PROGRAM_H
 #define SIM_PROGRAM_H
 
+#include "sim/base/intern.h"
 #include "sim/node.h"
 
 enum sim_storage {
@@ -109,6 +110,8 @@ struct sim_program_start {
     const struct sim_data *data; /* its own, by key */
     size_t n_data;
     struct sim_logs logs;
+    /* The run's commands that a node has got in a shorter form. */
+    struct sim_intern *long_commands;
     struct sim_apply_counts *applies; /* the run's; the node adds to them */
     const struct sim_service_counts *served; /* the run's */
     /* The run's longest sleep or timeout, in virtual time, which the node may

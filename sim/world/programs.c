@@ -75,6 +75,7 @@ bool cluster__begin_program(struct sim_cluster *cluster, uint32_t node,
         .image = image,
         .kernel = machine->kernel,
         .logs = {read_log, is_committed, cluster, node},
+        .long_commands = world_of(cluster)->long_commands,
         .served = &cluster->counts.served,
         .longest_wait_us = &cluster->counts.longest_wait_us,
         .applies = &cluster->counts.applies};

@@ -199,8 +199,10 @@ Two candidates ask at once, and a voter lets go of its mutex between the check a
   $ run asks.json --portable --node './odd gobs 84' | pick '^digits' | sort -u
   digits 70
   digits 72
-  $ refused raftsim run asks.json --node './odd gobs 83'
-  raftsim: --node './odd gobs 83': Options.MaxCommandLength is 83, but a command needs 84 digits. With hex.DecodeString it takes half as many bytes
+  $ run asks.json --node './odd gobs 21' | pick '^digits' | sort -u
+  digits 20
+  $ refused raftsim run asks.json --node './odd gobs 9'
+  raftsim: --node './odd gobs 9': Options.MaxCommandLength is 9, but a command needs 10 digits. With hex.DecodeString it takes half as many bytes
 
 ## Clients that repeat their commands do not bury a slow Raft
 

@@ -7,6 +7,7 @@ command_sources += files(
   'program_answer.c',
   'program_calls.c',
   'program_child.c',
+  'program_commands.c',
   'program_debug.c',
   'program_declare.c',
   'program_doubt.c',

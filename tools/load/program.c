@@ -87,6 +87,7 @@ static bool begin(struct sim_node *base, const struct sim_program_start *start,
     bool is_lent = node->program->traits.storage == SIM_STORAGE_LENT;
     node->first_members = *start->first_members;
     node->logs = start->logs;
+    node->long_commands = start->long_commands;
     node->kernel = start->kernel;
     node->applies = start->applies;
     node->served = start->served;

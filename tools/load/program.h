@@ -34,6 +34,7 @@ bool program_stays_alive(const struct sim_node_type *type);
 /* The limits that a program declares; 0: none. */
 struct program_limits {
     uint64_t min_nodes, max_nodes, max_commands, max_value_bytes;
+    uint64_t max_command_bytes;
     uint64_t timeouts_us; /* the sum of its shortest and longest */
 };
 

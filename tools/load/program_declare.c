@@ -70,6 +70,9 @@ const struct help_line program_declaration_keys[] = {
     {"max_nodes", "Number: the largest, where a scenario has a choice."},
     {"max_commands", "Number: about how many a portable run sends at most."},
     {"max_value_bytes", "Number: the largest value in portable runs."},
+    {"max_command_bytes",
+     "Number, from 5: in every run, the program gets a stand-in of this size "
+     "for each longer command or written value."},
     {"watches",
      "Boolean: when a failure is replayed, some inputs have `\"watch\": "
      "true`, and their answers have `watched`."},
@@ -372,7 +375,16 @@ static void take_object(struct program *program, struct sim_json *json,
         .max_nodes = program__number_or(json, object, "max_nodes", 0),
         .max_commands = program__number_or(json, object, "max_commands", 0),
         .max_value_bytes =
-            program__number_or(json, object, "max_value_bytes", 0)};
+            program__number_or(json, object, "max_value_bytes", 0),
+        .max_command_bytes =
+            program__number_or(json, object, "max_command_bytes", 0)};
+    const struct sim_json_value *command_bytes =
+        program__member(json, object, "max_command_bytes");
+    if (command_bytes != NULL &&
+        program->limits.max_command_bytes < PROGRAM_MIN_COMMAND_BYTES) {
+        sim_json_refuse(json, command_bytes, "at least %u",
+                        PROGRAM_MIN_COMMAND_BYTES);
+    }
     if (program->limits.min_nodes > MAX_MIN_NODES) {
         sim_json_refuse(json, program__member(json, object, "min_nodes"),
                         "at most %u", MAX_MIN_NODES);

@@ -71,14 +71,14 @@ static void close_input(struct sim_json_writer *line)
 
 /* --- start ---------------------------------------------------------------- */
 
-static void put_entry(struct sim_json_writer *line,
-                      const struct sim_entry *entry)
+static void put_entry(struct program_node *node, const struct sim_entry *entry)
 {
+    struct sim_json_writer *line = &node->line;
     struct sim_configuration members;
     sim_json_open_object(line, NULL);
     sim_json_put_number(line, "term", entry->term);
     if (entry->kind == SIM_ENTRY_COMMAND) {
-        sim_json_put_bytes(line, "command", entry->data, entry->size);
+        program__put_command(node, "command", entry->data, entry->size);
     } else if (program__read_members(entry->data, entry->size, &members)) {
         put_members(line, &members);
     }
@@ -102,9 +102,9 @@ static void put_snapshot(struct sim_json_writer *line,
     sim_json_close_object(line);
 }
 
-static void put_image(struct sim_json_writer *line,
-                      const struct sim_image *image)
+static void put_image(struct program_node *node, const struct sim_image *image)
 {
+    struct sim_json_writer *line = &node->line;
     uint64_t covered = image->snapshot.position.index;
     sim_json_put_number(line, "term", image->hard_state.term);
     sim_json_put_number(line, "vote", image->hard_state.vote);
@@ -115,7 +115,7 @@ static void put_image(struct sim_json_writer *line,
     for (uint64_t i = 0; i < image->n_entries; i++) {
         if (image->first_index + i > covered &&
             !sim_answers_log_is_void(image)) {
-            put_entry(line, &image->entries[i]);
+            put_entry(node, &image->entries[i]);
         }
     }
     sim_json_close_list(line);
@@ -172,7 +172,7 @@ void program__put_start(struct program_node *node,
                         options->max_entries_per_message);
     sim_json_put_bool(line, "pre_vote", options->pre_vote);
     sim_json_put_bool(line, "check_quorum", options->check_quorum);
-    put_image(line,
+    put_image(node,
               has_image ? start->image : &(struct sim_image){.n_entries = 0});
     if (start != NULL && node->program->declares) {
         put_declared(node, start);
@@ -210,8 +210,8 @@ static void put_keys(struct program_node *node, const struct sim_input *input)
                          input->message.size);
         break;
     case SIM_INPUT_PROPOSAL:
-        sim_json_put_bytes(line, "command", input->proposal.data,
-                           input->proposal.size);
+        program__put_command(node, "command", input->proposal.data,
+                             input->proposal.size);
         break;
     case SIM_INPUT_WRITTEN:
         node->last_synced = input->written.write_id;

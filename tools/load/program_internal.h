@@ -2,6 +2,7 @@
  *
  *   program.c          the type, a life, a step
  *   program_declare.c  what a program says of itself
+ *   program_commands.c the commands that it sees, and short stand-ins
  *   program_input.c    the lines that it gets
  *   program_answer.c   the lines that it prints
  *   program_calls.c    of those: its system calls
@@ -168,6 +169,7 @@ struct program_node {
     struct sim_node_options options;
     struct sim_configuration first_members;
     struct sim_logs logs;
+    struct sim_intern *long_commands; /* the run's; NULL outside of one */
     struct sim_apply_counts *applies; /* shared by the nodes of the run */
     uint64_t *longest_wait_us;        /* likewise */
     uint64_t speed;
@@ -275,12 +277,6 @@ void program__refuse_unknown(struct sim_json *json,
 struct sim_entry program__entry(const struct program_answer *answer,
                                 const struct sim_json_value *value);
 
-/* Returns the bytes of a string of hexadecimal digits, which the node's answers
- * own, or NULL if the value is anything else. Notes no problem. */
-const uint8_t *program__bytes(const struct program_answer *answer,
-                              const struct sim_json_value *value,
-                              uint32_t *size);
-
 /* Reads what a message is about. */
 void program__message(struct sim_json *json, const struct sim_json_value *value,
                       struct sim_message *message);
@@ -295,6 +291,22 @@ size_t program__write_members(const struct sim_configuration *members,
                               uint8_t *bytes);
 bool program__read_members(const uint8_t *bytes, size_t size,
                            struct sim_configuration *members);
+
+/* --- program_commands.c --------------------------------------------------- */
+
+/* The size of the shortest stand-in for a command. */
+#define PROGRAM_MIN_COMMAND_BYTES 5u
+
+/* Adds a command to `node->line`, or its stand-in if it is too long. */
+void program__put_command(struct program_node *node, const char *name,
+                          const uint8_t *bytes, uint32_t size);
+
+/* Returns the bytes of a string of hexadecimal digits, or the command that they
+ * stand in for. The node's answers own them. Returns NULL if the value is
+ * anything else, and notes no problem. */
+const uint8_t *program__bytes(const struct program_answer *answer,
+                              const struct sim_json_value *value,
+                              uint32_t *size);
 
 /* --- program_declare.c ---------------------------------------------------- */
 

@@ -129,7 +129,7 @@ void program__put_call(struct program_node *node, const struct sim_input *input,
         sim_format("%.*s", (int)command.key_size, (const char *)command.key);
     sim_json_put_text(&node->line, "key", key);
     if (!is_read) {
-        sim_json_put_bytes(&node->line, "value", bytes, size);
+        program__put_command(node, "value", bytes, size);
     }
     free(key);
     *request = (struct program_request){.tag = request->tag,

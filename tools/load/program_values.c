@@ -225,31 +225,6 @@ static void take_members(const struct program_answer *answer,
 
 /* --- entries -------------------------------------------------------------- */
 
-static int digit_of(char c)
-{
-    return c >= '0' && c <= '9'   ? c - '0'
-           : c >= 'a' && c <= 'f' ? c - 'a' + 10
-                                  : -1;
-}
-
-const uint8_t *program__bytes(const struct program_answer *answer,
-                              const struct sim_json_value *value,
-                              uint32_t *size)
-{
-    const char *text = sim_json_string(value);
-    size_t n_digits = text == NULL ? 1 : strlen(text);
-    uint8_t *bytes = sim_answers_own(&answer->node->answers,
-                                     sim_calloc(n_digits / 2 + 1, 1));
-    bool good = n_digits % 2 == 0;
-    for (size_t i = 0; good && i < n_digits; i++) {
-        int digit = digit_of(text[i]);
-        good = digit >= 0;
-        bytes[i / 2] = (uint8_t)(bytes[i / 2] << 4 | (good ? digit : 0));
-    }
-    *size = good ? (uint32_t)(n_digits / 2) : 0;
-    return good ? bytes : NULL;
-}
-
 static struct sim_entry command_of(const struct program_answer *answer,
                                    const struct sim_json_value *command)
 {

@@ -32,6 +32,10 @@ static const struct help_line keys[] = {
     {"state", "`true` if the program has glue that shows its state."},
     {"shows_vote", "`false` if the glue cannot show the vote."},
     {"snapshots", "`true` if the glue shows snapshots."},
+    {"max_command_length",
+     "The most characters that the server takes in a command or `{value}`, "
+     "from 14. Without it, they have up to 340 in tests, and more if a "
+     "scenario has values of over 64 bytes."},
     {"leases", "`true` if the server reads by lease. Tests then keep the "
                "monotonic clocks together."},
     {"client.protocol",

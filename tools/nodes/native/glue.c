@@ -6,15 +6,33 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/memory.h"
 #include "sim/base/text.h"
 #include "tools/nodes/native/settings.h"
 #include "tools/nodes/native/threads.h"
+
+/* The header native.h of earlier versions reads a line in pieces of this size.
+ */
+#define OLD_LINE_BYTES 511u
+
+/* The entries are compared with so many of the latest commands. */
+#define KEPT_COMMANDS 16u
+
+#define DIGITS "0123456789abcdef"
 
 static struct {
     struct description *socket;
     struct thread *reader; /* that blocks in a read of it, or NULL */
     struct byte_buffer to_glue, from_glue;
     bool is_asked; /* and has not answered */
+    uint64_t from; /* of the latest question */
+    bool takes_long_lines;
+
+    /* The digits of the latest commands that it was given in a first life. */
+    char *given[KEPT_COMMANDS];
+    size_t n_given;
+    uint64_t cut_index; /* of an entry with only a beginning of one; or 0 */
+    size_t cut_digits;
 } glue;
 
 /* --- the socket ----------------------------------------------------------- */
@@ -67,6 +85,7 @@ const struct description_type glue_type = {
 
 void glue_connect(struct description *socket)
 {
+    assert(socket != NULL);
     if (glue.socket != NULL && glue.socket != socket) {
         kit_fail("the glue has connected twice");
     }
@@ -80,18 +99,62 @@ bool glue_is_connected(void)
     return glue.socket != NULL;
 }
 
-void glue_tell(const char *format, ...)
+/* --- commands that are cut ------------------------------------------------ */
+
+/* Returns the length of a word with so many digits. */
+static size_t length_of_word(size_t n_digits)
 {
-    char line[512];
-    struct sim_text text = sim_text_in(line, sizeof line);
-    va_list list;
-    va_start(list, format);
-    sim_text_add_list(&text, format, list);
-    va_end(list);
-    if (glue.socket != NULL) {
-        bytes_put(&glue.to_glue, line);
-        bytes_put(&glue.to_glue, "\n");
-        description_notify(glue.socket);
+    return strlen(COMMAND_BEGINNING) + n_digits + strlen(COMMAND_END);
+}
+
+/* In a later life, a cut command may be a torn write, and so a defect. */
+static void remember_command(const char *line)
+{
+    size_t n_digits = 0;
+    const char *digits = glue_find_command(line, &n_digits);
+    if (digits != NULL && life.is_first) {
+        char **slot = &glue.given[glue.n_given++ % KEPT_COMMANDS];
+        free(*slot);
+        *slot = sim_format("%.*s", (int)n_digits, digits);
+    }
+}
+
+/* Returns the digits of a given command that begins with these, or NULL. */
+static const char *given_with(const char *digits, size_t n_digits)
+{
+    for (size_t i = 0; i < lesser(glue.n_given, KEPT_COMMANDS); i++) {
+        if (n_digits > 0 && strncmp(glue.given[i], digits, n_digits) == 0) {
+            return glue.given[i];
+        }
+    }
+    return NULL;
+}
+
+/* A Raft that keeps commands in a buffer of a fixed size cuts each long one at
+ * the same place. Such an entry counts as a no-op, so the Raft would seem to
+ * stall. A single one may be a change that is half made. */
+static void check_entries(const char *answer)
+{
+    for (const char *at = answer;
+         glue.n_given > 0 && (at = strstr(at, COMMAND_BEGINNING)) != NULL;) {
+        at += strlen(COMMAND_BEGINNING);
+        size_t n_digits = strspn(at, DIGITS);
+        const char *whole =
+            at[n_digits] != COMMAND_END[0] ? given_with(at, n_digits) : NULL;
+        if (whole == NULL) {
+            continue;
+        }
+        const char *line = memrchr(answer, '\n', (size_t)(at - answer));
+        uint64_t index = line != NULL ? strtoull(line, NULL, 10) : 0;
+        size_t kept = strlen(COMMAND_BEGINNING) + n_digits;
+        if (n_digits == glue.cut_digits && index != glue.cut_index) {
+            kit_fail("the glue was given a command of %zu characters, but its "
+                     "entry has only the first %zu. If the Raft takes no more, "
+                     "add \"max_command_length\": %zu.",
+                     length_of_word(strlen(whole)), kept, kept);
+        }
+        glue.cut_index = index;
+        glue.cut_digits = n_digits;
     }
 }
 
@@ -116,17 +179,20 @@ static bool take_answer(void)
     return true;
 }
 
-char *glue_ask(uint64_t from)
+/* Zeros fill the number up to the line's size, if that is larger. */
+static char *ask(uint64_t from, size_t line_bytes)
 {
+    static const char verb[] = "state ";
     /* An answer that came late may be older than what the node has done since.
      */
     if (glue.socket == NULL || (glue.is_asked && !take_answer())) {
         return NULL;
     }
     glue.is_asked = true;
-    bytes_put(&glue.to_glue, "state ");
-    bytes_put_number(&glue.to_glue, (int64_t)from);
-    bytes_put(&glue.to_glue, "\n");
+    glue.from = from;
+    bytes_format(&glue.to_glue, "%s%0*llu\n", verb,
+                 (int)(greater(line_bytes, strlen(verb)) - strlen(verb)),
+                 (unsigned long long)from);
     if (glue.reader != NULL) {
         threads_run_only(glue.reader);
     } else {
@@ -135,6 +201,68 @@ char *glue_ask(uint64_t from)
         }
     }
     return take_answer() ? glue.from_glue.data : NULL;
+}
+
+char *glue_ask(uint64_t from)
+{
+    assert(current == NULL);
+    char *answer = ask(from, 0);
+    if (answer != NULL) {
+        check_entries(answer);
+    }
+    return answer;
+}
+
+/* --- other lines ---------------------------------------------------------- */
+
+/* Asks for the state in a line of this size. Returns how many threads the glue
+ * has started for it, or -1 if it is blocked. */
+static int count_threads_for(size_t line_bytes)
+{
+    int before = threads_next_id();
+    bool answers = glue.reader != NULL && glue.to_glue.size == 0 &&
+                   ask(glue.from, line_bytes) != NULL;
+    return answers ? threads_next_id() - before : -1;
+}
+
+/* The earlier header takes the newline after a full piece for a line of its
+ * own, and starts a thread for that. To any other glue, both questions mean the
+ * same. */
+static void check_long_line(const char *line)
+{
+    size_t n_digits = 0;
+    int for_short = count_threads_for(0);
+    int for_long = for_short >= 0 ? count_threads_for(OLD_LINE_BYTES) : -1;
+    if (for_long > for_short && glue_find_command(line, &n_digits) != NULL) {
+        size_t length = length_of_word(n_digits);
+        size_t most = OLD_LINE_BYTES - (strlen(line) - length);
+        kit_fail("the glue was built with an earlier <raftsim/native.h>, which "
+                 "cuts a command of %zu characters to %zu. Build it again, or "
+                 "add \"max_command_length\": %zu.",
+                 length, most, most);
+    }
+    glue.takes_long_lines = for_long >= 0;
+}
+
+void glue_tell(const char *format, ...)
+{
+    struct sim_text line = {0};
+    va_list list;
+    assert(current == NULL);
+    va_start(list, format);
+    sim_text_add_list(&line, format, list);
+    va_end(list);
+    assert(strchr(line.bytes, '\n') == NULL);
+    if (line.size > OLD_LINE_BYTES && !glue.takes_long_lines) {
+        check_long_line(line.bytes);
+    }
+    if (glue.socket != NULL) {
+        remember_command(line.bytes);
+        bytes_add(&glue.to_glue, line.bytes, line.size);
+        bytes_put(&glue.to_glue, "\n");
+        description_notify(glue.socket);
+    }
+    free(line.bytes);
 }
 
 void glue_note_send(void)
@@ -148,7 +276,7 @@ const char *glue_find_command(const char *text, size_t *size)
 {
     while ((text = strstr(text, COMMAND_BEGINNING)) != NULL) {
         text += strlen(COMMAND_BEGINNING);
-        *size = strspn(text, "0123456789abcdef");
+        *size = strspn(text, DIGITS);
         if (*size > 0 && *size % 2 == 0 && text[*size] == COMMAND_END[0]) {
             return text;
         }

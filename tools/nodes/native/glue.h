@@ -18,12 +18,13 @@ void glue_connect(struct description *socket);
 
 bool glue_is_connected(void);
 
-/* Sends a line. */
+/* Sends a line of any length. Ends the command if the glue would cut it. */
 __attribute__((format(printf, 1, 2))) void glue_tell(const char *format, ...);
 
 /* Asks for the state, with the entries from an index on. Returns the answer,
  * without its last line, and valid until the next call; or NULL if the glue is
- * blocked. Other threads run only if the glue has none of its own. */
+ * blocked. Other threads run only if the glue has none of its own. Ends the
+ * command if the entries show that the Raft cuts commands. */
 char *glue_ask(uint64_t from);
 
 /* Lets the scheduler look at the state after a thread has sent something, if

@@ -126,6 +126,10 @@ static void declare(struct byte_buffer *line)
     put_name(line);
     bytes_put(line, "\"binary\":");
     bytes_put_quoted(line, fingerprint());
+    if (settings.max_command_bytes > 0) {
+        bytes_format(line, ",\"max_command_bytes\":%zu",
+                     settings.max_command_bytes);
+    }
     bytes_format(
         line,
         ",\"stays_alive\":true,\"calls\":true,\"storage\":\"files\","

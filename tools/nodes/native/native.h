@@ -43,7 +43,8 @@ struct raftsim_glue {
 
     /* Makes the leader append a command, a word of letters and digits that it
      * may wrap. Each call has its own thread, and may block. The word is valid
-     * until it returns. With a "client" in the settings, this may be NULL. */
+     * until it returns, and has any length unless "max_command_length" is set.
+     * With a "client" in the settings, this may be NULL. */
     void (*propose)(void *raft, const char *command);
 
     /* Takes a snapshot, in a thread of its own. It may be NULL. */
@@ -85,10 +86,13 @@ static inline void raftsim_entry(struct raftsim_view *view, uint64_t index,
                               (text[end] >= 'a' && text[end] <= 'f'))) {
             end++;
         }
+        /* The kit also gets a word without its end, to say that it was cut. */
+        fwrite(text + at, 1, end - at, view->out);
         if (end < size && text[end] == 'x') {
-            fwrite(text + at, 1, end + 1 - at, view->out);
+            fputc('x', view->out);
             break;
         }
+        fputc(' ', view->out);
     }
     fputc('\n', view->out);
 }
@@ -97,7 +101,7 @@ static inline void raftsim_entry(struct raftsim_view *view, uint64_t index,
 
 struct raftsim__work {
     struct raftsim_glue glue;
-    char line[512];
+    char *line; /* It belongs to the thread that has this. */
 };
 
 static inline int raftsim__start(void *(*function)(void *),
@@ -110,21 +114,42 @@ static inline int raftsim__start(void *(*function)(void *),
         free(copy);
         return -1;
     }
-    return pthread_detach(thread);
+    pthread_detach(thread);
+    return 0;
 }
 
 static inline void *raftsim__carry_out(void *argument)
 {
     struct raftsim__work *work = (struct raftsim__work *)argument;
-    work->line[strcspn(work->line, "\n")] = '\0';
     if (strncmp(work->line, "propose ", 8) == 0 && work->glue.propose != NULL) {
         work->glue.propose(work->glue.raft, work->line + 8);
     } else if (strcmp(work->line, "compact") == 0 &&
                work->glue.compact != NULL) {
         work->glue.compact(work->glue.raft);
     }
+    free(work->line);
     free(work);
     return NULL;
+}
+
+/* Returns a line without its newline, to be freed, or NULL at the end. */
+static inline char *raftsim__read_line(FILE *in)
+{
+    char *line = NULL;
+    for (size_t size = 0, room = 512;; room *= 2) {
+        char *longer = (char *)realloc(line, room);
+        if (longer == NULL ||
+            fgets(longer + size, (int)(room - size), in) == NULL) {
+            free(longer != NULL ? longer : line);
+            return NULL;
+        }
+        line = longer;
+        size += strcspn(line + size, "\n");
+        if (line[size] == '\n') {
+            line[size] = '\0';
+            return line;
+        }
+    }
 }
 
 static inline void *raftsim__listen(void *argument)
@@ -140,15 +165,15 @@ static inline void *raftsim__listen(void *argument)
                    ? fdopen(stream, "r")
                    : NULL;
     struct raftsim_view view = {in != NULL ? fdopen(dup(stream), "w") : NULL};
-    while (view.out != NULL &&
-           fgets(work->line, sizeof work->line, in) != NULL) {
+    while (view.out != NULL && (work->line = raftsim__read_line(in)) != NULL) {
         if (strncmp(work->line, "state ", 6) == 0) {
             work->glue.show(work->glue.raft, strtoull(work->line + 6, NULL, 10),
                             &view);
             fputs(".\n", view.out);
             fflush(view.out);
-        } else {
-            raftsim__start(raftsim__carry_out, work);
+            free(work->line);
+        } else if (raftsim__start(raftsim__carry_out, work) != 0) {
+            free(work->line);
         }
     }
     free(work);
@@ -159,7 +184,7 @@ static inline void *raftsim__listen(void *argument)
  * lives. Returns 0, or -1 if no thread can be started. */
 static inline int raftsim_serve(struct raftsim_glue glue)
 {
-    struct raftsim__work work = {glue, ""};
+    struct raftsim__work work = {glue, NULL};
     return getenv("RAFTSIM_NODE") != NULL
                ? raftsim__start(raftsim__listen, &work)
                : 0;

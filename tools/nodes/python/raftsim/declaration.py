@@ -14,6 +14,9 @@ from .pipe import Json
 MAX_COMMANDS = 200
 MAX_VALUE_BYTES = 64
 
+# raftsim's shortest commands have five bytes, and a word has two digits for each.
+MIN_COMMAND_LENGTH = 14
+
 METHODS = {
     "start": "(self): start the server of node self.me, as your main program does",
     "state": "(self): return role, term, vote, log, number_of_committed_entries",
@@ -40,6 +43,16 @@ def timeouts_us(kind: type[Node]) -> list[int]:
             "and the longest election timeout of your Raft, in seconds, as in "
             "'election_timeout = 0.15, 0.3'.")
     return [round(seconds * 1e6) for seconds in timeouts]
+
+
+def command_limit(kind: type[Node]) -> Json:
+    length: Any = kind.max_command_length
+    if length is None:
+        return {}
+    if not isinstance(length, int) or length < MIN_COMMAND_LENGTH:
+        problems.mistake(f"{kind.__name__}.max_command_length is {length!r}. Set it to a "
+                         f"whole number from {MIN_COMMAND_LENGTH} on, or remove it.")
+    return {"max_command_bytes": (length - len("cmdx")) // 2}
 
 
 def check_methods(kind: type[Node]) -> None:
@@ -76,4 +89,5 @@ def declare(kind: Any) -> Json:
             "storage": "files", "election_timeout_us": timeouts_us(kind),
             "min_nodes": kind.min_nodes, "stays_alive": True,
             "max_commands": MAX_COMMANDS, "max_value_bytes": MAX_VALUE_BYTES,
+            **command_limit(kind),
             **({"max_nodes": kind.max_nodes} if kind.max_nodes else {})}

@@ -33,6 +33,10 @@ class Node:
     min_nodes = 1
     max_nodes: int | None = None
 
+    # The most characters that the Raft takes in a command or a value, from 14. Without
+    # it, they have up to 340 in 'raftsim test'.
+    max_command_length: int | None = None
+
     # False if state() cannot tell the vote, which is then not checked.
     shows_vote = True
 

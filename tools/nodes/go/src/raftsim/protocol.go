@@ -16,6 +16,9 @@ const (
 	// values: four digits for each byte of a value.
 	commandDigits = 80
 	headerDigits  = 64
+
+	// raftsim gives a stand-in for a command that is too long, of at least five bytes.
+	minCommandDigits = 10
 )
 
 type input struct {
@@ -135,9 +138,12 @@ func (o *Options) declaration() map[string]interface{} {
 	}
 	if o.MaxCommandLength >= commandDigits+4 {
 		declared["max_value_bytes"] = (o.MaxCommandLength - commandDigits) / 4
+	}
+	if o.MaxCommandLength >= minCommandDigits {
+		declared["max_command_bytes"] = o.MaxCommandLength / 2
 	} else if o.MaxCommandLength != 0 {
 		Fail("Options.MaxCommandLength is %d, but a command needs %d digits. "+
-			"With hex.DecodeString it takes half as many bytes", o.MaxCommandLength, commandDigits+4)
+			"With hex.DecodeString it takes half as many bytes", o.MaxCommandLength, minCommandDigits)
 	}
 	if o.Name != "" {
 		declared["name"] = o.Name

@@ -32,7 +32,7 @@ type Options struct {
 
 	// Limits for the runs of 'raftsim test'.
 	MaxCommands      int // about so many in a run (default: 200)
-	MaxCommandLength int // digits of one, from 84 (default: 336)
+	MaxCommandLength int // digits of one, from 10 (default: 336)
 
 	// ScratchFiles keeps files off the simulated disk, so that each life begins
 	// without any. It is for a Raft that has another store, and logs to files.

@@ -50,7 +50,11 @@ func (n *Node) put(in *input) {
 
 func (n *Node) get(in *input) {
 	value, err := n.raft.Get(in.Key)
-	if err == nil && value != "" && len(known(value)) < headerDigits {
+	least := headerDigits
+	if most := n.options.MaxCommandLength / 2 * 2; most != 0 && most < least {
+		least = most
+	}
+	if err == nil && value != "" && len(known(value)) < least {
 		doubt("reads", fmt.Sprintf(`Get returned %.80q. Return the value that Put was given, or "" if the `+
 			"server says that the key has none. Return an error if the server refuses, fails or does not answer", value),
 			fmt.Sprintf("Get returned a value that no client has written: %.80q", value))
