@@ -386,7 +386,7 @@ A server that takes no write may as well be broken, so that fails, with its last
   $ glue 'follower 1 0 0|1 0 first'
   the glue has told "1 0 first". An entry should be its index, its term and any text. Both numbers count from 1.
   $ glue 'follower 1 0 0|2 1 second'
-  the glue has told "2 1 second", but the next entry is 1. Show all entries from the index that it is given, or else the snapshot that covers them.
+  the glue has told "2 1 second". The next entry is 1. Show all entries from the index that it is given, or else the snapshot that covers them.
   $ glue 'follower 1 0 5|snapshot 5 1'
   the glue shows a snapshot. Add "snapshots": true.
   $ glue 'follower 1 0 5|snapshot 5 1' -e '1a"snapshots": true,'
@@ -408,7 +408,7 @@ Its lines may end in CR LF, and an empty one does not end the log.
   $ trick "nothing 'follower 1 0 0\\\\r|snapshot 0 0\\\\r|1 1 cmd00x\\\\r|\\\\r'"; verdict idle.json
   AS EXPECTED
   $ glue 'follower 1 0 0|1 1 first||3 1 third'
-  the glue has told "3 1 third", but the next entry is 2. Show all entries from the index that it is given, or else the snapshot that covers them.
+  the glue has told "3 1 third". The next entry is 2. Show all entries from the index that it is given, or else the snapshot that covers them.
 
 ## A failure is swept, replayed, explained and viewed
 

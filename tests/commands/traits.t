@@ -91,7 +91,7 @@ A wrong numbering is still one.
 
   $ sed -i 's/raft.vote/raft.vote and raft.vote - 1/' mine.py
   $ raftsim run turns.json --node ./mine.py 2>&1 | pick -o 'node . campaigns.*from 1'
-  node 1 campaigns, and its vote in state() is 0. raftsim numbers nodes from 1
+  node 3 campaigns, and its vote in state() is 2. raftsim numbers nodes from 1
   [2]
 
 ## A Raft may write 0 for no vote, and note its own only when it wins

@@ -38,9 +38,10 @@ const struct help_line program_answer_keys[] = {
                "answer to the very first `start`."},
     {"applied", "Number, in place of `apply`: the last applied index."},
     {"unfinished",
-     "Boolean, with `shows_variables`: a thread may be in [the middle of a "
-     "change](#half-made-changes), because it holds a lock, waits for the disk "
-     "or is held up."},
+     "Boolean, with `shows_variables`: a thread may be in the middle of a "
+     "change, because it holds a lock, waits for the disk or is held up. A "
+     "half-made change counts only when the node has let the world depend on "
+     "it, or when a restart recovers it."},
     {"sent_to", "List, with `shows_variables`: the nodes to which it has "
                 "written in this step."},
     {"ready",

@@ -45,8 +45,10 @@ const struct help_line program_declaration_keys[] = {
      "answers have no state, and it is held to its `results` alone."},
     {"shows_variables",
      "Boolean, with a `storage`: its answers have the Raft's variables as they "
-     "are, also in [the middle of a change](#half-made-changes). They need "
-     "`commit`, up to which raftsim applies the log."},
+     "are, also in the middle of a change. They need `commit`, up to which "
+     "raftsim applies the log. To name a role, the program may print "
+     "`[\"role\",\"LeaderState\"]`, and gets `[\"leader\"]`, or `[]` for an "
+     "unknown name."},
     {"opaque_messages",
      "Boolean: all its messages have the kind `other`. 'raftsim test' then "
      "names the rules that this turns off."},

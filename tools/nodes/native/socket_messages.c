@@ -94,7 +94,7 @@ static long try_send(struct description *base, void *argument)
     transfer->done += (size_t)result;
     if (is_remote(to) && !socket->is_quiet) {
         traffic.is_begun = true;
-        sim_set_add(&traffic.told, to);
+        sim_set_add(&traffic.sent_to, to);
         glue_note_send();
     }
     return (size_t)result < size ? -EAGAIN : 0;
