@@ -108,7 +108,7 @@ Node 2 campaigns twice, so that its variable does not change, and then hears fro
 
 A vote that is cleared for a new term is none of these, nor is one that only a log for people follows.
 
-  $ raft 's/self.vote not in (None, request."from".)/False/'; guilty $churn
+  $ raft 's/self.vote not in (None, request."from".)/False/'; guilty test/churn --portable
       In step N, node N votes for N:
         >     self.vote = request["from"]
   $ sed -i 's|"rate": "50/s"}|"clients": 0}, "expect": {"progress_within": "never"}|' restart.json
@@ -135,8 +135,8 @@ A vote that is cleared for a new term is none of these, nor is one that only a l
 
 ## An entry that a deposed leader appends is blamed on that statement
 
-  $ raft ''; DEFECT=race found test/churn --portable | sed -n '2,3p; />/p'
-      In step N, node 3 appends to its log at index 10:
+  $ raft ''; DEFECT=race found $churn | sed -n '2,3p; />/p'
+      In step N, node 4 appends to its log at index 4:
         threaded_raft.py:N, in Raft.append
         >     self.log.append([self.term, command])
 

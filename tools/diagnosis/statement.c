@@ -48,11 +48,12 @@ static struct diagnosis_place place_of(struct diagnosis *diagnosis,
 
 /* --- the change ----------------------------------------------------------- */
 
-/* A kit may show a term, a vote or a role later than its statement ran. */
+/* A half-made change may count later than its statement ran. Only these kinds
+ * are looked for in earlier steps, because their values identify them. */
 static bool may_show_late(enum sim_deed_kind kind)
 {
     return kind == SIM_DEED_TERM || kind == SIM_DEED_VOTE ||
-           kind == SIM_DEED_ROLE;
+           kind == SIM_DEED_ROLE || kind == SIM_DEED_APPEND;
 }
 
 static bool is_deed(const struct watched_item *item,
