@@ -266,6 +266,23 @@ static enum sim_role role_that_counts(const struct program_node *node,
     return counts ? now.role : SIM_FOLLOWER;
 }
 
+/* Returns the vote that counts while an unfinished node shows another one than
+ * it has `given` in this term. */
+static uint32_t unfinished_vote(const struct program_view *view,
+                                const struct sight *sight, uint32_t given)
+{
+    const uint32_t vote = sight->state.vote;
+    /* A second vote may be that of the next term, which is set first. It counts
+     * if it outlasts a step in which the node wrote to that candidate, and any
+     * wait for the disk. */
+    if (given != SIM_NONE || view->has_sent_vote) {
+        bool has_lasted = given != SIM_NONE && !sight->is_syncing &&
+                          view->has_sent_last_vote && vote == view->last.vote;
+        return has_lasted ? vote : given;
+    }
+    return view->has_old_vote ? SIM_NONE : vote;
+}
+
 static uint32_t vote_that_counts(const struct program_node *node,
                                  const struct sight *sight, enum sim_role role)
 {
@@ -296,15 +313,7 @@ static uint32_t vote_that_counts(const struct program_node *node,
     if (!sight->is_unfinished) {
         return view->has_old_vote && role == SIM_FOLLOWER ? given : vote;
     }
-    /* A second vote may be that of the next term, which is set first. It counts
-     * if it outlasts a step in which the node wrote to that candidate, and any
-     * wait for the disk. */
-    if (given != SIM_NONE || view->has_sent_vote) {
-        bool has_lasted = given != SIM_NONE && !sight->is_syncing &&
-                          view->has_sent_last_vote && vote == view->last.vote;
-        return has_lasted ? vote : given;
-    }
-    return view->has_old_vote ? SIM_NONE : vote;
+    return unfinished_vote(view, sight, given);
 }
 
 /* Notes a vote that waits, and returns true, if the node has written to its

@@ -24,7 +24,8 @@ class Node(module("node").Node):
 def step(role="follower", term=1, vote=None, log=(), commit=0, sent_to=(), busy=False):
     """Returns a step that ends in this state. The node has written to the nodes `sent_to`
     in it. If it is `busy`, a thread is in the middle of a change."""
-    return {"state": (role, term, vote, log, commit), "sent_to": set(sent_to), "busy": busy}
+    return {"state": (role, term, vote, log, commit), "sent_to": set(sent_to),
+            "busy": busy}
 
 
 FRESH = step(term=0)

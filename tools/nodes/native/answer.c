@@ -26,7 +26,9 @@ void answer_put_text(struct sim_json_writer *writer, const char *name,
 {
     char *plain = sim_strdup(text);
     for (char *at = plain; *at != '\0'; at++) {
-        *at = *at >= ' ' && *at <= '~' ? *at : '?';
+        if (*at < ' ' || *at > '~') {
+            *at = '?';
+        }
     }
     sim_json_put_text(writer, name, plain);
     free(plain);

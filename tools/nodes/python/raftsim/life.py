@@ -101,15 +101,15 @@ class Life:
         except BaseException as error:
             if not isinstance(error, SystemExit) or error.code:
                 if self.starting and self.is_started_wrongly(error):
-                    problems.doubt("commands", problems.text_of("start()", error,
-                                                             problems.advice_for(error)))
+                    advice = problems.advice_for(error)
+                    problems.doubt("commands", problems.text_of("start()", error, advice))
                 problems.crashed(error)
         while True:
             scheduler.block((), None)
 
     def is_started_wrongly(self, error: BaseException) -> bool:
-        """Tells whether start() may be to blame. Another node than 1 fails where node 1 has
-        started. That is the Raft's fault, unless it counts its nodes from 0."""
+        """Tells whether start() may be to blame. Another node than 1 fails where node 1
+        has started. That is the Raft's fault, unless it counts its nodes from 0."""
         node = self.node
         if isinstance(error, OSError) and error.errno in (errno.EIO, errno.ENOSPC):
             return False  # a fault of the disk

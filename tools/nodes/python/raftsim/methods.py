@@ -13,7 +13,8 @@ from .threads import threads
 Ended = Callable[[Any, BaseException | None], None]
 
 # What has to work in a run without faults, if a method is not to be blamed.
-PARTS = {"propose": "commands", "write": "writes", "read": "reads", "compact": "snapshots"}
+PARTS = {"propose": "commands", "write": "writes", "read": "reads",
+         "compact": "snapshots"}
 
 # asyncio does not keep its tasks alive.
 tasks: set[Any] = set()

@@ -100,8 +100,8 @@ class Observer:
     def refuse_error(self, is_first: bool, call: str, error: Exception,
                      advice: str = "") -> NoReturn:
         problems.show(error)
-        self.refuse(is_first or isinstance(error, NameError) and problems.is_in_glue(error),
-                    problems.text_of(call, error), advice)
+        is_typo = isinstance(error, NameError) and problems.is_in_glue(error)
+        self.refuse(is_first or is_typo, problems.text_of(call, error), advice)
 
     def whole_number(self, value: Any, kind: str, what: str, advice: str,
                      later: str) -> int:
@@ -212,7 +212,8 @@ class Observer:
                         not begins_after(index) or count < index
                         and any("command" in entry for entry in self.log[count:index])):
                     problems.doubt(
-                        "snapshots", f"snapshot() says that {index} entries come before the "
+                        "snapshots",
+                        f"snapshot() says that {index} entries come before the "
                         f"log in state(), but that has lost {count}. If your indexes "
                         "begin at 0, add 1. Leave a placeholder and older entries out of "
                         "the log.")
@@ -259,8 +260,8 @@ class Observer:
             if new[:len(rest)] == rest and (rest or may_be_all and dropped >= 5):
                 problems.doubt(
                     "snapshots", f"the log in state() has lost its first {dropped} "
-                    "entries, as by a snapshot. Define snapshot(self) to return the index "
-                    "and term of the last entry that is gone.")
+                    "entries, as by a snapshot. Define snapshot(self) to return the "
+                    "index and term of the last entry that is gone.")
                 problems.invalid("its log has lost its first entries. If that is a "
                                  "snapshot, define snapshot(self)")
 
@@ -304,7 +305,8 @@ class Observer:
     def check_first(self, term: int, commit: int) -> None:
         """A mistake in counting entries shows before the first election."""
         if term == 0 and commit > 0 and not self.log and self.is_untried("state"):
-            problems.doubt("commands", f"state() says that {commit} entries are committed "
+            problems.doubt("commands",
+                           f"state() says that {commit} entries are committed "
                            f"in an empty log. Subtract {commit} from its last value.")
 
     def check_numbering(self, role: str, term: int, name: Any, vote: int,

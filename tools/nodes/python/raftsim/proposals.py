@@ -57,7 +57,8 @@ class Proposals:
             return (f"the log grows, but entry() returns no command: for "
                     f"{elements[-1]!r:.120} it returned "
                     f"{self.node.entry(elements[-1])!r:.120}. Its second value must "
-                    f"contain the text that {self.name}() was given; decode it if need be.")
+                    f"contain the text that {self.name}() was given; decode it if "
+                    "need be.")
         if self.error is not None:
             is_async = inspect.iscoroutinefunction(getattr(self.node, self.name))
             return problems.text_of(
