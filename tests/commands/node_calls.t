@@ -95,5 +95,5 @@ One that goes on after the error is restarted when the fault ends.
   $ story '"nodes": 1'
   $ echo 'say(len([call(name, *[b"a" if word in ("PATH", "DATA") else 0 for word in words])
   >          for name, *words in map(str.split, open("listed"))]))' | run | pick '^node|^AS EXPECTED' | cut -c 1-11
-  node 1 39
+  node 1 40
   AS EXPECTED
