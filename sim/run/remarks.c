@@ -89,6 +89,28 @@ static void remark_host(const struct sim_cluster *cluster,
     }
 }
 
+/* Remarks on disks that a program with data of its own does not get. */
+static void remark_storage(const struct sim_cluster *cluster,
+                           struct sim_remarks *remarks)
+{
+    const struct sim_scenario *scenario = cluster->scenario;
+    bool lies = false;
+    for (uint32_t node = 1; node <= scenario->nodes; node++) {
+        lies = lies || sim_scenario_disk(scenario, node).fsync_lie_ppm > 0;
+    }
+    if (lies && cluster->traits.owns_storage) {
+        sim_remarks_add(remarks, SIM_REMARK_NO_EFFECT, "/disk/fsync_lies",
+                        "no fsync lied, because the program stores its data "
+                        "itself");
+    }
+    if (scenario->n_initial > 0 && cluster->traits.owns_storage &&
+        cluster->traits.refuses_initial_logs) {
+        sim_remarks_add(remarks, SIM_REMARK_NO_EFFECT, "/initial",
+                        "all disks began empty, because the program stores its "
+                        "data itself");
+    }
+}
+
 /* Adds the remarks on the scenario's text, unless the run has better ones. */
 static void remark_text(const struct sim_scenario *scenario,
                         struct sim_remarks *remarks)
@@ -116,6 +138,7 @@ void sim_simulation_remark(struct sim_simulation *simulation,
         remark_script(simulation, remarks);
         remark_chances(simulation, remarks);
         remark_host(simulation->cluster, remarks);
+        remark_storage(simulation->cluster, remarks);
     }
     if (simulation->ended && simulation->cluster->traits.is_black_box &&
         !simulation->has_served) {
