@@ -34,3 +34,30 @@ If raftsim is the storage, the checksums are its own.
   > done
   no fsync lied all disks began empty FAILED
   AS EXPECTED
+
+## A setting wins over the limits of a program, and over what --portable changes
+
+  $ scenario '"workload": {"value_bytes": 100}, "expect": {"commits_at_least": 1000}' >s.json
+  $ sed 's/"stays_alive": True/&, "max_value_bytes": 8, "max_commands": 10, "min_nodes": 3, "assumes": ["fifo"]/' ../tools/nodes/template.py >small.py
+  $ adapted() { # Prints the scenario of a run that fails at once.
+  >   rm -rf f; raftsim sweep s.json --portable --seeds 1..1 --node "$python -S small.py" -f f --set expect.elections_at_most=0 "$@" >/dev/null 2>&1
+  >   $python -c 'import json, sys; s = json.load(sys.stdin)["scenario"]; print(*(s.get(key) for key in ("workload", "network", "expect", "faults")))' <f/*.json
+  > }
+  $ adapted
+  {'value_bytes': 8, 'rate': '10.000/s'} None {'keeps_promises': True, 'elections_at_most': 0} None
+  $ adapted --set workload.value_bytes=200 --set network.fifo=false --set network.bandwidth=1MB/s
+  {'value_bytes': 200, 'rate': '10.000/s'} {'fifo': False, 'bandwidth': '1MB/s'} {'keeps_promises': True, 'elections_at_most': 0} None
+  $ adapted --set 'workload={rate:20/s}' --set 'faults=[{at:1ms,crash:3}]'
+  {'rate': '20/s', 'value_bytes': 8} None {'keeps_promises': True, 'elections_at_most': 0} [{'at': '1ms', 'crash': 3, 'optional': True}]
+  $ adapted --set workload.rate=null
+  {'value_bytes': 8} None {'keeps_promises': True, 'elections_at_most': 0} None
+
+## A setting that cannot take effect is refused
+
+  $ sed 's/"stays_alive": True/&, "min_nodes": 3/' ../tools/nodes/template.py >three.py; scenario >s.json
+  $ refused raftsim run s.json --portable --node "$python -S three.py" --set nodes=2
+  raftsim: --set 'nodes=2': the node declares that it needs a larger cluster
+  $ refused raftsim run s.json --election-timeout 1s --set 'raft={election_timeout:200ms}'
+  raftsim: --set 'raft={election_timeout:200ms}': the node keeps timeouts of its own, to which all times are scaled; change them in its code
+  $ refused raftsim test -q --set expect.keeps_rules=false
+  raftsim: --set 'expect.keeps_rules=false': --rules and 'raftsim test' check the rules; waive one with --allow

@@ -299,8 +299,11 @@ static char *adapt(const struct run_request *request, char *bytes, size_t *size)
         return bytes;
     }
     if (request->portable && request->type != NULL) {
+        cJSON *set = cJSON_Duplicate(tree, 1);
         adapt_make_portable(tree, request->type);
         adapt_to_limits(tree, program_limits(request->type));
+        settings_restore(&request->set, set, tree);
+        cJSON_Delete(set);
     }
     if (request->election_timeout_us > 0) {
         adapt_scale(tree, request->election_timeout_us);
@@ -312,9 +315,53 @@ static char *adapt(const struct run_request *request, char *bytes, size_t *size)
     return bytes;
 }
 
+/* Returns why a setting cannot take effect in any scenario, or NULL. */
+static const char *conflict_of(const struct run_request *request,
+                               const char *word)
+{
+    cJSON *timeout = settings_value(word, "raft.election_timeout");
+    cJSON *heartbeat = settings_value(word, "raft.heartbeat_interval");
+    cJSON *rules = settings_value(word, "expect.keeps_rules");
+    cJSON *nodes = settings_value(word, "nodes");
+    const char *conflict = NULL;
+    if (request->election_timeout_us > 0 &&
+        (timeout != NULL || heartbeat != NULL)) {
+        conflict = "the node keeps timeouts of its own, to which all times are "
+                   "scaled; change them in its code";
+    } else if (request->rules && cJSON_IsFalse(rules)) {
+        conflict = "--rules and 'raftsim test' check the rules; waive one with "
+                   "--allow";
+    } else if (request->portable && request->type != NULL &&
+               cJSON_IsNumber(nodes) &&
+               nodes->valuedouble <
+                   (double)program_limits(request->type).min_nodes) {
+        conflict = "the node declares that it needs a larger cluster";
+    }
+    cJSON_Delete(timeout);
+    cJSON_Delete(heartbeat);
+    cJSON_Delete(rules);
+    cJSON_Delete(nodes);
+    return conflict;
+}
+
+static bool can_set(const struct run_request *request)
+{
+    for (size_t i = 0; i < request->set.count; i++) {
+        const char *conflict = conflict_of(request, request->set.argv[i]);
+        if (conflict != NULL) {
+            return options_refuse("set", request->set.argv[i], "%s", conflict);
+        }
+    }
+    return true;
+}
+
 char *run_request_edit(const struct run_request *request, const char *path,
                        char *bytes, size_t *size)
 {
+    if (!can_set(request)) {
+        free(bytes);
+        return NULL;
+    }
     bytes = settings_apply(&request->set, path, bytes, size);
     if (bytes == NULL) {
         return NULL;

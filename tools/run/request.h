@@ -114,7 +114,7 @@ static const struct option_row run_request_rows[] = {
              "does. The counts and deadlines of \"expect\" are dropped, all "
              "steps are optional, and \"keeps_promises\" is set. Messages stay "
              "in order for a node that assumes so, and links are not narrow "
-             "for one without back pressure."},
+             "for one without back pressure. Keys of --set keep their values."},
     {.name = "election-timeout",
      .value = "TIME",
      .type = &request_election_timeout,

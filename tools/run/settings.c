@@ -196,6 +196,28 @@ static bool edit_within(struct edit *edit, size_t i, cJSON *container)
 }
 /* NOLINTEND(misc-no-recursion) */
 
+cJSON *settings_value(const char *word, const char *path)
+{
+    struct sim_text problem = {0};
+    struct edit edit = {.problem = &problem};
+    struct key_path wanted = {.count = 0};
+    cJSON *tree = cJSON_CreateObject();
+    cJSON *value = NULL;
+    edit.value = settings_read(word, &edit.path, &problem);
+    if (edit.value != NULL && edit_within(&edit, 0, tree) &&
+        key_path_read(&wanted, path, strlen(path), &problem)) {
+        value = tree;
+    }
+    for (size_t i = 0; i < wanted.count; i++) {
+        value = json_member(value, wanted.parts[i].name);
+    }
+    value = cJSON_Duplicate(value, 1);
+    cJSON_Delete(tree);
+    cJSON_Delete(edit.value);
+    free(problem.bytes);
+    return value;
+}
+
 /* --- all of them ---------------------------------------------------------- */
 
 /* The settings, with another word or none in one place. */
@@ -340,4 +362,86 @@ char *settings_apply(const struct arguments *settings, const char *file,
     free(problem.bytes);
     cJSON_Delete(scenario);
     return bytes;
+}
+
+char *settings_try(const struct arguments *settings, const char *bytes,
+                   size_t size)
+{
+    cJSON *scenario = parse(bytes, size);
+    const struct attempt attempt = {scenario, settings, SIZE_MAX, NULL};
+    struct sim_text problem = {0};
+    char *text = scenario != NULL ? make(&attempt, &problem) : NULL;
+    free(problem.bytes);
+    cJSON_Delete(scenario);
+    return text;
+}
+
+/* --- after an adaptation -------------------------------------------------- */
+
+/* Returns whether a part of a path names this member or item. */
+static bool is_named(const struct key_part *part, const cJSON *item,
+                     size_t position)
+{
+    switch (part->kind) {
+    case PART_MEMBER:
+        return item->string != NULL && strcmp(item->string, part->name) == 0;
+    case PART_POSITION:
+        return position == part->position;
+    case PART_HAVING:
+        return json_member(item, part->name) != NULL;
+    case PART_EVERY:
+        break;
+    }
+    return true;
+}
+
+/* Copies into `to` what the path names in `from`, from its part `i` on. Beyond
+ * its end, that is every value, but what was added beside these stays. */
+/* NOLINTNEXTLINE(misc-no-recursion): JSON is nested. */
+static void restore(const struct edit *edit, size_t i, const cJSON *from,
+                    cJSON *to)
+{
+    const struct key_part *part =
+        i < edit->path.count ? &edit->path.parts[i] : NULL;
+    size_t position = 0;
+    if (cJSON_IsNull(edit->value) && i + 1 == edit->path.count) {
+        if (part->kind == PART_MEMBER &&
+            json_member(from, part->name) == NULL) {
+            cJSON_DeleteItemFromObjectCaseSensitive(to, part->name);
+        }
+        return;
+    }
+    for (const cJSON *item = from->child; item != NULL;
+         item = item->next, position++) {
+        if (part != NULL && !is_named(part, item, position)) {
+            continue;
+        }
+        cJSON *there = item->string != NULL
+                           ? json_member(to, item->string)
+                           : cJSON_GetArrayItem(to, (int)position);
+        if ((cJSON_IsObject(item) && cJSON_IsObject(there)) ||
+            (cJSON_IsArray(item) && cJSON_IsArray(there))) {
+            restore(edit, i + 1, item, there);
+        } else if (cJSON_IsNull(edit->value)) {
+            continue; /* what it removes is gone with the rest */
+        } else if (there == NULL) {
+            /* The copy has the member's name. */
+            cJSON_AddItemToArray(to, cJSON_Duplicate(item, 1));
+        } else {
+            cJSON_ReplaceItemViaPointer(to, there, cJSON_Duplicate(item, 1));
+        }
+    }
+}
+
+void settings_restore(const struct arguments *settings, const cJSON *set,
+                      cJSON *adapted)
+{
+    for (size_t i = 0; i < settings->count; i++) {
+        struct sim_text problem = {0};
+        struct edit edit = {.problem = &problem};
+        edit.value = settings_read(settings->argv[i], &edit.path, &problem);
+        assert(edit.value != NULL);
+        restore(&edit, 0, set, adapted);
+        cJSON_Delete(edit.value);
+    }
 }

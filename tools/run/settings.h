@@ -17,11 +17,26 @@ cJSON *settings_read(const char *word, struct key_path *path,
  * Returns NULL if the format has no such key. */
 char *settings_write(const char *path, const cJSON *value);
 
+/* Returns the value that a setting gives to the key at `path`, such as
+ * "raft.pre_vote", to be deleted. Returns NULL if it gives none. */
+cJSON *settings_value(const char *word, const char *path);
+
 /* Takes over the text of the scenario at `file`, and returns it with the
  * settings made in their order; settings_read() takes each of them. Returns
  * NULL, after printing why, if they make the scenario invalid. A scenario that
  * is invalid with and without them stays as it is. */
 char *settings_apply(const struct arguments *settings, const char *file,
                      char *bytes, size_t *size);
+
+/* Returns the text with the settings made, to be freed. Returns NULL, and
+ * prints nothing, if it is not a valid scenario then. */
+char *settings_try(const struct arguments *settings, const char *bytes,
+                   size_t size);
+
+/* Gives each key that the settings name the value again that it has in `set`,
+ * the scenario that they made. `adapted` is a copy of that, in which no value
+ * has moved to another place. */
+void settings_restore(const struct arguments *settings, const cJSON *set,
+                      cJSON *adapted);
 
 #endif
