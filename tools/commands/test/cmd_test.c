@@ -112,32 +112,6 @@ static bool has_scenarios(const struct test *test)
     return has;
 }
 
-static bool fits(const struct test *test, uint64_t place, const char *name)
-{
-    struct plan_item item =
-        test_item(test, &(struct test_source){place, .name = name});
-    bool good = run_request_check(&item.request, item.path);
-    free((char *)item.path);
-    return good;
-}
-
-/* Returns whether --set fits each scenario that may be run. */
-static bool fits_all(const struct test *test)
-{
-    struct arguments swarms = shipped_swarms();
-    bool good = true;
-    for (uint64_t place = 0; good && place < test_first_place(TEST_FOLLOW_UP);
-         place++) {
-        const char *name = test_scenario_at(place).name;
-        good = name == NULL || fits(test, place, name);
-    }
-    for (size_t i = 0; good && i < swarms.count; i++) {
-        good = fits(test, test_first_place(TEST_SWARMS), swarms.argv[i]);
-    }
-    arguments_free(&swarms);
-    return good;
-}
-
 /* Returns false, after printing why, if the command line is not valid. */
 static bool check(const struct test *test, const struct command_line *line)
 {
@@ -146,9 +120,7 @@ static bool check(const struct test *test, const struct command_line *line)
             "test", "test takes no file; name your Raft with --node, or run a "
                     "scenario with 'raftsim sweep'");
     }
-    return has_scenarios(test) &&
-           (test->request.set.count == 0 || fits_all(test)) &&
-           artifact_probe(test->request.failures) &&
+    return has_scenarios(test) && artifact_probe(test->request.failures) &&
            report_files_check(&test->files, FILE_VERDICT) &&
            (test->pages == NULL || subcommand_prepare_pages(test->pages)) &&
            driver_can_afford(test->plan.n_workers);
@@ -255,7 +227,10 @@ static enum exit_code go(struct test *test)
     const char *program = test->program;
     struct test_verdict *verdict = &test->verdict;
     begin(test);
-    test_search(test);
+    if (!test_search(test)) {
+        progress_bar_clear(&test->bar);
+        return EXIT_BAD_INPUT;
+    }
     bool good = test_gather_evidence(test) && test->end != DRIVER_GIVEN_UP;
     progress_bar_clear(&test->bar);
     if (!test->request.quiet) {

@@ -269,10 +269,14 @@ static void add_staged(struct attack_series *series)
     uint64_t max_nodes = program_limits(series->stage.test->type).max_nodes;
     for (size_t i = 0; i < test_n_attacks; i++) {
         const struct test_attack *attack = &test_attacks[i];
+        const struct test_scenario scenario = {
+            attack->name, attack->needs, .min_nodes = attack->stage_nodes};
         if (attack->stage_nodes > 0 &&
             (attack->needs & ~series->stage.test->type->features) == 0 &&
             (max_nodes == 0 || attack->stage_nodes <= max_nodes) &&
-            test_attack_is_for(attack, series->rule)) {
+            test_attack_is_for(attack, series->rule) &&
+            test_settings_fit(series->stage.test,
+                              test_first_place(TEST_FOLLOW_UP), &scenario)) {
             const struct test_source source = {test_first_place(TEST_FOLLOW_UP),
                                                .name = attack->name};
             test_stage_add(&series->stage, source, 1, STAGED_SEEDS);

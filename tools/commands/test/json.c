@@ -90,16 +90,25 @@ static void put_finding(struct sim_json_writer *json,
     sim_json_close_object(json);
 }
 
+static void put_words(struct sim_json_writer *json, const char *key,
+                      const struct arguments *words)
+{
+    sim_json_open_list(json, key);
+    for (size_t i = 0; i < words->count; i++) {
+        sim_json_put_text(json, NULL, words->argv[i]);
+    }
+    sim_json_close_list(json);
+}
+
 static void put_settings(struct sim_json_writer *json,
                          const struct test_verdict *verdict)
 {
     sim_json_put_text(json, "node", verdict->node);
     implementation_put_substituted(json, &verdict->substituted);
-    sim_json_open_list(json, "set");
-    for (size_t i = 0; i < verdict->set.count; i++) {
-        sim_json_put_text(json, NULL, verdict->set.argv[i]);
+    put_words(json, "set", &verdict->set);
+    if (verdict->left_out.count > 0) {
+        put_words(json, "left_out", &verdict->left_out);
     }
-    sim_json_close_list(json);
     scope_put(json, &verdict->scope);
     features_put(json, "lacks", verdict->lacks);
     sim_json_open_list(json, "unchecked");
@@ -256,6 +265,17 @@ static bool read_topic(struct test_verdict *verdict, const cJSON *item)
     return false;
 }
 
+static void read_words(const cJSON *list, struct arguments *words)
+{
+    const cJSON *item;
+    cJSON_ArrayForEach(item, list)
+    {
+        if (cJSON_IsString(item)) {
+            arguments_add(words, "%s", item->valuestring);
+        }
+    }
+}
+
 static bool read_verdict(struct test_verdict *verdict, const cJSON *object)
 {
     const cJSON *topics = json_member(object, "topics");
@@ -271,12 +291,8 @@ static bool read_verdict(struct test_verdict *verdict, const cJSON *object)
     json_number(json_member(json_member(object, "floor"), "made"),
                 &verdict->floor_made);
     verdict->scope = scope_read(object);
-    cJSON_ArrayForEach(item, json_member(object, "set"))
-    {
-        if (cJSON_IsString(item)) {
-            arguments_add(&verdict->set, "%s", item->valuestring);
-        }
-    }
+    read_words(json_member(object, "set"), &verdict->set);
+    read_words(json_member(object, "left_out"), &verdict->left_out);
     bool good =
         verdict->node != NULL && cJSON_IsArray(findings) &&
         cJSON_GetArraySize(topics) > 0 &&

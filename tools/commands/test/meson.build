@@ -3,6 +3,7 @@ command_sources += files(
   'causes.c',
   'cmd_test.c',
   'evidence.c',
+  'fit.c',
   'follow_up.c',
   'help.c',
   'json.c',

@@ -64,6 +64,7 @@ uint64_t test_find_timeout_us(struct test *test)
                            1, PROBE_SEEDS);
         item->request.portable = false;
         item->request.rules = false;
+        item->request.set = (struct arguments){0}; /* they would distort it */
         item->request.max_steps =
             (struct option_number){.given = program_is_type(test->type),
                                    .value = PROBE_STEPS_OF_PROGRAM};

@@ -254,11 +254,25 @@ static uint64_t whole_floor(const struct test_verdict *verdict, uint32_t topic)
         if (scenario.name != NULL &&
             test_scenario_suits(&scenario,
                                 scope_is_black_box(&verdict->scope)) &&
-            (scenario.needs & (verdict->lacks | SIM_FEATURE_SERVICE)) == 0) {
+            (scenario.needs & (verdict->lacks | SIM_FEATURE_SERVICE)) == 0 &&
+            !arguments_have(&verdict->left_out, scenario.name)) {
             runs += test_floor_seeds(&scenario);
         }
     }
     return runs;
+}
+
+/* Returns whether a scenario of the topic was left out because of --set. */
+static bool has_misfit(const struct test_verdict *verdict, uint32_t topic)
+{
+    for (uint32_t i = 0; topic < TEST_FOLLOW_UP && i < TEST_MAX_SCENARIOS;
+         i++) {
+        const char *name = test_scenario_at(test_first_place(topic) + i).name;
+        if (name != NULL && arguments_have(&verdict->left_out, name)) {
+            return true;
+        }
+    }
+    return false;
 }
 
 void test_add_reason(struct sim_text *text, const struct test_verdict *verdict,
@@ -266,8 +280,11 @@ void test_add_reason(struct sim_text *text, const struct test_verdict *verdict,
 {
     uint32_t lacks = test_topics[topic].needs & verdict->lacks;
     bool is_black_box = scope_is_black_box(&verdict->scope);
-    if (is_black_box && topic < TEST_FOLLOW_UP &&
-        (lacks & SIM_FEATURE_FILES) == 0 && whole_floor(verdict, topic) == 0) {
+    if (verdict->floor[topic] == 0 && has_misfit(verdict, topic)) {
+        sim_text_put(text, "--set does not fit its scenarios");
+    } else if (is_black_box && topic < TEST_FOLLOW_UP &&
+               (lacks & SIM_FEATURE_FILES) == 0 &&
+               whole_floor(verdict, topic) == 0) {
         sim_text_put(text, "it needs state that a black box hides");
     } else if (lacks != 0) {
         sim_text_put(text, "the node does not declare ");
@@ -302,6 +319,9 @@ static void add_runs(struct sim_text *text, const struct test_verdict *verdict,
     if (verdict->floor[topic] < whole_floor(verdict, topic) &&
         verdict->floor[topic] > 0) {
         sim_text_put(text, " (without a scenario for another size of cluster)");
+    }
+    if (has_misfit(verdict, topic)) {
+        sim_text_put(text, " (without a scenario that --set does not fit)");
     }
     if (verdict->excused[topic] > 0) {
         sim_text_add(text, " (%" PRIu64 " without a lasting fault%s)",
@@ -372,6 +392,14 @@ static void add_changes(struct sim_text *text,
         sim_text_put(text,
                      i == 0 ? "All scenarios were changed by --set" : " --set");
         quoting_add(text, verdict->set.argv[i]);
+    }
+    for (size_t i = 0; i < verdict->left_out.count; i++) {
+        sim_text_add(
+            text, "%s%s",
+            i == 0
+                ? ", except those that it does not fit, which were left out: "
+                : ", ",
+            verdict->left_out.argv[i]);
     }
 }
 
@@ -515,7 +543,11 @@ static void print_end(const struct test_verdict *verdict, FILE *out)
         sim_text_put(&text, " early");
     }
     add_remark(&text, unreached, "topic", "not reached");
-    if (verdict->runs[TEST_MINORITY_DOWN] > 0 && verdict->shards.count == 1 &&
+    add_remark(&text, verdict->left_out.count, "scenario", "left out by --set");
+    if ((verdict->runs[TEST_MINORITY_DOWN] > 0 ||
+         (verdict->floor[TEST_MINORITY_DOWN] == 0 &&
+          verdict->left_out.count > 0)) &&
+        verdict->shards.count == 1 &&
         test_topic_result(verdict, TEST_MINORITY_DOWN) == TEST_NOT_TESTED) {
         sim_text_put(&text, "; fault tolerance was not tested");
     }

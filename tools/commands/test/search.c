@@ -5,7 +5,6 @@
 
 #include "sim/base/memory.h"
 #include "sim/faults/asks.h"
-#include "sim/node/traits.h"
 #include "tools/cli/input.h"
 #include "tools/cli/shipped.h"
 #include "tools/cli/wall_clock.h"
@@ -26,21 +25,6 @@
 static uint64_t least(uint64_t a, uint64_t b)
 {
     return a < b ? a : b;
-}
-
-/* Returns whether the node has what the scenario at this place needs. */
-static bool can_run(const struct test *test, uint64_t place)
-{
-    struct test_scenario scenario = test_scenario_at(place);
-    struct program_limits limits = program_limits(test->type);
-    return scenario.name != NULL &&
-           test_scenario_suits(&scenario,
-                               scope_is_black_box(&test->verdict.scope)) &&
-           (scenario.needs & test->verdict.lacks) == 0 &&
-           ((scenario.needs & SIM_FEATURE_SERVICE) == 0 ||
-            sim_traits_of(test->type).serves_writes) &&
-           (limits.max_nodes == 0 || scenario.min_nodes <= limits.max_nodes) &&
-           (scenario.max_nodes == 0 || scenario.max_nodes >= limits.min_nodes);
 }
 
 /* Returns how many of the next `count` runs fall to a shard. Runs are dealt
@@ -93,7 +77,7 @@ static struct floor plan_floor(struct test *test)
         for (uint32_t rank = TEST_RANKS; rank-- > 0;) {
             for (uint64_t place = 0; place < test_first_place(TEST_FOLLOW_UP);
                  place++) {
-                if (can_run(test, place) &&
+                if (test_can_run(test, place) &&
                     test_scenario_at(place).rank == rank) {
                     add_to_floor(test, &floor, place, round);
                 }
@@ -175,8 +159,8 @@ static void add_topics(const struct test *test, struct parts *parts, bool dense)
             part.most = UINT64_MAX;
             part.batches = DENSE_BATCHES;
         }
-        if ((scenario.rank == TEST_DENSE) == dense && can_run(test, place) &&
-            !test_is_worn_out(test, place)) {
+        if ((scenario.rank == TEST_DENSE) == dense &&
+            test_can_run(test, place) && !test_is_worn_out(test, place)) {
             add_part(test, parts, part);
         }
     }
@@ -210,7 +194,8 @@ static void add_swarms(const struct test *test, struct parts *parts,
 {
     for (size_t i = 0; i < names->count; i++) {
         const char *name = names->argv[i];
-        if (!is_beyond(test, name)) {
+        if (!is_beyond(test, name) &&
+            !arguments_have(&test->verdict.left_out, name)) {
             add_part(
                 test, parts,
                 (struct part){{test_first_place(TEST_SWARMS) + i, .name = name},
@@ -301,11 +286,14 @@ static void run_rounds(struct test *test)
     arguments_free(&swarms);
 }
 
-void test_search(struct test *test)
+bool test_search(struct test *test)
 {
     struct test_verdict *verdict = &test->verdict;
-    struct floor floor = plan_floor(test);
     verdict->election_timeout_us = test_find_timeout_us(test);
+    if (!test_leave_out_misfits(test)) {
+        return false;
+    }
+    struct floor floor = plan_floor(test);
     run_floor(test, &floor);
     run_rounds(test);
     test_follow_up(test);
@@ -318,4 +306,5 @@ void test_search(struct test *test)
         test->time_us =
             wall_clock_us() - test->bar.started_us + test_reserve_us(test);
     }
+    return true;
 }

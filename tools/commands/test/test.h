@@ -38,8 +38,23 @@ struct test {
 
 /* --- search.c ------------------------------------------------------------- */
 
-/* Runs the probe, the floor, and rounds of the topics and the swarms. */
-void test_search(struct test *test);
+/* Runs the probe, the floor, and rounds of the topics and the swarms. Returns
+ * false, after printing why, if --set allows no test. */
+bool test_search(struct test *test);
+
+/* --- fit.c ---------------------------------------------------------------- */
+
+/* Returns whether the settings leave a scenario valid, on a cluster of its
+ * size, and with the features that it is about. */
+bool test_settings_fit(const struct test *test, uint64_t place,
+                       const struct test_scenario *scenario);
+
+/* Notes in the verdict which scenarios the settings do not fit. Returns false,
+ * after printing why, if that is most of them, or if a setting is refused. */
+bool test_leave_out_misfits(struct test *test);
+
+/* Returns whether the scenario at a place before the follow-up's is run. */
+bool test_can_run(const struct test *test, uint64_t place);
 
 /* --- probe.c -------------------------------------------------------------- */
 

@@ -133,6 +133,7 @@ void test_verdict_clear(struct test_verdict *verdict)
     }
     arguments_free(&verdict->substituted);
     arguments_free(&verdict->set);
+    arguments_free(&verdict->left_out);
     free(verdict->findings);
     free(verdict->node);
     *verdict = (struct test_verdict){.node = NULL};

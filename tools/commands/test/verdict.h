@@ -81,6 +81,7 @@ struct test_verdict {
     char *node;
     struct arguments substituted; /* libraries: see implementation.h */
     struct arguments set;         /* the words of --set */
+    struct arguments left_out;    /* the scenarios that these do not fit */
     struct scope scope;
     uint32_t lacks;     /* SIM_FEATURE_... that topics need */
     uint32_t unchecked; /* a bit for each property that the node hides */
