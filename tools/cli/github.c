@@ -38,10 +38,11 @@ static void print_path(FILE *out, const char *path)
     free(absolute);
 }
 
-void github_annotate(const char *path, uint64_t line, const char *title,
-                     const char *problem, const char *command, FILE *out)
+static void annotate(const char *level, const char *path, uint64_t line,
+                     const char *title, const char *problem,
+                     const char *command, FILE *out)
 {
-    fputs("::error ", out);
+    fprintf(out, "::%s ", level);
     if (path != NULL) {
         fputs("file=", out);
         print_path(out, path);
@@ -57,4 +58,16 @@ void github_annotate(const char *path, uint64_t line, const char *title,
     fputs("%0A", out);
     print_escaped(out, command, false);
     fputc('\n', out);
+}
+
+void github_annotate(const char *path, uint64_t line, const char *title,
+                     const char *problem, const char *command, FILE *out)
+{
+    annotate("error", path, line, title, problem, command, out);
+}
+
+void github_warn(const char *path, uint64_t line, const char *title,
+                 const char *problem, const char *command, FILE *out)
+{
+    annotate("warning", path, line, title, problem, command, out);
 }

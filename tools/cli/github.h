@@ -21,4 +21,8 @@ const char *github_summary_path(void);
 void github_annotate(const char *path, uint64_t line, const char *title,
                      const char *problem, const char *command, FILE *out);
 
+/* Prints the same as a warning. */
+void github_warn(const char *path, uint64_t line, const char *title,
+                 const char *problem, const char *command, FILE *out);
+
 #endif

@@ -83,6 +83,22 @@ static void add_topic(struct sim_text *text, const struct test_verdict *verdict,
     sim_text_put(text, "    </testcase>\n");
 }
 
+/* Appends a case for a broken rule that does not fail the test. It is marked as
+ * skipped, because CI services show nothing of a case that passes. */
+static void add_warning(struct sim_text *text,
+                        const struct test_finding *finding)
+{
+    char *name = sim_format("safety rule %s", finding->id.rule);
+    char *warning = test_warning(finding);
+    junit_begin_case(text, "test", name);
+    add_place(text, finding);
+    sim_text_put(text, ">\n      <skipped message=\"");
+    junit_add_escaped(text, warning, true);
+    sim_text_put(text, "\"/>\n    </testcase>\n");
+    free(warning);
+    free(name);
+}
+
 char *test_verdict_junit(const struct test_verdict *verdict,
                          const char *program)
 {
@@ -92,6 +108,13 @@ char *test_verdict_junit(const struct test_verdict *verdict,
     junit_add_implementation(&cases, verdict->node, &verdict->substituted);
     for (uint32_t topic = 0; topic < test_n_topics; topic++) {
         add_topic(&cases, verdict, topic, program, &counts);
+    }
+    for (size_t i = 0; i < verdict->n_findings; i++) {
+        if (test_is_warning(verdict, &verdict->findings[i])) {
+            add_warning(&cases, &verdict->findings[i]);
+            counts.cases++;
+            counts.skipped++;
+        }
     }
     if (test_verdict_is_undecided(verdict)) { /* it must not look green */
         junit_begin_case(&cases, "test", "verdict");

@@ -168,6 +168,20 @@ static void add_follow_up(struct sim_text *text,
     }
 }
 
+bool test_is_warning(const struct test_verdict *verdict,
+                     const struct test_finding *finding)
+{
+    return !finding->is_allowed && !test_finding_fails(verdict, finding) &&
+           test_cause_of(verdict, finding) == finding;
+}
+
+char *test_warning(const struct test_finding *finding)
+{
+    return sim_format(
+        "The safety rule %s was broken, which fails with --rules. %s",
+        finding->id.rule, finding->example.text);
+}
+
 void test_print_cause(const struct test_verdict *verdict,
                       const struct test_finding *cause, const char *program,
                       FILE *out)
@@ -515,9 +529,7 @@ static void print_end(const struct test_verdict *verdict, FILE *out)
         cut_runs += finding->is_allowed && finding->result != TEST_DEVIATES
                         ? test_sum(finding->runs)
                         : 0;
-        deviations += !finding->is_allowed &&
-                      !test_finding_fails(verdict, finding) &&
-                      test_cause_of(verdict, finding) == finding;
+        deviations += test_is_warning(verdict, finding);
     }
     for (uint32_t topic = 0; topic < test_n_topics; topic++) {
         unreached += verdict->runs[topic] == 0 && verdict->shards.count == 1 &&
@@ -536,6 +548,10 @@ static void print_end(const struct test_verdict *verdict, FILE *out)
     }
     add_count(&text, test_verdict_runs(verdict), "run");
     add_remark(&text, deviations, "deviation", "from the paper");
+    if (deviations > 0 && failures == 0) {
+        sim_text_put(&text,
+                     ": a safety rule was broken, which fails with --rules");
+    }
     add_remark(&text, allowed, "check", "waived by --allow");
     if (cut_runs > 0) {
         sim_text_put(&text, ", which ended ");
@@ -593,19 +609,26 @@ static void annotate(const struct test_verdict *verdict, const char *program,
     uint32_t count = 0;
     for (size_t i = 0; i < verdict->n_findings; i++) {
         const struct test_finding *finding = &verdict->findings[i];
-        if (test_finding_fails(verdict, finding) &&
-            test_cause_of(verdict, finding) == finding &&
-            count++ < GITHUB_MAX_ANNOTATIONS) {
-            char *command =
-                command_for(verdict, &finding->example, program, "explain");
-            const struct diagnosis_place *place =
-                diagnosis_first_place(&finding->example.diagnosis);
-            github_annotate(place != NULL ? place->frames->file : NULL,
-                            place != NULL ? place->frames->line : 0,
-                            failure_check_name(&finding->id),
-                            finding->example.text, command, out);
-            free(command);
+        if (finding->is_allowed || test_cause_of(verdict, finding) != finding ||
+            count++ >= GITHUB_MAX_ANNOTATIONS) {
+            continue;
         }
+        char *command =
+            command_for(verdict, &finding->example, program, "explain");
+        const char *title = failure_check_name(&finding->id);
+        const struct diagnosis_place *place =
+            diagnosis_first_place(&finding->example.diagnosis);
+        const char *file = place != NULL ? place->frames->file : NULL;
+        uint64_t line = place != NULL ? place->frames->line : 0;
+        if (test_is_warning(verdict, finding)) {
+            char *warning = test_warning(finding);
+            github_warn(file, line, title, warning, command, out);
+            free(warning);
+        } else {
+            github_annotate(file, line, title, finding->example.text, command,
+                            out);
+        }
+        free(command);
     }
 }
 

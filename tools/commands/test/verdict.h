@@ -191,6 +191,14 @@ void test_print_cause(const struct test_verdict *verdict,
                       const struct test_finding *cause, const char *program,
                       FILE *out);
 
+/* Returns whether the finding is a cause that broke a safety rule, and fails
+ * the test only with --rules. */
+bool test_is_warning(const struct test_verdict *verdict,
+                     const struct test_finding *finding);
+
+/* Returns what CI shows for such a finding, to be freed. */
+char *test_warning(const struct test_finding *finding);
+
 /* Appends why the test is undecided, and what to do about it. */
 void test_add_doubt(struct sim_text *text, const struct test_verdict *verdict);
 
