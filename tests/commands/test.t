@@ -24,13 +24,13 @@ The lines of causes, without the numbers that depend on the swarms.
   
   churn             passed      21 runs
   minority-down     passed      10 runs
-  minority-cut-off  passed      8 runs
+  minority-cut-off  passed      10 runs
   minority-slow     passed      8 runs
-  catch-up          passed      10 runs
+  catch-up          passed      9 runs
   elections         passed      5 runs
-  replication       passed      3 runs
+  replication       passed      4 runs
   partitions        passed      5 runs
-  figure-8          passed      4 runs
+  figure-8          passed      2 runs
   crashes           passed      3 runs
   disks             passed      3 runs
   determinism       passed      3 runs
@@ -70,6 +70,7 @@ The lines of causes, without the numbers that depend on the swarms.
   second-vote.json nodes:5
   single-node.json nodes:1
   snapshot-over-conflict.json nodes:5
+  stale-entries.json nodes:3
   transfer-interrupted.json nodes:3
   transfer-to-absent.json nodes:3
   $ slow; raftsim run ../scenarios/test ../scenarios/test/attacks --seeds 1..15 --strict -q
@@ -114,11 +115,11 @@ The lines of causes, without the numbers that depend on the swarms.
 ## Runs in which no fault could stay are counted, and --set may name nodes
 
   $ check --node $tick --runs 11 --set network.drop=1% --set 'disk.by_node=[{nodes:3,fsync:1ms}]' --json 1.json | pick '^minority-down|^UNDECIDED'
-  minority-down not tested no fault could stay in any of its 3 runs
+  minority-down not tested no fault could stay in any of its 2 runs
   UNDECIDED: 11 runs; fault tolerance was not tested
   [1]
   $ raftsim merge 1.json | pick '^minority-down'
-  minority-down not tested no fault could stay in any of its 3 runs
+  minority-down not tested no fault could stay in any of its 2 runs
   [1]
 
 ## What a node lacks takes one line, and is no failure
@@ -151,9 +152,9 @@ This Raft declares transfers, and refuses each.
   >   ../tests/nodes/tick_node.c >node.c
   $ cc -shared -fPIC -O1 -I../tests/.. -I../tests/nodes node.c ../tests/nodes/tick_raft.c -o no-transfer.so
   $ check --node ./no-transfer.so --runs 30 --no-shrink | pick '^\[|^(elections|transfers)'
-  [1] STALLS: progress.transfer_does_not_work, in 25 runs
+  [1] STALLS: progress.transfer_does_not_work, in 24 runs
   elections passed 3 runs
-  transfers STALLS 3 runs: 25 of all topics with [1]
+  transfers STALLS 3 runs: 24 of all topics with [1]
   [1]
 
 ## Rules that only a run shows to be off are named too (long)
@@ -247,7 +248,7 @@ This one saves no vote while it is the only voter.
   $ alone() { check --node $variants/alone-without-a-vote.so --runs 58 --no-shrink "$@"; }
   $ alone >out; causes <out; unwrap <out | pick -o 'This was followed up with [^.]*'
   [1] deviates from the paper: majority_elects
-  PASSED: 58 runs; 1 deviation from the paper
+  PASSED: 58 runs; 1 deviation from the paper: a safety rule was broken, which fails with --rules
   This was followed up with 2 attacks, and none of them violated safety
   $ alone --rules | causes
   [1] deviates from the paper: majority_elects
@@ -265,7 +266,7 @@ This one saves no vote while it is the only voter.
 ## With a budget of time, scenarios that only repeat a known failure get no more runs
 
   $ check --node $variants/logged-twice.so --time 1h --stop-after 400 -j 1 --no-shrink | pick -o '^(churn|crashes) UNSAFE [0-9]+'
-  churn UNSAFE 260
+  churn UNSAFE 251
   crashes UNSAFE 3
   [1]
 
@@ -284,10 +285,11 @@ This one saves no vote while it is the only voter.
 ## An attack that begins at the breach is an ordinary failure (long)
 
 This one commits entries of older terms by counting. Its empty entry follows them within a round trip.
+On five nodes, no attack on a new cluster does the harm first.
 
   $ mkdir tmp; export TMPDIR=$PWD/tmp
   $ toy 's/index > raft->committed && term_at(raft, index) == raft->term;/index > raft->committed;/'
-  $ check --node ./toy.so --runs 1 >out
+  $ check --node ./toy.so --runs 1 --set nodes=5 >out
   [1]
   $ pick -o '^\[[^,]*|^The rule [a-z_]*|^saved raftsim-failures/[a-z]*|^follow-up [A-Z]*' <out; ls tmp
   [1] UNSAFE: leader_completeness.new_leader_lacks_entry
@@ -390,7 +392,7 @@ A run may break a second rule behind the first, and only its own shard knows of 
   1
   $ check --node ../build/tests/dies.so --runs 118 --allow died | causes
   [1] allowed: died
-  PASSED: 118 runs; 1 check waived by --allow, which ended 114 runs early
+  PASSED: 118 runs; 1 check waived by --allow, which ended 113 runs early
 
 ## A broken contract and a hang are broken too
 
@@ -503,10 +505,10 @@ That finds a stall which does not repeat.
 ## Shards that are missing or do not fit are not a verdict
 
   $ for i in 1 2; do check --node $tick --runs 61 --shard $i/2 --json $i.json; done | pick '^(single-node|This|SHARD|PASSED)'
-  single-node not tested this shard made no run of it
+  single-node passed 1 run
   This covers shard 1 of 2 only. 'raftsim merge' gives the verdict of all.
   SHARD PASSED: 31 runs
-  single-node passed 1 run
+  single-node not tested this shard made no run of it
   This covers shard 2 of 2 only. 'raftsim merge' gives the verdict of all.
   SHARD PASSED: 30 runs
   $ raftsim merge 1.json | tail -n 3

@@ -122,7 +122,7 @@ builds the toy Raft in that way.
 ## The failure names the fault, and can be explained and shrunk
 
   $ toy "$needs_all"
-  $ raftsim test --node ./toy.so --runs 9 -q >out
+  $ raftsim test --node ./toy.so --runs 10 -q >out
   [1]
   $ unwrap <out | pick -o 'The failure of a minority stops the majority|with node . down and a majority working, [^(]*committed'
   The failure of a minority stops the majority

@@ -32,8 +32,11 @@ const struct test_attack test_attacks[] = {
      SIM_FEATURE_READS,
      {"read_confirmed", "follower_asks", "read_after_own_entry",
       "read_of_applied"}},
+    {"stale-entries", 3, .rules = {"commit_within_request"}},
+    {"long-logs", 3, .rules = {"commit_within_request"}},
     {"figure-8-on-five", 5, .rules = {ABOUT_COMMITS}},
     {"figure-8", 3, .rules = {ABOUT_COMMITS}},
+    {"attacks/figure-8-in-batches", 3, .rules = {"own_term_commits"}},
 };
 
 const size_t test_n_attacks = sizeof test_attacks / sizeof *test_attacks;

@@ -107,7 +107,9 @@ static void add_scenario(struct sim_text *text, uint64_t place)
         return;
     }
     sim_text_add(text, "%s`%s`", text->size > 0 ? ", " : "", scenario.name);
-    if (test_floor_seeds(&scenario) == 1) {
+    if (scenario.is_once) {
+        sim_text_put(text, " (once, on 3 nodes)");
+    } else if (test_floor_seeds(&scenario) == 1) {
         sim_text_add(text, " (once, on %s)",
                      sim_count(scenario.min_nodes, "node").text);
     } else if (scenario.rank == TEST_DENSE) {

@@ -7,6 +7,7 @@
 #define MEMBERS SIM_FEATURE_MEMBERS
 #define DENSE .rank = TEST_DENSE
 #define EARLY .rank = TEST_EARLY
+#define ONCE .is_once = true
 #define WITH_STATE .sight = TEST_WITH_STATE
 #define BLACK_BOX .sight = TEST_BLACK_BOX
 #define ON(nodes) .min_nodes = (nodes), .max_nodes = (nodes)
@@ -21,7 +22,9 @@ const struct test_topic test_topics[] = {
                    {.name = "leader-down"},
                    {.name = "followers-down-long", ON(3)}}},
     {.name = "minority-cut-off",
-     .scenarios = {{.name = "followers-cut-off"}, {.name = "leader-cut-off"}}},
+     .scenarios = {{.name = "followers-cut-off"},
+                   {.name = "leader-cut-off"},
+                   {.name = "silent-from-start", ONCE, WITH_STATE}}},
     {.name = "minority-slow",
      .scenarios = {{.name = "followers-slow"}, {.name = "leader-slow"}}},
     {.name = "catch-up",
@@ -36,15 +39,14 @@ const struct test_topic test_topics[] = {
                    {.name = "commands-while-deposed", ON(3), WITH_STATE}}},
     {.name = "replication",
      .scenarios = {{.name = "replication"},
-                   {.name = "own-service",
-                    .needs = SIM_FEATURE_SERVICE,
-                    EARLY}}},
+                   {.name = "own-service", .needs = SIM_FEATURE_SERVICE, EARLY},
+                   {.name = "stale-entries", ON(3), EARLY, WITH_STATE}}},
     {.name = "partitions",
      .scenarios = {{.name = "partitions"},
                    {.name = "leads-again", ON(5), EARLY, WITH_STATE},
                    {.name = "long-logs", ON(3), EARLY}}},
     {.name = "figure-8",
-     .scenarios = {{.name = "figure-8", WITH_STATE},
+     .scenarios = {{.name = "figure-8", ONCE, WITH_STATE},
                    {.name = "figure-8-on-five", ON(5), EARLY, WITH_STATE}}},
     {.name = "crashes",
      .scenarios = {{.name = "crashes"},
@@ -150,7 +152,10 @@ uint32_t test_floor_seeds(const struct test_scenario *scenario)
 {
     bool is_fixed =
         scenario->min_nodes > 0 && scenario->min_nodes == scenario->max_nodes;
-    return is_fixed ? 1 : scenario->rank == TEST_DENSE ? 6 : 3;
+    if (is_fixed || scenario->is_once) {
+        return 1;
+    }
+    return scenario->rank == TEST_DENSE ? 6 : 3;
 }
 
 /* A swarm that draws much gains from more seeds, and a script little. A defect

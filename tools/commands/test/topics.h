@@ -26,18 +26,22 @@ enum test_rank {
 /* The nodes that a scenario tests. */
 enum test_sight {
     TEST_ANY_NODE,
-    TEST_WITH_STATE, /* it needs exact elections, or harms only the state */
+    /* The scenario needs exact elections, harms only the state, or begins with
+     * a fault, before a black box can be seen to work. */
+    TEST_WITH_STATE,
     TEST_BLACK_BOX,
 };
 
 /* The shipped scenario test/NAME.json. The floor has its seeds 1 to 3, which
  * draw 3, 4 and 5 nodes; 1 to 6 if it is dense; or seed 1 alone if it has a
- * fixed size. */
+ * fixed size. The floor must not grow, because scripts name its size in --runs.
+ * So a new scenario takes the place of another one's seed. */
 struct test_scenario {
     const char *name;
     uint32_t needs;     /* SIM_FEATURE_..., beyond those of its topic */
     uint32_t min_nodes; /* that it can do with; 0: any number */
     uint32_t max_nodes; /* likewise; equal to min_nodes for a fixed size */
+    bool is_once;       /* The floor has only seed 1, which draws 3 nodes. */
     enum test_rank rank;
     enum test_sight sight;
 };

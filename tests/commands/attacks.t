@@ -1,0 +1,95 @@
+Each safety rule has an attack that is known to work.
+
+  $ python=$(python3 -c 'import sys; print(sys.executable)')
+  $ broken() { $python ../tests/commands/break_rule.py "$@"; }
+
+`attack RULE` prints the result of the floor, and the rule that the explanation names.
+
+  $ attack() {
+  >   broken $1 >$1.py
+  >   raftsim test -q --node "$python -S $1.py" --runs 58 --stop-after 1 --no-shrink -j 1 >out
+  >   raftsim explain $(awk '$1 == "saved" { print $2; exit }' out) --node "$python -S $1.py" --json >json
+  >   echo $1: $(pick -o '^\[1\] [A-Za-z]+' <out) $(members rule <json | sed -n '1s/.*://p')
+  > }
+
+## Each safety rule has a case, or a reason why the template cannot break it
+
+  $ raftsim help --table rules | sed -n 's/^| `\([a-z_]*\)` | Safety\..*/\1/p' | sort >rules
+  $ broken all | sort | diff rules -
+  $ for rule in $(broken cases); do broken $rule >/dev/null; done
+
+## A follower that commits beyond the request is unsafe
+
+  $ attack commit_within_request
+  commit_within_request: [1] UNSAFE null
+
+## The template is unsafe whichever rule it breaks (long)
+
+A step breaks at most one rule, so the explanation may name one that the same change breaks earlier.
+
+  $ slow; for rule in $(broken cases); do attack $rule; done
+  commit_within_request: [1] UNSAFE null
+  majority_commits: [1] UNSAFE "majority_commits"
+  own_term_commits: [1] UNSAFE "own_term_commits"
+  leader_appends: [1] UNSAFE "leader_appends"
+  consistency_check: [1] UNSAFE "consistency_check"
+  conflict_is_deleted: [1] UNSAFE "conflict_is_deleted"
+  appends_what_is_sent: [1] UNSAFE "appends_what_is_sent"
+  no_match_is_deleted: [1] UNSAFE "no_match_is_deleted"
+  committed_stays: [1] UNSAFE "no_match_is_deleted"
+  logs_what_is_asked: [1] UNSAFE "logs_what_is_asked"
+  leader_replicates: [1] UNSAFE "leader_replicates"
+  names_previous: [1] UNSAFE "names_previous"
+  durable_first: [1] UNSAFE "durable_first"
+  acknowledges_match: [1] UNSAFE "durable_first"
+  term_never_falls: [1] UNSAFE "term_never_falls"
+  higher_term_wins: [1] UNSAFE "majority_elects"
+  one_vote: [1] UNSAFE "one_vote"
+  no_vote_in_new_term: [1] UNSAFE "one_vote"
+  vote_for_newer_log: [1] UNSAFE "vote_for_newer_log"
+  majority_elects: [1] UNSAFE "majority_elects"
+
+## Old entries that are committed before the new one arrives are followed up (long)
+
+This one sends its new entry with the old ones, up to 64 in a message, whatever it is told.
+
+  $ broken own_term_commits | sed 's/self.start\["max_entries_per_message"\]/64/' >batches.py
+  $ for node in batches.py ../tools/nodes/template.py; do
+  >   raftsim run test/attacks/figure-8-in-batches --portable --node "$python -S $node" --json | members verdict check | uniq
+  > done
+  "verdict":"unexpected"
+  "check":"leader_completeness.new_leader_lacks_entry"
+  "verdict":"as_expected"
+
+## A broken safety rule without harm is in the last line, in JUnit and on GitHub
+
+  $ [ -d ../build/tests/variants ] || exit 80
+  $ export GITHUB_ACTIONS=true GITHUB_STEP_SUMMARY=summary.md
+  $ raftsim test -q --node ../build/tests/variants/alone-without-a-vote.so --runs 58 --no-shrink --junit junit.xml >out
+  $ pick -o '^::[^.]*|^PASSED[^(]*' <out; pick -o '^PASSED[^(]*' <summary.md
+  PASSED: 58 runs; 1 deviation from the paper: a safety rule was broken, which fails with --rules
+  ::warning title=majority_elects::The safety rule majority_elects was broken, which fails with --rules
+  PASSED: 58 runs; 1 deviation from the paper: a safety rule was broken, which fails with --rules
+  $ pick -o 'name="safety[^"]*|<skipped message="The safety[^.]*|failures="[0-9]*"' <junit.xml | uniq
+  failures="0"
+  name="safety rule majority_elects
+  <skipped message="The safety rule majority_elects was broken, which fails with --rules
+
+## The floor has a machine that is silent from the start
+
+This one campaigns only after it has heard from all the others, as if it waited for a connection to each.
+
+  $ sed 's/^        self.role, self.leader, self.votes = "candidate"/        if len(self.met) < len(self.others) and self.term == 0:\
+  >             return [self.wait()] + [self.send(n, "other") for n in self.others]\
+  > &/; s/^        m = event\["message"\]/&\
+  >         if self.met.add(event["from"]) or m["kind"] == "other": return/
+  >   s/^        self.start, self.id = .*/&; self.met = set()/' ../tools/nodes/template.py >waits.py
+  $ for scenario in followers-cut-off silent-from-start; do
+  >   raftsim run test/$scenario --portable --node "$python -S waits.py" --json | members verdict check | uniq
+  > done
+  "verdict":"as_expected"
+  "verdict":"unexpected"
+  "check":"progress.minority_not_tolerated"
+  [1]
+  $ raftsim help --table test floor | pick -o '`silent-from-start`[^)]*.'
+  `silent-from-start` (once, on 3 nodes)
