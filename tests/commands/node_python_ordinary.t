@@ -8,6 +8,7 @@ tests/python/ordinary.
   $ scripts=../tests/python/ordinary python=python3
   $ scenario '"nodes": 1, "workload": {"clients": 0}, "expect": {"progress_within": "never"}' |
   >   sed 's/"1s"/"5s"/' >one.json
+  $ sed 's/"5s"/"40s"/' one.json >longer.json
 
 `kit` and `native` run a script, and keep its lines "name: result". `uses` runs code that is refused.
 
@@ -26,6 +27,7 @@ tests/python/ordinary.
   $ imports() { { kit imports.py "$@"; EARLY=1 kit imports.py "$@"; } | grep -Ev '^(imported|missing):' | uniq; }
   $ same_with() {
   >   newer=$(PYENV_VERSION=$1 "python$1" -c 'import sys; print(sys.executable)' 2>/dev/null) || exit 80
+  >   local plan=longer.json
   >   for script in language.py grpc_probes.py; do kit $script >usual; python=$newer kit $script | diff usual -; done
   >   python=$newer imports
   >   raftsim run test/unsynced --portable --node "$newer ../tests/python/threaded.py" 2>&1 | tail -n 1 | unnamed
@@ -127,7 +129,7 @@ A signal that ends the process is still a crash.
 
 ## The kit's gRPC
 
-  $ kit grpc_probes.py
+  $ plan=longer.json kit grpc_probes.py
   replies: ('a', '', 'b', 'OK')
   replies: c
   replies: (300000, 'UNIMPLEMENTED: Method not found!')
@@ -168,6 +170,27 @@ A signal that ends the process is still a crash.
   stopping: reconnected
   interceptors: ('12', '12')
   interceptors: ABORTED: /S/M
+  silent_peers: heard
+  silent_peers: UNAVAILABLE
+  silent_peers: ('the server ends the call', True)
+  silent_peers: ('the server ends the call', True)
+  pings: UNAVAILABLE
+  pings: DEADLINE_EXCEEDED: Deadline Exceeded
+  pings: DEADLINE_EXCEEDED: Deadline Exceeded
+  pings: DEADLINE_EXCEEDED: Deadline Exceeded
+  servers_that_do_not_serve: FutureTimeoutError
+  servers_that_do_not_serve: (None, 'started')
+  servers_that_do_not_serve: True
+  callbacks: (('FutureTimeoutError', 'blocks', 'other'), 'later', True)
+  sizes_of_metadata: ('ABORTED: xxxxxxxxx', 'ok')
+  sizes_of_metadata: ('RESOURCE_EXHAUSTED', 'RESOURCE_EXHAUSTED')
+  sizes_of_metadata: ('ABORTED: xxxxxxxxx', 'ok')
+  sizes_of_metadata: ('ABORTED: xxxxxxxxx', 'ok')
+  interface: 0
+  interface: (None, 'FutureTimeoutError')
+  interface: ('UNIMPLEMENTED: Method not found!', 'traceback')
+  interface: (None, 2)
+  interface: ('INTERNAL: Exception serializing request!', 1)
   aio_replies: ('abort', 'FAILED_PRECONDITION: not the leader')
   aio_replies: ('code', 'NOT_FOUND: no key')
   aio_replies: ('raise', "UNKNOWN: Unexpected <class 'KeyError'>: 1")
@@ -184,6 +207,17 @@ A signal that ends the process is still a crash.
   aio_cancelling: TimeoutError
   aio_cancelling: (None, 'CancelledError')
   aio_interceptors: ('to /S/M', ['/S/M'])
+  aio_interface: ('OK', '', 'ok')
+  aio_interface: ('ABORTED', 'no', 'ABORTED: no')
+  aio_interface: ('OK', '', 'awaits')
+  aio_interface: ('ABORTED', 'no', 'ABORTED: no')
+  aio_interface: [None, None]
+  aio_interface: (False, True)
+  aio_interface: (True, 'CANCELLED', True)
+  aio_interface: (False, True)
+  aio_interface: (True, 'CANCELLED', True)
+  aio_interface: UNAVAILABLE
+  aio_interface: (None, None, [('b', '2'), ('c', '3'), ('c', '4')])
   end: all probes have run
 
 ## The real gRPC does the same (long)
@@ -191,7 +225,7 @@ A signal that ends the process is still a crash.
   $ python=$(python_with grpc) || exit 80
   $ native grpc_probes.py >real; tail -n 1 real
   end: all probes have run
-  $ kit grpc_probes.py | diff real -
+  $ plan=longer.json kit grpc_probes.py | diff real -
 
 ## gRPC copes with a machine that loses its power
 

@@ -14,6 +14,7 @@ def serve():
         "Hang": grpc.unary_unary_rpc_method_handler(lambda *_: time.sleep(1000))})
     server.add_insecure_port("[::]:50051")
     server.start()
+    return server
 
 
 def hang(channel, request=b"", **options):
@@ -50,7 +51,7 @@ def ask():
 
 
 if socket.gethostname() == "node2":
-    serve()
+    server = serve()
 else:
     time.sleep(0.1)
     ask()

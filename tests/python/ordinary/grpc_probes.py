@@ -5,6 +5,7 @@ All servers are in this process, on free ports of the loopback address.
 
 import asyncio
 import contextlib
+import gc
 import logging
 import queue
 import socket
@@ -270,6 +271,123 @@ def interceptors():
         yield outcome(call, "", metadata=[("blocked", "yes")])
 
 
+def relay(port):
+    """Passes bytes on until its event is set. Then it is like a peer that is paused."""
+    listener, silent = socket.create_server(("127.0.0.1", 0)), threading.Event()
+    silent.port, silent.ends = listener.getsockname()[1], []
+
+    def copy(source, to):
+        with contextlib.suppress(OSError):
+            while (data := source.recv(65536)) and not silent.is_set():
+                to.sendall(data)
+
+    def accept():
+        near = listener.accept()[0]
+        silent.ends += near, socket.create_connection(("127.0.0.1", port)), listener
+        for ends in silent.ends[:2], silent.ends[1::-1]:
+            threading.Thread(target=copy, args=ends, daemon=True).start()
+
+    threading.Thread(target=accept, daemon=True).start()
+    return silent
+
+
+def setting(**options):
+    return [*DIRECT, *(("grpc." + key.replace("http2_", "http2."), value)
+                       for key, value in options.items())]
+
+
+@probe
+def silent_peers():
+    watchful = setting(keepalive_time_ms=200, keepalive_timeout_ms=5000)
+    with serving() as (_, _, server):
+        with connect((silent := relay(server.port)).port, watchful) as channel:
+            yield method(channel)("heard")
+            silent.set()
+            yield outcome(method(channel), "", timeout=PATIENCE_S)
+    for options, timeout in (DIRECT, 5), (watchful, None):
+        with serving(held := Held(), options=options) as (_, _, server):
+            with connect((silent := relay(server.port)).port) as channel:
+                future, ended = method(channel).future("", timeout), threading.Event()
+                held.entered.get()[1].add_callback(ended.set)
+                silent.set()
+                yield "the server ends the call", ended.wait(PATIENCE_S / 2)
+                future.cancel()
+                held.go.set()
+
+
+@probe
+def pings():
+    eager = setting(keepalive_time_ms=100, http2_max_pings_without_data=0)
+    for client, server_options, seconds in (
+            (eager, DIRECT, PATIENCE_S), (setting(keepalive_time_ms=100), DIRECT, 1),
+            (eager, setting(http2_max_ping_strikes=0), 1),
+            (eager, setting(http2_min_ping_interval_without_data_ms=10), 1)):
+        with serving(held := Held(), options=server_options) as (_, _, server):
+            with connect(server.port, client) as channel:
+                yield outcome(method(channel), "", timeout=seconds)
+            held.go.set()
+
+
+@probe
+def servers_that_do_not_serve():
+    server = grpc.server(ThreadPoolExecutor())
+    with connect(add_methods(server, echo, 0)) as channel:
+        ready = grpc.channel_ready_future(channel)
+        yield outcome(ready.result, 0.2)
+        server.start()
+        yield ready.result(PATIENCE_S), method(channel)("started")
+        del server
+        gc.collect()
+        for _ in range(PATIENCE_S * 10):
+            if (result := outcome(method(channel), "serves")) != "serves":
+                break
+            time.sleep(0.1)
+        yield result in ("UNAVAILABLE", "CANCELLED: CANCELLED")
+
+
+@probe
+def callbacks():
+    """A callback holds up the futures of its channel, but no other calls."""
+    def callback(_):
+        ended.put((outcome((later := call.future("later")).result, 0.2), call("blocks"),
+                   method(other).future("other").result()))
+        ended.put(later)
+
+    ended = queue.Queue()
+    with serving(held := Held()) as (call, _, server), connect(server.port) as other:
+        (first := call.future("")).add_done_callback(callback)
+        held.go.set()
+        yield ended.get(), ended.get().result(), first.done()
+
+
+@probe
+def sizes_of_metadata():
+    def servicer(request, context):
+        if request:
+            context.abort(StatusCode.ABORTED, "x" * int(request))
+        return "ok"
+
+    for options in DIRECT, setting(max_metadata_size=50_000):
+        with serving(servicer, options=options) as (_, _, server):
+            for size in 4000, 20_000:
+                with connect(server.port, options) as channel:
+                    yield (outcome(method(channel), str(size))[:18],
+                           outcome(method(channel), "", metadata=[("a", "x" * size)]))
+
+
+@probe
+def interface():
+    with serving(held := Held(), workers=1) as (call, channel, server):
+        yield channel._channel.check_connectivity_state(False)
+        first = call.future("")
+        yield held.entered.get()[1].peer_identities(), outcome(first.traceback, 0.01)
+        unknown = method(channel, "/S/Other").future("", PATIENCE_S / 2)
+        yield outcome(unknown.result), type(unknown.traceback()).__name__
+        held.go.set()
+        yield first.traceback(), channel._channel.check_connectivity_state(False)
+        yield outcome(call.future, 1), channel._channel.target().count(b"127.0.0.1")
+
+
 @contextlib.asynccontextmanager
 async def serving_aio(servicer, **options):
     server = grpc.aio.server(**options)
@@ -346,6 +464,36 @@ async def aio_interceptors():
         channel = connect(server.port, package=grpc.aio, interceptors=[Marks()])
         yield await method(channel)("to "), seen
         await channel.close()
+
+
+@probe
+async def aio_interface():
+    class Varies(grpc.aio.UnaryUnaryClientInterceptor):
+        async def intercept_unary_unary(self, continuation, details, request):
+            call = await continuation(details, request)
+            return await call if "awaits" in request else call
+
+    async def servicer(request, context):
+        if "abort" in request:
+            await context.abort(StatusCode.ABORTED, "no")
+        await asyncio.sleep(PATIENCE_S if request == "slow" else 0)
+        return request
+
+    async with serving_aio(servicer) as (plain, _, server):
+        channel = connect(server.port, package=grpc.aio, interceptors=[Varies()])
+        for request in "ok", "abort", "awaits", "awaits abort":
+            call = method(channel)(request)
+            yield (await call.code()).name, await call.details(), await awaited(call)
+        yield [await each("").wait_for_connection() for each in (plain, method(channel))]
+        for call in plain("slow"), method(channel)("slow"):
+            call.add_done_callback((ended := asyncio.Queue()).put_nowait)
+            yield call.done(), call.cancel()
+            yield await ended.get() is call, (await call.code()).name, call.cancelled()
+        await channel.close()
+    async with connect(closed_port(), package=grpc.aio) as channel:
+        yield await awaited(method(channel)("").wait_for_connection())
+    pairs = grpc.aio.Metadata(("a", "1"), ("b", "2"))
+    yield pairs.set_all("c", ["3", "4"]), pairs.delete_all("a"), list(pairs)
 
 
 async def main(asynchronous):

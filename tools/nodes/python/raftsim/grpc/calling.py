@@ -7,6 +7,8 @@ from typing import Any
 from ..chance import serial_hash
 from ..refusals import refuse
 from ..scheduler import Signal, scheduler
+from ..standins import refused_names
+from ..threads import QuietLock
 from . import wire
 from .wire import ChannelConnectivity as State
 from .wire import Link, StatusCode
@@ -14,13 +16,11 @@ from .wire import Link, StatusCode
 # gRPC's defaults, in milliseconds. The minimum limits the time of one attempt.
 DEFAULTS = {"grpc.initial_reconnect_backoff_ms": 1000,
             "grpc.min_reconnect_backoff_ms": 20_000,
-            "grpc.max_reconnect_backoff_ms": 120_000,
-            "grpc.keepalive_timeout_ms": 20_000}
+            "grpc.max_reconnect_backoff_ms": 120_000}
 BACKOFF_FACTOR = 1.6
 BACKOFF_JITTER = 0.2
 
-# Linux takes no longer time for keep-alives.
-MAX_KEEPALIVE_S = 32767
+LOCALLY_CANCELLED = "Locally cancelled by application!"
 
 NETWORK_CODES = StatusCode.UNAVAILABLE, StatusCode.DEADLINE_EXCEEDED, StatusCode.CANCELLED
 
@@ -63,10 +63,16 @@ class Exchange:
         return wire.frame(self.method.name, self.number, seconds and round(seconds, 6),
                           self.metadata, body=self.body)
 
-    def take_reply(self, code: Any, details: str, body: bytes) -> None:
-        if excess := wire.excess(self.connector.options, body, is_sent=False):
-            code, details = StatusCode.RESOURCE_EXHAUSTED, excess
-        elif code is StatusCode.OK:
+    def take_reply(self, header: list[Any], body: bytes) -> None:
+        name, _, details, initial, trailing = header
+        code, options = StatusCode[name], self.connector.options
+        if excess := (wire.excess(options, body, is_sent=False)
+                      or wire.excess_metadata(options, initial)
+                      or wire.excess_metadata(options, [*trailing, ("", details)])):
+            return self.end(StatusCode.RESOURCE_EXHAUSTED, excess)
+        self.initial_metadata = wire.unpack(initial)
+        self.trailing_metadata = wire.unpack(trailing)
+        if code is StatusCode.OK:
             self.response = wire.convert(self.method.deserializer, body)
             if self.response is None:
                 code, details = StatusCode.INTERNAL, "Exception deserializing response!"
@@ -90,7 +96,7 @@ class Exchange:
         return True
 
     def cancel(self) -> bool:
-        return self.give_up(StatusCode.CANCELLED, "Locally cancelled by application!")
+        return self.give_up(StatusCode.CANCELLED, LOCALLY_CANCELLED)
 
     def expire(self) -> None:
         self.give_up(StatusCode.DEADLINE_EXCEEDED, "Deadline Exceeded")
@@ -102,6 +108,16 @@ class Exchange:
         if not self.wait(self.time_remaining()):
             self.expire()
         return True
+
+
+def await_greeting(connection: socket.socket) -> None:
+    """A kernel accepts a connection even if its process is paused or does not serve."""
+    missing = wire.GREETING
+    while missing:
+        part = connection.recv(len(missing))
+        if not (part and missing.startswith(part)):
+            raise ConnectionError("Socket closed")
+        missing = missing[len(part):]
 
 
 class Connector:
@@ -117,6 +133,7 @@ class Connector:
         self.subscribers: list[Callable[[Any], object]] = []
         self.exchanges: dict[int, Exchange] = {}
         self.n_exchanges = 0
+        self.calling_back = QuietLock()  # one thread of gRPC ends all futures
 
     def start(self, exchange: Exchange) -> None:
         if exchange.body is None:
@@ -165,15 +182,18 @@ class Connector:
             return
         self.enter(State.READY)
         link.send(b"".join(exchange.request() for exchange in self.exchanges.values()))
-        for (code, number, details, initial, trailing), body in link.frames():
-            if exchange := self.exchanges.get(number):
-                exchange.initial_metadata = wire.unpack(initial)
-                exchange.trailing_metadata = wire.unpack(trailing)
-                exchange.take_reply(StatusCode[code], details, body)
+        link.keep_alive(self.options, self.exchanges)
+        reason = "Socket closed"
+        for header, body in link.frames():
+            if header == ["GOAWAY", None]:
+                reason = "Too many pings"
+                self.options["grpc.keepalive_time_ms"] *= 2
+            elif exchange := self.exchanges.get(header[1]):
+                exchange.take_reply(header, body)
         self.link = None
         self.enter(State.IDLE)
         for exchange in list(self.exchanges.values()):
-            exchange.end(StatusCode.UNAVAILABLE, "Socket closed")
+            exchange.end(StatusCode.UNAVAILABLE, reason)
 
     def connect(self, address: tuple[str, int]) -> Link | None:
         """Tries until it succeeds, or the channel is closed."""
@@ -199,7 +219,8 @@ class Connector:
             new.settimeout(seconds)
             new.connect(address)
             if self.state is not State.SHUTDOWN:
-                self.keep_alive(new)
+                await_greeting(new)
+            if self.state is not State.SHUTDOWN:
                 return Link(new)
         except (OSError, OverflowError) as error:
             self.failure = f"failed to connect to all addresses; last error: {error}"
@@ -208,15 +229,26 @@ class Connector:
         new.close()
         return None
 
-    def keep_alive(self, connection: socket.socket) -> None:
-        """TCP's keep-alives take the place of gRPC's pings."""
-        if "grpc.keepalive_time_ms" in self.options:
-            connection.setsockopt(socket.SOL_SOCKET, socket.SO_KEEPALIVE, 1)
-            connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_KEEPCNT, 1)
-            for option, name in ((socket.TCP_KEEPIDLE, "grpc.keepalive_time_ms"),
-                                 (socket.TCP_KEEPINTVL, "grpc.keepalive_timeout_ms")):
-                seconds = min(max(self.options[name] // 1000, 1), MAX_KEEPALIVE_S)
-                connection.setsockopt(socket.IPPROTO_TCP, option, seconds)
+
+class CoreChannel:
+    """The private `_channel`, which is how code with threads asks for the state."""
+
+    def __init__(self, connector: Connector) -> None:
+        self._connector = connector
+
+    def check_connectivity_state(self, try_to_connect: bool) -> Any:
+        scheduler.poll()
+        state = self._connector.state
+        if try_to_connect:
+            self._connector.leave_idle()
+        return state.value[0]
+
+    def target(self) -> bytes:
+        return self._connector.target.encode()
+
+    def __getattr__(self, name: str) -> Any:
+        return refused_names("gRPC's _channel.{}", "In your file, replace the function "
+                             "that uses it.")(name)
 
 
 class BaseChannel:
@@ -229,6 +261,7 @@ class BaseChannel:
     def __init__(self, target: str, options: Any = None, compression: Any = None,
                  interceptors: Any = None) -> None:
         self._connector = Connector(target, options)
+        self._channel: Any = CoreChannel(self._connector)
         self._interceptors = list(interceptors or ())
 
     def __del__(self) -> None:

@@ -7,6 +7,7 @@ from typing import Any
 
 from ..chance import serial_hash
 from ..scheduler import Signal, scheduler
+from ..threads import QuietLock
 from . import wire
 from .calling import BaseChannel, Connector, Exchange, Method, RpcError
 from .wire import ChannelConnectivity as State
@@ -31,14 +32,16 @@ class Future:
 
     _is_done = _is_cancelled = False
 
-    def _begin(self, wait: Callable[[], bool]) -> None:
-        """`wait` returns whether the future is done, or else it never will be."""
+    def _begin(self, wait: Callable[[], bool], turn: QuietLock) -> None:
+        """`wait` returns whether the future is done, or else it never will be. The
+        callbacks of one future hold up all others that share its `turn`."""
         def run() -> None:
             if not wait():
                 return
-            self._is_done = True
-            self._done.notify()
-            wire.call_back(self._callbacks, self)
+            with turn:
+                self._is_done = True
+                self._done.notify()
+                wire.call_back(self._callbacks, self)
             self._callbacks.clear()
 
         self._done = Signal()
@@ -65,6 +68,12 @@ class Future:
         if error := self.exception(timeout):
             raise error
 
+    def traceback(self, timeout: float | None = None) -> Any:
+        try:
+            self.result(timeout)
+        except RpcError as error:
+            return error.__traceback__
+
     def add_done_callback(self, fn: Callable[[Any], object]) -> None:
         if self.done():
             fn(self)
@@ -81,7 +90,7 @@ class Call(RpcError, Future):
             exchange.wait_or_expire()
             self._is_done = True
         else:
-            self._begin(exchange.wait_or_expire)
+            self._begin(exchange.wait_or_expire, exchange.connector.calling_back)
 
     def __str__(self) -> str:
         return self._describe(self._exchange.code, self._exchange.details)
@@ -89,7 +98,8 @@ class Call(RpcError, Future):
     __repr__ = __str__
 
     def _ended(self) -> Exchange:
-        self._exchange.wait()
+        if not self.done():
+            scheduler.wait(self.done, (self._done, self._exchange.ended))
         return self._exchange
 
     def code(self) -> Any:
@@ -110,7 +120,10 @@ class Call(RpcError, Future):
         return self._exchange.time_remaining()
 
     def done(self) -> bool:
-        return super().done() or self._exchange.code is not None
+        exchange = self._exchange
+        if exchange.code is not None and not exchange.connector.calling_back.locked():
+            self._is_done = True
+        return super().done()
 
     is_active = Future.running
 
@@ -118,7 +131,9 @@ class Call(RpcError, Future):
         if self.done():
             return False
         self._is_cancelled = True
-        return self._exchange.cancel()
+        self._exchange.cancel()
+        self._done.notify()
+        return True
 
     def add_callback(self, callback: Callable[[], object]) -> bool:
         if is_active := self.running():
@@ -159,6 +174,8 @@ class UnaryUnaryMultiCallable(Method):
                                 getattr(details, "metadata", metadata),
                                 getattr(details, "wait_for_ready", wait_for_ready))
             connector.start(exchange)
+            if exchange.body is None and not self.channel._interceptors:
+                Call(exchange, blocks=True).result()  # raises, also for a future
             return Call(exchange, blocks)
 
         step: Any = send
@@ -200,7 +217,7 @@ class Channel(BaseChannel):
 
 class InterceptedChannel(Channel):
     def __init__(self, channel: Channel, *interceptors: Any) -> None:
-        self._inner, self._connector = channel, channel._connector
+        self._channel, self._connector = channel, channel._connector
         self._interceptors = [each for each in (*interceptors, *channel._interceptors)
                               if hasattr(each, "intercept_unary_unary")]
 
@@ -218,7 +235,7 @@ class ReadyFuture(Future):
 
         self._channel = channel
         self._begin(lambda: scheduler.wait(is_over, (connector.changed,))
-                    and connector.state is not State.SHUTDOWN)
+                    and connector.state is not State.SHUTDOWN, QuietLock())
 
     def cancel(self) -> bool:
         self._is_cancelled = not self._is_done

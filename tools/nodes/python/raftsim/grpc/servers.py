@@ -34,7 +34,10 @@ class Server(BaseServer):
         for interceptor in reversed(self._interceptors):
             find = functools.partial(interceptor.intercept_service, find)
         try:
-            self._pool.submit(self._call, find(context._call), context)
+            if (handler := find(context._call)) is None:
+                self._call(None, context)  # this needs no worker
+            else:
+                self._pool.submit(self._call, handler, context)
         except Exception:
             traceback.print_exc()
             self._n_calls -= 1

@@ -2,14 +2,22 @@
 
 import collections
 import socket
+import sys
 import traceback
-from collections.abc import Callable
+from collections.abc import Callable, Sized
 from contextlib import suppress
 from typing import Any, NoReturn
 
+from .. import problems
+from ..patching import is_library
 from ..scheduler import Signal, scheduler
 from . import wire
 from .wire import Link, StatusCode
+
+# These are gRPC's defaults, and its fixed limit for a connection without calls.
+PING_DEFAULTS = {"grpc.http2.min_ping_interval_without_data_ms": 300_000,
+                 "grpc.http2.max_ping_strikes": 2}
+IDLE_PING_INTERVAL_MS = 7_200_000
 
 HandlerCallDetails = collections.namedtuple("HandlerCallDetails",
                                             "method invocation_metadata")
@@ -74,6 +82,8 @@ class ServicerContext:
         return not self._has_ended and wire.now() < self._deadline
 
     def add_callback(self, callback: Callable[[], object]) -> bool:
+        if self._has_deadline and not (self._callbacks or self._has_ended):
+            wire.background(self._end_at_deadline)
         self._callbacks.append(callback)
         return not self._has_ended
 
@@ -104,6 +114,11 @@ class ServicerContext:
     def auth_context(self) -> dict[str, list[bytes]]:
         return {"transport_security_type": [b"insecure"]}
 
+    def peer_identities(self) -> None:
+        """Without TLS, a peer has no identity."""
+
+    peer_identity_key = peer_identities
+
     def set_compression(self, compression: Any = None) -> None:
         """Messages are never compressed."""
 
@@ -120,6 +135,12 @@ class ServicerContext:
         return self.abort(status.code, status.details)
 
     # --- for the server -------------------------------------------------------------
+
+    def _end_at_deadline(self) -> None:
+        """The client's cancel may never arrive."""
+        if not scheduler.wait(lambda: self._has_ended, (self._server._changed,),
+                              self._deadline - wire.now()):
+            self._end(is_cancelled=True)
 
     def _request_for(self, handler: Any) -> Any:
         """Returns None if the servicer is not to be called."""
@@ -176,6 +197,27 @@ class ServicerContext:
                 wire.background(wire.call_back, self._callbacks)
 
 
+class PingPolicy:
+    """A server ends a connection on which pings come too often between its replies."""
+
+    def __init__(self, options: wire.Options) -> None:
+        self.options = PING_DEFAULTS | options
+        self.last_at = 0.0
+        self.strikes = 0
+
+    def allows(self, link: Link, calls: Sized) -> bool:
+        least_ms = self.options["grpc.http2.min_ping_interval_without_data_ms"]
+        if not (calls or self.options.get("grpc.keepalive_permit_without_calls")):
+            least_ms = IDLE_PING_INTERVAL_MS
+        if link.pings_taken == 0:
+            self.strikes = 0
+        elif wire.now() < self.last_at + least_ms / 1000:
+            self.strikes += 1
+        link.pings_taken += 1
+        self.last_at = wire.now()
+        return not 0 < self.options["grpc.http2.max_ping_strikes"] < self.strikes
+
+
 class BaseServer:
     _context_type: type[ServicerContext] = ServicerContext
 
@@ -190,6 +232,22 @@ class BaseServer:
         self._contexts: dict[Link, dict[int, ServicerContext]] = {}  # of open calls
         self._changed = Signal()
         self._is_started = self._is_stopping = False
+
+    def __del__(self) -> None:
+        """gRPC stops a server that is dropped. That counts only in the Raft's own code,
+        because the user's file may stand in for a main program that keeps it."""
+        frame = sys._getframe().f_back
+        file = frame.f_code.co_filename if frame is not None else problems.GLUE
+        if (vars(self).get("_is_started") and not self._is_stopping
+                and file != problems.GLUE and not is_library(file)):
+            print("a server of gRPC stops, because nothing refers to it", file=sys.stderr)
+            self._twin()._stop(None, lambda: None)
+
+    def _twin(self) -> "BaseServer":
+        """Returns the same server for its threads, which must not keep it alive."""
+        twin = object.__new__(type(self))
+        twin.__dict__ = self.__dict__
+        return twin
 
     def add_generic_rpc_handlers(self, generic_rpc_handlers: Any) -> None:
         self._handlers += generic_rpc_handlers
@@ -224,7 +282,7 @@ class BaseServer:
     def _start(self) -> None:
         self._is_started = True
         for listener in self._listeners:
-            wire.background(self._accept, listener)
+            wire.background(self._twin()._accept, listener)
 
     def _accept(self, listener: socket.socket) -> None:
         with suppress(OSError):
@@ -236,7 +294,15 @@ class BaseServer:
 
     def _serve(self, link: Link, peer: str) -> None:
         contexts = self._contexts[link]
+        pings = PingPolicy(self._options)
+        link.send(wire.GREETING)
+        link.keep_alive(self._options, contexts)
         for header, body in link.frames():
+            if header[1] is None:
+                if header == ["PING", None, True] and not pings.allows(link, contexts):
+                    link.send(wire.frame("GOAWAY", None))
+                    link.end(after_sending=True)
+                continue
             if header[0] is None:
                 if header[1] in contexts:
                     contexts[header[1]]._end(is_cancelled=True)
@@ -244,7 +310,8 @@ class BaseServer:
             context = self._context_type(self, link, peer, header, body)
             if self._is_stopping:
                 context._reply(StatusCode.UNAVAILABLE, "Server is shutting down")
-            elif excess := wire.excess(self._options, body, is_sent=False):
+            elif excess := (wire.excess(self._options, body, is_sent=False)
+                            or wire.excess_metadata(self._options, header[3])):
                 context._reply(StatusCode.RESOURCE_EXHAUSTED, excess)
             elif self._most_calls is not None and self._n_calls >= self._most_calls:
                 context._reply(StatusCode.RESOURCE_EXHAUSTED,

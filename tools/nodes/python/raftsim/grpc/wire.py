@@ -5,6 +5,9 @@ A frame is a JSON list in one line, and then as many bytes as its last element s
     [method, number, timeout, metadata, size]                   a request
     [null, number, null, [], 0]                                 cancels it
     [code, number, details, metadata, trailing metadata, size]  its reply
+    ["SETTINGS", null, 0]                                       the server's greeting
+    ["PING", null, counts, 0] and ["PONG", null, 0]             keep-alives
+    ["GOAWAY", null, 0]                                         after too many pings
 
 Nothing here needs a lock, because the kit switches threads only where they block.
 """
@@ -15,16 +18,25 @@ import json
 import socket
 import threading
 import traceback
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Sized
 from contextlib import suppress
 from typing import Any, NoReturn
 
 from ..refusals import refuse
-from ..scheduler import scheduler
+from ..scheduler import Signal, scheduler
 from ..threads import threads
 
 CHUNK_SIZE = 65536
 MAX_RECEIVED_SIZE = 4 << 20
+
+# Some versions of gRPC refuse half as much metadata, and all refuse more.
+MAX_METADATA_SIZE = 16 << 10
+METADATUM_OVERHEAD = 32
+
+# These are gRPC's defaults. The largest time turns keep-alives off.
+NO_KEEPALIVE_MS = 2**31 - 1
+KEEPALIVE_TIMEOUT_MS = 20_000
+MAX_PINGS_WITHOUT_DATA = 2
 
 CODE_NAMES = ("OK CANCELLED UNKNOWN INVALID_ARGUMENT DEADLINE_EXCEEDED NOT_FOUND "
               "ALREADY_EXISTS PERMISSION_DENIED RESOURCE_EXHAUSTED FAILED_PRECONDITION "
@@ -127,8 +139,21 @@ def excess(options: Options, body: bytes, is_sent: bool) -> str:
     return ""
 
 
+def excess_metadata(options: Options, pairs: Iterable[tuple[str, str]]) -> str:
+    """Does the same for metadata that is received."""
+    usual = max(MAX_METADATA_SIZE, options.get("grpc.max_metadata_size", 0) * 5 // 4)
+    limit = options.get("grpc.absolute_max_metadata_size", usual)
+    size = sum(len(key) + len(text) + METADATUM_OVERHEAD for key, text in pairs)
+    if size > limit:
+        return f"received metadata size exceeds hard limit ({size} vs. {limit})"
+    return ""
+
+
 def frame(*header: Any, body: bytes = b"") -> bytes:
     return json.dumps([*header, len(body)]).encode() + b"\n" + body
+
+
+GREETING = frame("SETTINGS", None)
 
 
 class Link:
@@ -138,9 +163,17 @@ class Link:
         self.socket = connection
         self.unsent = bytearray()
         self.is_sending = self.is_ending = False
+        self.changed = Signal()  # it is ending, or has answered a ping
+        self.heard_at = now()
+        self.awaits_pong = False
+        self.pings_sent = self.pings_taken = 0  # since this side last sent data
         connection.settimeout(None)
 
     def send(self, frames: bytes) -> None:
+        self.pings_sent = self.pings_taken = 0
+        self.send_control(frames)
+
+    def send_control(self, frames: bytes) -> None:
         self.unsent += frames
         if not self.is_sending:
             self.is_sending = True
@@ -163,9 +196,37 @@ class Link:
     def end(self, after_sending: bool = False) -> None:
         """Makes frames() end, on both sides."""
         self.is_ending = True
+        self.changed.notify()
         if not (after_sending and self.is_sending):
             with suppress(OSError):
                 self.socket.shutdown(socket.SHUT_RDWR)
+
+    def keep_alive(self, options: Options, calls: Sized) -> None:
+        """Ends the connection if the peer's process does not answer a ping in time."""
+        interval_ms = options.get("grpc.keepalive_time_ms", NO_KEEPALIVE_MS)
+        if interval_ms < NO_KEEPALIVE_MS:
+            background(self.watch, options, calls, max(interval_ms, 1) / 1000)
+
+    def watch(self, options: Options, calls: Sized, interval: float) -> None:
+        due = now() + interval
+        while not scheduler.wait(lambda: self.is_ending, (self.changed,), due - now()):
+            due = self.heard_at + interval
+            if due <= now():
+                if calls or options.get("grpc.keepalive_permit_without_calls"):
+                    self.ping(options)
+                due = now() + interval
+
+    def ping(self, options: Options) -> None:
+        """Beyond its limit, gRPC holds pings back for a time that depends on its
+        version. Here they are sent, but a server does not count them as too many."""
+        most = options.get("grpc.http2.max_pings_without_data", MAX_PINGS_WITHOUT_DATA)
+        timeout_ms = options.get("grpc.keepalive_timeout_ms", KEEPALIVE_TIMEOUT_MS)
+        self.pings_sent += 1
+        self.awaits_pong = True
+        self.send_control(frame("PING", None, most == 0 or self.pings_sent <= most))
+        if not scheduler.wait(lambda: self.is_ending or not self.awaits_pong,
+                              (self.changed,), timeout_ms / 1000):
+            self.end()
 
     def frames(self) -> Iterator[tuple[list[Any], bytes]]:
         """Yields headers and bodies, until the connection ends or carries no gRPC."""
@@ -173,13 +234,21 @@ class Link:
         with suppress(OSError, ValueError):
             while more := self.socket.recv(CHUNK_SIZE):
                 data += more
+                self.heard_at = now()
+                if self.awaits_pong:  # any data will do, because a pong may be behind it
+                    self.awaits_pong = False
+                    self.changed.notify()
                 while (start := data.find(b"\n") + 1) > 0:
                     *header, size = json.loads(data[:start])
                     if len(data) < start + size:
                         break
                     body = bytes(data[start:start + size])
                     del data[:start + size]
+                    if header[:2] == ["PING", None]:
+                        self.send_control(frame("PONG", None))
                     yield header, body
         if self.is_sending:
             self.end()
+        self.is_ending = True
+        self.changed.notify()
         self.socket.close()

@@ -3,13 +3,13 @@
 import asyncio
 import collections
 import functools
-from collections.abc import Callable, Generator, Iterator
+from collections.abc import Awaitable, Callable, Generator, Iterator
 from contextlib import suppress
 from typing import Any
 
 from ...chance import serial_hash
 from .. import wire
-from ..calling import BaseChannel, Exchange, Method, RpcError
+from ..calling import LOCALLY_CANCELLED, BaseChannel, Exchange, Method, RpcError
 from ..wire import ChannelConnectivity as State
 from ..wire import StatusCode
 
@@ -48,7 +48,14 @@ class Metadata:
         return dict(reversed(self._pairs))[key]
 
     def __setitem__(self, key: str, value: Any) -> None:
-        self._pairs = [pair for pair in self._pairs if pair[0] != key] + [(key, value)]
+        self.set_all(key, [value])
+
+    def set_all(self, key: str, values: list[Any]) -> None:
+        self.delete_all(key)
+        self._pairs += [(key, value) for value in values]
+
+    def delete_all(self, key: str) -> None:
+        self._pairs = [pair for pair in self._pairs if pair[0] != key]
 
     def __contains__(self, key: str) -> bool:
         return bool(self.get_all(key))
@@ -131,6 +138,12 @@ class UnaryUnaryCall:
     async def details(self) -> str:
         return (await self._outcome()).details
 
+    debug_error_string = details
+
+    async def wait_for_connection(self) -> None:
+        """For a unary call, gRPC waits for the response."""
+        await self
+
     async def initial_metadata(self) -> Metadata:
         return Metadata(*(await self._outcome()).initial_metadata)
 
@@ -147,6 +160,49 @@ class UnaryUnaryCall:
         self._ended.add_done_callback(lambda _: callback(self))
 
 
+class InterceptedCall:
+    """Its task runs the interceptors, and then waits for the call that they return."""
+
+    __hash__ = serial_hash
+
+    def __init__(self, outcome: Awaitable[Any]) -> None:
+        self._call: Any = None  # or the response that an interceptor has returned
+
+        async def run() -> Any:
+            self._call = await outcome
+            is_call = isinstance(self._call, UnaryUnaryCall)
+            return await self._call if is_call else self._call
+
+        task = self._task = asyncio.ensure_future(run())
+        self.cancel, self.cancelled, self.done = task.cancel, task.cancelled, task.done
+
+    def __await__(self) -> Generator[Any, None, Any]:
+        return self._task.__await__()
+
+    def add_done_callback(self, callback: Callable[[Any], object]) -> None:
+        self._task.add_done_callback(lambda _: callback(self))
+
+    async def wait_for_connection(self) -> None:
+        await self
+
+    async def _ask(self, name: str) -> Any:
+        await asyncio.wait([self._task])
+        if self.cancelled():
+            ending = AioRpcError(StatusCode.CANCELLED, details=LOCALLY_CANCELLED)
+            return getattr(ending, name)()
+        error = self._task.exception()
+        if isinstance(self._call, UnaryUnaryCall):
+            return await getattr(self._call, name)()
+        if error is not None and not isinstance(error, AioRpcError):
+            raise error
+        return getattr(error or AioRpcError(StatusCode.OK), name)()
+
+    code = functools.partialmethod(_ask, "code")
+    details = debug_error_string = functools.partialmethod(_ask, "details")
+    initial_metadata = functools.partialmethod(_ask, "initial_metadata")
+    trailing_metadata = functools.partialmethod(_ask, "trailing_metadata")
+
+
 class UnaryUnaryMultiCallable(Method):
     def __call__(self, request: Any, *, timeout: float | None = None,
                  metadata: Any = None, credentials: Any = None,
@@ -155,7 +211,7 @@ class UnaryUnaryMultiCallable(Method):
                                     Metadata.from_tuple(metadata), credentials,
                                     wait_for_ready)
         if self.channel._interceptors:
-            return asyncio.ensure_future(self.intercept(details, request))
+            return InterceptedCall(self.intercept(details, request))
         return self.send(details, request)
 
     def send(self, details: Any, request: Any) -> UnaryUnaryCall:
@@ -173,8 +229,7 @@ class UnaryUnaryMultiCallable(Method):
         for interceptor in reversed(self.channel._interceptors):
             if hasattr(interceptor, "intercept_unary_unary"):
                 step = functools.partial(interceptor.intercept_unary_unary, step)
-        outcome = await step(details, request)
-        return await outcome if isinstance(outcome, UnaryUnaryCall) else outcome
+        return await step(details, request)
 
 
 class Channel(BaseChannel):
