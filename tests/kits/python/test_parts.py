@@ -30,6 +30,10 @@ class Declarations(Table):
         "a name without any letter": (node_class(name="_"), "name", "python"),
         "no vote": (node_class(shows_vote=False), "shows", ["role", "log", "commit"]),
         "a largest size": (node_class(max_nodes=5), "max_nodes", 5),
+        "a longest command": (node_class(max_command_length=63), "max_command_bytes", 29),
+        "the least of those": (node_class(max_command_length=14), "max_command_bytes", 5),
+        "a limit that no command fits": (node_class(max_command_length=13), "", mistake(
+            "Mine.max_command_length is 13. Set it to a whole number from 14 on")),
         "no timeouts": (node_class(election_timeout=None), "", mistake(
             "Mine.election_timeout is None. Set it to the shortest and the longest "
             "election timeout of your Raft, in seconds, as in 'election_timeout = 0.15, "
