@@ -197,6 +197,15 @@ static void take_snapshot(const struct program_answer *answer)
     if (sim_position_compare(position, log->snapshot) == 0) {
         return;
     }
+    if (!is_in_log && node->program->shows_variables &&
+        position.index <= node->commit) {
+        program_child_fail(
+            &node->child,
+            "reached an invalid state: its snapshot has the term %" PRIu64
+            ", but ends with an entry of term %" PRIu64,
+            position.term, program__position_of(log, position.index).term);
+        return;
+    }
     if (!is_in_log && !replace(node, position)) {
         sim_json_refuse(answer->json, value_of(answer, "snapshot"),
                         "no node has entry %" PRIu64 " of term %" PRIu64,

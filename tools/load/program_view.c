@@ -397,6 +397,13 @@ static bool is_whole_change(const struct program_node *node,
     if (node->role == SIM_LEADER && removes) {
         return false;
     }
+    /* The index and the term of a snapshot may be two variables, and half of a
+     * new pair may name a stale entry. A leader has none. */
+    if (change->has_snapshot && node->role != SIM_LEADER &&
+        node->program->shows_variables &&
+        !node->logs.is_committed(&node->logs, change->snapshot)) {
+        return false;
+    }
     if (change->n_entries == 0) {
         /* Nothing can depend on entries being gone. */
         return installs ? change->snapshot.term <= node->hard_state.term

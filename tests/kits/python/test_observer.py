@@ -203,8 +203,17 @@ class Snapshots(Table):
         "the whole log": (WHOLE, after(4, log=LONG, commit=6),
                           mistake(SHIFTED.format(0))),
         "no snapshot is -1": (after(-1), mistake("the index from snapshot() is -1.")),
-        "another term": (WHOLE, after(4, 2, log=LONG[4:], commit=6), finding(
-            "its snapshot has the term 2, but ends with an entry of term 1")),
+        "the whole log, after the snapshot is saved": (
+            WHOLE, after(4, log=LONG, commit=6, busy=True), after(4, log=LONG, commit=6),
+            mistake(SHIFTED.format(0))),
+        "the index follows a cut that leaves most entries": (
+            WHOLE, after(0, log=LONG[2:], commit=6, busy=True),
+            after(2, log=LONG[2:], commit=6), (2, 3, [f"0{i}" for i in range(2, 8)])),
+        "the term is set last": (
+            WHOLE, after(6, -1, log=LONG[6:], commit=6, busy=True),
+            after(6, log=LONG[6:], commit=6), (6, 7, ["06", "07"])),
+        "the term is never set": (WHOLE, after(6, -1, log=LONG[6:], commit=6),
+                                  finding("its snapshot has the term -1")),
     }
 
     def run_row(self, *steps):

@@ -13,7 +13,16 @@
 #define CHANGES_PER_LIFE 10u
 #define MAX_TERMS 26u
 
-enum variable { ROLE, TERM, VOTE, COMMIT, SNAPSHOT, LIST, VARIABLES };
+enum variable {
+    ROLE,
+    TERM,
+    VOTE,
+    COMMIT,
+    SNAPSHOT_INDEX,
+    SNAPSHOT_TERM,
+    LIST,
+    VARIABLES
+};
 
 struct life {
     struct view_harness view;
@@ -118,7 +127,11 @@ static void assign(struct life *life, enum variable variable,
     now->term = variable == TERM ? to->term : now->term;
     now->vote = variable == VOTE ? to->vote : now->vote;
     now->commit = variable == COMMIT ? to->commit : now->commit;
-    now->snapshot = variable == SNAPSHOT ? to->snapshot : now->snapshot;
+    if (variable == SNAPSHOT_INDEX) {
+        now->snapshot.index = to->snapshot.index;
+    } else if (variable == SNAPSHOT_TERM) {
+        now->snapshot.term = to->snapshot.term;
+    }
     if (variable != LIST ||
         (now->n_dropped == to->n_dropped && strcmp(now->log, to->log) == 0)) {
         return;

@@ -61,6 +61,8 @@ class Observer:
         self.snapshot = (0, 0)  # the index and term of the entry before `log`
         self.log: list[Json] = []
         self.elements: list[Any] = []  # the Raft's own, of which `log` was made
+        # The last whole log before the first snapshot, and its commit index.
+        self.uncompacted: tuple[list[Json], int] = [], 0
         self.has_seen_command = self.is_numbering_checked = False
         self.no_vote = "None"  # what state() returned as the vote in term 0
         # What the user's file has shown correctly in this life. See is_untried().
@@ -79,7 +81,7 @@ class Observer:
 
     def is_untried(self, what: str) -> bool:
         """Tells whether the user's file has yet to show a "state", "vote", "leader",
-        "entry" or "command" correctly. A log proves that an election was read."""
+        "entry", "command" or "snapshot". A log proves that an election was read."""
         return (self.node.first_start and what not in self.shown
                 and not (what in ("vote", "leader") and self.last_index()))
 
@@ -195,40 +197,43 @@ class Observer:
         index = self.whole_number(
             index, "state", "the index from snapshot()", "It is the number of entries "
             "before the log. If your indexes begin at 0, add 1.", "its snapshot ends at")
+        if scheduler.unfinished and term in (None, -1):  # it may be set after the index
+            term = 0
         return index, index and self.whole_number(
             term, "entry", "the term from snapshot()", "Terms begin at 0: add 1.",
             "its snapshot has the term")
 
-    def check_snapshot(self, index: int, term: int, elements: list[Any]) -> None:
-        """Checks a snapshot of entries that the node has committed. At the first one, a
-        log that is off by one, or whole, may be a mistake in counting."""
+    def check_counting(self, index: int) -> None:
+        """Compares the log after the first snapshot with the one before. If it is off by
+        one, or whole, that may be a mistake in counting."""
         def begins_after(count: int) -> bool:
-            rest = self.log[count:]
-            return [self.entry_of(element) for element in elements[:len(rest)]] == rest
+            return self.log[:len(log) - count] == log[count:]
 
-        if self.node.first_start and not self.snapshot[0]:
-            for count in 0, index - 1, index + 1:
-                if count <= self.commit and begins_after(count) and (
-                        not begins_after(index) or count < index
-                        and any("command" in entry for entry in self.log[count:index])):
-                    problems.doubt(
-                        "snapshots",
-                        f"snapshot() says that {index} entries come before the "
-                        f"log in state(), but that has lost {count}. If your indexes "
-                        "begin at 0, add 1. Leave a placeholder and older entries out of "
-                        "the log.")
-        logged = self.log[index - self.snapshot[0] - 1]["term"]
-        if term != logged:
-            problems.invalid(f"its snapshot has the term {term}, but ends with an entry "
-                             f"of term {logged}")
+        log, commit = self.uncompacted
+        for count in 0, index - 1, index + 1:
+            if max(count, index) <= commit and begins_after(count) and (
+                    not begins_after(index) or count < index
+                    and any("command" in entry for entry in log[count:index])):
+                problems.doubt(
+                    "snapshots",
+                    f"snapshot() says that {index} entries come before the "
+                    f"log in state(), but that has lost {count}. If your indexes "
+                    "begin at 0, add 1. Leave a placeholder and older entries out of "
+                    "the log.")
+
+    def follow_first_snapshot(self) -> None:
+        """The log and the index may change in different steps, so they are compared only
+        when the node is at rest."""
+        log, index = self.uncompacted[0], self.snapshot[0]
+        if index and not scheduler.unfinished:
+            self.check_counting(index)
+            self.shown.add("snapshot")
+        elif not index and (not scheduler.unfinished or self.log[:len(log)] == log):
+            self.uncompacted = self.log[:], min(self.commit, len(self.log))
 
     def read_log(self, elements: list[Any], may_compact: bool, answer: Json) -> None:
         """Puts the change of the log in the answer: after a new snapshot, all of it."""
         if self.compacts and (snapshot := self.read_snapshot()) != self.snapshot:
-            if (self.snapshot[0] < snapshot[0] <= min(self.commit, self.last_index())
-                    and (elements[:len(self.elements)] != self.elements
-                         or not scheduler.unfinished)):
-                self.check_snapshot(*snapshot, elements)
             answer["snapshot"] = {"index": snapshot[0], "term": snapshot[1]}
             self.snapshot, self.log, self.elements = snapshot, [], []
         committed = max(self.commit - self.snapshot[0], 0)
@@ -293,6 +298,8 @@ class Observer:
             self.check_numbering(role, term, name, vote, sent_to)
         self.role, self.term, self.vote, self.commit = role, term, vote, commit
         self.shown.add("state")
+        if self.compacts and self.is_untried("snapshot"):
+            self.follow_first_snapshot()
 
     def report(self, answer: Json) -> None:
         answer["role"], answer["term"] = self.role, self.term
