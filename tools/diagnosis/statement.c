@@ -48,27 +48,24 @@ static struct diagnosis_place place_of(struct diagnosis *diagnosis,
 
 /* --- the change ----------------------------------------------------------- */
 
-/* A half-made change may count later than its statement ran. Only these kinds
- * are looked for in earlier steps, because their values identify them. */
-static bool may_show_late(enum sim_deed_kind kind)
-{
-    return kind == SIM_DEED_TERM || kind == SIM_DEED_VOTE ||
-           kind == SIM_DEED_ROLE || kind == SIM_DEED_APPEND;
-}
-
+/* A half-made change may count later than its statement ran. In an earlier
+ * step, only its value identifies it, and the position of a message does not.
+ */
 static bool is_deed(const struct watched_item *item,
-                    const struct sim_deed *deed)
+                    const struct sim_deed *deed, bool is_earlier)
 {
     if (item->what != deed->kind) {
         return false;
     }
     if (deed->kind == SIM_DEED_SEND) {
-        return item->message == deed->value;
+        return !is_earlier && item->message == deed->value;
     }
     /* A log may lose its end in several turns, and a kit shows no commit index
      * beyond the log. */
-    return deed->kind == SIM_DEED_TRUNCATE || deed->kind == SIM_DEED_COMMIT ||
-           deed->kind == SIM_DEED_RAISE || item->value == deed->value;
+    bool may_differ = deed->kind == SIM_DEED_TRUNCATE ||
+                      deed->kind == SIM_DEED_COMMIT ||
+                      deed->kind == SIM_DEED_RAISE;
+    return item->value == deed->value || (may_differ && !is_earlier);
 }
 
 /* Returns the last item that is the deed, in the node's steps in that range. */
@@ -82,7 +79,8 @@ static struct found find_deed(const struct watched_steps *watched,
         for (const struct watched_item *at = step->items; at < step->end;
              at++) {
             if (step->node == node && step->step >= from_step &&
-                step->step <= until_step && is_deed(at, deed)) {
+                step->step <= until_step &&
+                is_deed(at, deed, step->step < until_step)) {
                 found = (struct found){step, at};
             }
         }
@@ -425,9 +423,7 @@ void diagnosis__find_statement(struct diagnosis *diagnosis,
     }
     for (size_t i = 0; i < blame->n_deeds; i++) {
         const struct sim_deed *deed = &blame->deeds[i];
-        found = find_deed(watched, blame->node,
-                          may_show_late(deed->kind) ? blame->from_step
-                                                    : blame->deed_step,
+        found = find_deed(watched, blame->node, blame->from_step,
                           blame->deed_step, deed);
         if (!has_line(found.item)) {
             continue;
