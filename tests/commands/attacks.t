@@ -61,6 +61,17 @@ This one sends its new entry with the old ones, up to 64 in a message, whatever 
   "check":"leader_completeness.new_leader_lacks_entry"
   "verdict":"as_expected"
 
+## Votes that are counted a term late are found in a Raft whose messages cannot be read
+
+  $ cp ../tests/python/threaded{,_raft}.py .
+  $ late() { raftsim run test/leads-again --portable --node "$python threaded.py" --json | members verdict check | uniq; }
+  $ late
+  "verdict":"as_expected"
+  $ sed -i 's/if reply\["ok"\] and self.term == request\["term"\]:/if reply["ok"]:/' threaded_raft.py; late
+  "verdict":"unexpected"
+  "check":"election_safety.leader_without_majority"
+  [1]
+
 ## A broken safety rule without harm is in the last line, in JUnit and on GitHub
 
   $ [ -d ../build/tests/variants ] || exit 80
