@@ -56,7 +56,8 @@ const struct help_line program_answer_keys[] = {
      "shows the string `reason`, and the stall of a black box quotes it. "
      "`misfit` "
      "is true if the call did not fit the server, such as a closed port or an "
-     "unknown command; if only that happens, raftsim exits with 2."},
+     "unknown command; if only that happens, raftsim exits with 2. "
+     "`pipelined` is true if calls shared a connection."},
     {"snapshot", "Object: `index` and `term` of a snapshot that it has taken "
                  "or installed, and optionally `keep_from` and any `data`."},
     {"store", "List of changes of its own data."},

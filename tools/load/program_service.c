@@ -299,9 +299,10 @@ static void doubt_fit(const struct program_answer *answer, bool is_misfit,
 
 /* --- results -------------------------------------------------------------- */
 
-/* Bytes that are not a write count as a value that no client wrote. */
+/* Bytes that are not a write of the key count as a value that no client wrote.
+ * In a pipeline, the server may have mixed up its replies. */
 static void take_value(const struct program_answer *answer,
-                       const struct sim_json_value *value,
+                       const struct sim_json_value *value, bool is_pipelined,
                        const struct program_request *request,
                        struct sim_output *output)
 {
@@ -314,16 +315,16 @@ static void take_value(const struct program_answer *answer,
         return;
     }
     bool is_write = sim_command_decode(bytes, size, &command);
-    if (is_write && hash_of_key(&command) != request->key) {
+    bool is_of_key = is_write && hash_of_key(&command) == request->key;
+    if (is_write && !is_of_key && !is_pipelined) {
         doubt_calls(answer->node, true,
                     sim_format("a read returned a value that was written to "
                                "another key, %.*s. Let the write and the read "
                                "use the key that they are given.",
                                (int)command.key_size,
                                (const char *)command.key));
-        is_write = false;
     }
-    if (!is_write) {
+    if (!is_of_key) {
         command = (struct sim_command){.value = bytes, .value_size = size};
     }
     output->result.value = command.value_size > 0 ? command.value : bytes;
@@ -345,8 +346,8 @@ static void take_result(const struct program_answer *answer,
                         const struct sim_json_value *item)
 {
     static const struct help_line keys[] = {
-        {"id", ""},     {"outcome", ""}, {"value", ""}, {"leader", ""},
-        {"reason", ""}, {"misfit", ""},  {NULL, NULL}};
+        {"id", ""},     {"outcome", ""}, {"value", ""},     {"leader", ""},
+        {"reason", ""}, {"misfit", ""},  {"pipelined", ""}, {NULL, NULL}};
     const char *const outcomes[] = {sim_outcome_name(SIM_OUTCOME_OK),
                                     sim_outcome_name(SIM_OUTCOME_UNKNOWN),
                                     sim_outcome_name(SIM_OUTCOME_REFUSED)};
@@ -376,7 +377,8 @@ static void take_result(const struct program_answer *answer,
     output->result.reason =
         program__remark(answer, program__member(json, item, "reason"));
     if (is_read && request->outcome == SIM_OUTCOME_OK && value != NULL) {
-        take_value(answer, value, request, output);
+        take_value(answer, value, program__is_true(json, item, "pipelined"),
+                   request, output);
     }
     node->n_written += !is_read && request->outcome == SIM_OUTCOME_OK;
     doubt_fit(answer, program__is_true(json, item, "misfit"), output);

@@ -48,7 +48,6 @@ void answer_doubt(const char *about, const char *format, ...)
 
 void answer_send(void)
 {
-    static struct byte_buffer line;
     struct sim_json_writer *writer = answer_object();
     if (answer.doubt_about != NULL) {
         sim_json_open_object(writer, "doubt");
@@ -58,9 +57,15 @@ void answer_send(void)
         answer.doubt_about = NULL;
     }
     sim_json_close_object(writer);
-    bytes_add(&line, writer->text, writer->size);
-    machine_send(&line);
-    sim_json_rewind(writer);
+    machine_send(writer);
+}
+
+void answer_only(const char *name, const char *text)
+{
+    sim_json_rewind(&answer.writer);
+    answer.doubt_about = NULL;
+    answer_put_text(answer_object(), name, text);
+    answer_send();
 }
 
 void answer_invalid(const char *format, ...)

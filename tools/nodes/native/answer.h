@@ -20,6 +20,9 @@ answer_doubt(const char *about, const char *format, ...);
 /* Sends the answer, and begins the next one. */
 void answer_send(void);
 
+/* Sends an answer that has only this member, in place of the step's. */
+void answer_only(const char *name, const char *text);
+
 /* Ends the run for a state that no answer can show, which is a finding. */
 __attribute__((format(printf, 1, 2))) _Noreturn void
 answer_invalid(const char *format, ...);

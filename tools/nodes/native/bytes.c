@@ -30,44 +30,6 @@ void bytes_put(struct byte_buffer *bytes, const char *text)
     bytes_add(bytes, text, strlen(text));
 }
 
-void bytes_put_number(struct byte_buffer *bytes, int64_t number)
-{
-    char digits[24];
-    char *first = digits + sizeof digits;
-    uint64_t rest = number < 0 ? -(uint64_t)number : (uint64_t)number;
-    do {
-        *--first = (char)('0' + rest % 10);
-        rest /= 10;
-    } while (rest > 0);
-    if (number < 0) {
-        *--first = '-';
-    }
-    bytes_add(bytes, first, (size_t)(digits + sizeof digits - first));
-}
-
-void bytes_put_hex(struct byte_buffer *bytes, const void *data, size_t size)
-{
-    static const char digits[] = "0123456789abcdef";
-    const unsigned char *from = data;
-    char *to = bytes_extend(bytes, 2 * size);
-    for (size_t i = 0; i < size; i++) {
-        *to++ = digits[from[i] >> 4];
-        *to++ = digits[from[i] & 15];
-    }
-}
-
-void bytes_put_quoted(struct byte_buffer *bytes, const char *text)
-{
-    bytes_put(bytes, "\"");
-    for (; *text != '\0'; text++) {
-        if (*text == '"' || *text == '\\') {
-            bytes_put(bytes, "\\");
-        }
-        bytes_add(bytes, *text >= ' ' && *text <= '~' ? text : "?", 1);
-    }
-    bytes_put(bytes, "\"");
-}
-
 void bytes_format(struct byte_buffer *bytes, const char *format, ...)
 {
     struct sim_text text = {0};

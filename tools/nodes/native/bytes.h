@@ -17,11 +17,6 @@ char *bytes_extend(struct byte_buffer *bytes, size_t size);
 
 void bytes_add(struct byte_buffer *bytes, const void *data, size_t size);
 void bytes_put(struct byte_buffer *bytes, const char *text);
-void bytes_put_number(struct byte_buffer *bytes, int64_t number);
-void bytes_put_hex(struct byte_buffer *bytes, const void *data, size_t size);
-
-/* Adds the text as a string of JSON, with '?' for all but printable ASCII. */
-void bytes_put_quoted(struct byte_buffer *bytes, const char *text);
 
 __attribute__((format(printf, 2, 3))) void
 bytes_format(struct byte_buffer *bytes, const char *format, ...);

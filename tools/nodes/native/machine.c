@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include "sim/base/text.h"
+#include "tools/nodes/native/answer.h"
 #include "tools/nodes/native/descriptors.h"
 #include "tools/nodes/native/threads.h"
 
@@ -23,7 +24,8 @@ struct ticket {
 };
 
 static struct {
-    struct byte_buffer input, output;
+    struct byte_buffer input;
+    struct sim_json_writer call;
     char *rest; /* The unread part of the last reply begins here. */
     struct ticket *tickets;
 } machine;
@@ -48,28 +50,18 @@ const char *machine_receive(void)
     return input->data;
 }
 
-void machine_send(struct byte_buffer *line)
+void machine_send(struct sim_json_writer *line)
 {
-    bytes_put(line, "\n");
+    sim_json_end_line(line);
     for (size_t sent = 0; sent < line->size;) {
         ssize_t size =
-            write(STDOUT_FILENO, line->data + sent, line->size - sent);
+            write(STDOUT_FILENO, line->text + sent, line->size - sent);
         if (size < 0) {
             _exit(0);
         }
         sent += (size_t)size;
     }
-    line->size = 0;
-}
-
-static _Noreturn void give_up(const char *text)
-{
-    struct byte_buffer line = {0};
-    bytes_put(&line, "{\"error\":");
-    bytes_put_quoted(&line, text);
-    bytes_put(&line, "}");
-    machine_send(&line);
-    _exit(2);
+    sim_json_rewind(line);
 }
 
 void kit_fail(const char *format, ...)
@@ -79,7 +71,8 @@ void kit_fail(const char *format, ...)
     va_start(list, format);
     sim_text_add_list(&text, format, list);
     va_end(list);
-    give_up(text.bytes);
+    answer_only("error", text.bytes);
+    _exit(2);
 }
 
 void kit_refuse(const char *format, ...)
@@ -90,7 +83,8 @@ void kit_refuse(const char *format, ...)
     va_start(list, format);
     sim_text_add_list(&text, format, list);
     va_end(list);
-    give_up(text.bytes);
+    answer_only("error", text.bytes);
+    _exit(2);
 }
 
 /* assert() calls this. The C library's own would abort, and raftsim would take
@@ -196,39 +190,37 @@ void machine_take_result(long ticket, long result)
 
 /* --- calls ---------------------------------------------------------------- */
 
-static long within_limit(long number)
+static void put_signed(struct sim_json_writer *line, long number)
 {
-    if (number > MAX_NUMBER) {
-        return MAX_NUMBER;
+    if (number >= 0) {
+        sim_json_put_number(line, NULL, lesser((uint64_t)number, MAX_NUMBER));
+        return;
     }
-    return number < -MAX_NUMBER ? -MAX_NUMBER : number;
+    struct sim_words digits =
+        sim_words("%ld", number < -MAX_NUMBER ? -MAX_NUMBER : number);
+    sim_json_put_raw(line, NULL, digits.text, strlen(digits.text));
 }
 
 long machine_call(const char *name, const char *types, ...)
 {
-    struct byte_buffer *line = &machine.output;
+    struct sim_json_writer *line = &machine.call;
     va_list list;
-    bytes_put(line, "[\"");
-    bytes_put(line, name);
-    bytes_put(line, "\"");
+    sim_json_open_list(line, NULL);
+    sim_json_put_text(line, NULL, name);
     va_start(list, types);
     for (; *types != '\0'; types++) {
-        bytes_put(line, ",");
         if (*types == 'i' || *types == 'n') {
-            bytes_put_number(line, *types == 'i'
-                                       ? va_arg(list, int)
-                                       : within_limit(va_arg(list, long)));
+            put_signed(line,
+                       *types == 'i' ? va_arg(list, int) : va_arg(list, long));
             continue;
         }
         assert(*types == 's' || *types == 'b');
         const char *data = va_arg(list, const char *);
-        bytes_put(line, "\"");
-        bytes_put_hex(line, data,
-                      *types == 's' ? strlen(data) : va_arg(list, size_t));
-        bytes_put(line, "\"");
+        sim_json_put_bytes(line, NULL, (const uint8_t *)data,
+                           *types == 's' ? strlen(data) : va_arg(list, size_t));
     }
     va_end(list);
-    bytes_put(line, "]");
+    sim_json_close_list(line);
     machine_send(line);
     long result = take_reply();
     return result == -EINPROGRESS && *machine.rest == ','

@@ -3,6 +3,7 @@
 #ifndef NATIVE_MACHINE_H
 #define NATIVE_MACHINE_H
 
+#include "sim/base/json_write.h"
 #include "tools/nodes/native/bytes.h"
 
 /* Returns raftsim's next line, which is valid until the one after it. Ends the
@@ -10,7 +11,7 @@
 const char *machine_receive(void);
 
 /* Sends the line, and empties it. */
-void machine_send(struct byte_buffer *line);
+void machine_send(struct sim_json_writer *line);
 
 /* Makes a call, and waits for the disk if it has to. Each letter of `types` is
  * an argument: 'i' an int, 'n' a long, 's' a string, and 'b' a pointer and a

@@ -19,6 +19,7 @@
 #include "sim/base/hash.h"
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
+#include "tools/nodes/native/answer.h"
 #include "tools/nodes/native/clients.h"
 #include "tools/nodes/native/forming.h"
 #include "tools/nodes/native/kit.h"
@@ -106,48 +107,65 @@ static const char *fingerprint(void)
     return text;
 }
 
-static void put_name(struct byte_buffer *line)
+static void put_name(struct sim_json_writer *line)
 {
     const char *file = strrchr(settings.path, '/') + 1;
-    size_t size = lesser(strcspn(file, "."), NAME_SIZE);
-    bytes_put(line, "\"name\":\"");
-    for (size_t i = 0; i < size; i++) {
-        bytes_add(line, isalnum((unsigned char)file[i]) != 0 ? file + i : "-",
-                  1);
+    char name[NAME_SIZE + 1] = "";
+    for (size_t i = 0; i < lesser(strcspn(file, "."), NAME_SIZE); i++) {
+        name[i] = (char)(isalnum((unsigned char)file[i]) != 0 ? file[i] : '-');
     }
-    bytes_put(line, size == 0 ? "native\"," : "\",");
+    sim_json_put_text(line, "name", name[0] != '\0' ? name : "native");
 }
 
-static void declare(struct byte_buffer *line)
+/* Adds a list of the words that are separated by spaces. */
+static void put_words(struct sim_json_writer *line, const char *name,
+                      const char *words)
+{
+    sim_json_open_list(line, name);
+    for (int size; (size = (int)strcspn(words, " ")) > 0;
+         words += size + (words[size] == ' ')) {
+        sim_json_put_text(line, NULL, sim_words("%.*s", size, words).text);
+    }
+    sim_json_close_list(line);
+}
+
+static void declare(struct sim_json_writer *line)
 {
     bool forms = settings.formed_into != NULL;
     bool shows = settings.shows_state || forms;
-    bytes_put(line, "{\"declare\":{");
+    const char *shown =
+        settings.shows_vote ? "role log commit vote" : "role log commit";
+    sim_json_open_object(line, "declare");
     put_name(line);
-    bytes_put(line, "\"binary\":");
-    bytes_put_quoted(line, fingerprint());
+    answer_put_text(line, "binary", fingerprint());
+    sim_json_put_bool(line, "stays_alive", true);
+    sim_json_put_bool(line, "calls", true);
+    sim_json_put_text(line, "storage", "files");
+    sim_json_put_bool(line, "opaque_messages", true);
+    sim_json_put_bool(line, "shows_variables", shows);
+    put_words(line, "assumes",
+              settings.has_leases ? "ticks late_messages steady_clocks"
+                                  : "ticks late_messages");
+    put_words(line, "offers", "snapshots reads");
+    put_words(line, "features",
+              settings.has_snapshots && settings.shows_state ? "snapshots"
+                                                             : "");
+    put_words(line, "service",
+              settings.client != NULL && !forms ? "write read" : "");
+    put_words(line, "shows", shows ? shown : "");
+    sim_json_open_list(line, "election_timeout_us");
+    sim_json_put_number(line, NULL, settings.timeouts_ms[0] * 1000);
+    sim_json_put_number(line, NULL, settings.timeouts_ms[1] * 1000);
+    sim_json_close_list(line);
+    sim_json_put_number(line, "max_commands", MAX_COMMANDS);
+    sim_json_put_number(line, "max_value_bytes", MAX_VALUE_BYTES);
     if (settings.max_command_bytes > 0) {
-        bytes_format(line, ",\"max_command_bytes\":%zu",
-                     settings.max_command_bytes);
+        sim_json_put_number(line, "max_command_bytes",
+                            settings.max_command_bytes);
     }
-    bytes_format(
-        line,
-        ",\"stays_alive\":true,\"calls\":true,\"storage\":\"files\","
-        "\"opaque_messages\":true,\"shows_variables\":%s,"
-        "\"assumes\":[\"ticks\",\"late_messages\"%s],"
-        "\"offers\":[\"snapshots\",\"reads\"],\"features\":[%s],"
-        "\"service\":[%s],\"shows\":[%s%s],"
-        "\"election_timeout_us\":[%" PRIu64 "000,%" PRIu64 "000],"
-        "\"max_commands\":%d,\"max_value_bytes\":%d,"
-        "\"min_nodes\":%" PRIu64 ",\"max_nodes\":%" PRIu64 "}}",
-        shows ? "true" : "false",
-        settings.has_leases ? ",\"steady_clocks\"" : "",
-        settings.has_snapshots && settings.shows_state ? "\"snapshots\"" : "",
-        settings.client != NULL && !forms ? "\"write\",\"read\"" : "",
-        shows ? "\"role\",\"log\",\"commit\"" : "",
-        shows && settings.shows_vote ? ",\"vote\"" : "",
-        settings.timeouts_ms[0], settings.timeouts_ms[1], MAX_COMMANDS,
-        MAX_VALUE_BYTES, settings.nodes[0], settings.nodes[1]);
+    sim_json_put_number(line, "min_nodes", settings.nodes[0]);
+    sim_json_put_number(line, "max_nodes", settings.nodes[1]);
+    sim_json_close_object(line);
 }
 
 /* --- lives ---------------------------------------------------------------- */
@@ -196,7 +214,6 @@ static void live(const cJSON *start, bool *was_stopped)
 
 int main(int argc, char **argv)
 {
-    struct byte_buffer line = {0};
     if (argc != 2) {
         fputs("raftsim starts this program for --node FILE.json\n", stderr);
         return 2;
@@ -217,14 +234,11 @@ int main(int argc, char **argv)
     for (;; input = cJSON_Parse(machine_receive())) {
         bool starts = strcmp(settings_text(input, "input", ""), "start") == 0;
         if (starts && settings_member(input, "life") == NULL) {
-            declare(&line);
-        } else {
-            if (starts) {
-                live(input, was_stopped);
-            }
-            bytes_put(&line, "{}");
+            declare(answer_object());
+        } else if (starts) {
+            live(input, was_stopped);
         }
-        machine_send(&line);
+        answer_send();
         cJSON_Delete(input);
     }
 }

@@ -87,7 +87,6 @@ static bool read_number(const char **at, uint64_t *number)
 static const char *role_named(const char *name, size_t size)
 {
     static struct sim_json_writer question;
-    static struct byte_buffer line;
     for (uint32_t i = 0; i < lesser(state.n_roles, KNOWN_ROLES); i++) {
         if (strncmp(state.roles[i].name, name, size) == 0 &&
             state.roles[i].name[size] == '\0') {
@@ -95,13 +94,11 @@ static const char *role_named(const char *name, size_t size)
         }
     }
     char *copy = strndup(name, size);
-    sim_json_rewind(&question);
     sim_json_open_list(&question, NULL);
     sim_json_put_text(&question, NULL, "role");
     answer_put_text(&question, NULL, copy);
     sim_json_close_list(&question);
-    bytes_add(&line, question.text, question.size);
-    machine_send(&line);
+    machine_send(&question);
     const char *reply = strchr(machine_receive(), '"');
     if (reply == NULL) {
         free(copy);
@@ -354,8 +351,7 @@ void state_note_proposal(void)
     if (state.n_proposals++ == 0) {
         state.first_proposal_ns = life.now_ns;
     }
-    if (!state.has_seen_command && life.is_first &&
-        state.n_proposals > PATIENCE_COMMANDS &&
+    if (!state.has_seen_command && state.n_proposals > PATIENCE_COMMANDS &&
         life.now_ns >
             state.first_proposal_ns + PATIENCE_TIMEOUTS * life.timeout_ns) {
         answer_doubt("commands",
