@@ -405,6 +405,9 @@ const struct sim_node_type *program_type(const char *word,
     name_it(program);
     program_child_end_resting();
     bool good = ask_declaration(program);
+    if (program__trial_bytes() > 0) {
+        program->limits.max_command_bytes = program__trial_bytes();
+    }
     if (!program->is_silent) {
         program->errors.size = 0;
     }

@@ -40,6 +40,11 @@ struct program_limits {
 
 struct program_limits program_limits(const struct sim_node_type *type);
 
+/* Tries whether a server behind the native kit cuts or refuses long commands,
+ * although its file states no limit. If so, prints the limit on stderr and
+ * returns true: a failure then says nothing about its Raft. */
+bool program_print_unstated_limit(const struct sim_node_type *type);
+
 /* Returns the libraries that its build took in place of others, as it declares.
  * The list is empty for a type that is not a program. */
 const struct arguments *program_substituted(const struct sim_node_type *type);

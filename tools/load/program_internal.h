@@ -371,6 +371,9 @@ void program__take_doubt(struct program_node *node, struct sim_json *json);
 /* Returns whether this process was started to give the file a trial. */
 bool program__is_trial(void);
 
+/* Returns the size of each command in a trial of lengths, and otherwise 0. */
+uint64_t program__trial_bytes(void);
+
 /* Ends such a process once the part that is in doubt has worked. */
 void program__end_trial_if_proved(struct program_node *node);
 

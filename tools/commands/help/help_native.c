@@ -35,7 +35,8 @@ static const struct help_line keys[] = {
     {"max_command_length",
      "The most characters that the server takes in a command or `{value}`, "
      "from 14. Without it, they have up to 340 in tests, and more if a "
-     "scenario has values of over 64 bytes."},
+     "scenario has values of over 64 bytes. If a test fails, raftsim looks "
+     "for such a limit, and prints it in place of the failure."},
     {"leases", "`true` if the server reads by lease. Tests then keep the "
                "monotonic clocks together."},
     {"client.protocol",

@@ -227,8 +227,10 @@ static enum exit_code go(struct test *test)
     const char *program = test->program;
     struct test_verdict *verdict = &test->verdict;
     begin(test);
-    if (!test_search(test)) {
-        progress_bar_clear(&test->bar);
+    bool has_searched = test_search(test);
+    progress_bar_clear(&test->bar);
+    if (!has_searched || (verdict->n_findings > 0 && !runner_is_interrupted() &&
+                          program_print_unstated_limit(test->type))) {
         return EXIT_BAD_INPUT;
     }
     bool good = test_gather_evidence(test) && test->end != DRIVER_GIVEN_UP;
