@@ -1,10 +1,10 @@
 The native kit, with the Raft in C++ and the other programs of tests/nodes/native. Its system
-calls are compared with Linux's in tests/probes.
+calls are compared with Linux's in tests/probes. RAFTSIM_NODES selects a kit that traps undefined behaviour.
 
   $ [ -z "$(left_out platform)$(left_out native)" ] || exit 80
   $ native=../build/tests/nodes/native
   $ ln -s $native/server $native/tricks .
-  $ export XDG_CACHE_HOME=$PWD/.cache
+  $ export XDG_CACHE_HOME=$PWD/.cache RAFTSIM_NODES=$PWD/../build/tests/nodes
 
 `settings` writes mine.json from one of the two files, with the changes of sed. `plant` adds a defect.
 

@@ -3,12 +3,13 @@ forms that it is given.
 
   $ [ -z "$(left_out platform)$(left_out native)" ] || exit 80
   $ ln -s ../build/tests/nodes/native/replies .
-  $ export XDG_CACHE_HOME=$PWD/.cache
+  $ export XDG_CACHE_HOME=$PWD/.cache RAFTSIM_NODES=$PWD/../build/tests/nodes
   $ settings() { # WRITTEN FOUND MISSING CLIENT
   >   cat >mine.json <<END
-  > {"command": "./replies $arguments", "election_timeout_ms": [150, 300], "nodes": [1, 1],
+  > {"command": "./replies $arguments", "election_timeout_ms": [150, 300], "nodes": [1, 1],$state$limit
   >  "addresses": ["${address:-"127.0.0.1:{7000+node}"}"], "client": {$4$client},
-  >  "environment": {"WRITTEN": "$1", "FOUND": "$2", "MISSING": "$3", "LOST": "$lost", "WAIT_S": "$wait_s"}}
+  >  "environment": {"WRITTEN": "$1", "FOUND": "$2", "MISSING": "$3", "LOST": "$lost", "WAIT_S": "$wait_s",
+  >    "GLUE": "${state:+yes}"}}
   > END
   > }
   $ ok='HTTP/1.1 200 OK\r\n'; empty='Content-Length: 0\r\n\r\n'; sized='Content-Length: @n\r\n\r\n@v'
@@ -195,6 +196,38 @@ The client gives up its write with the next step. The server answers after more 
   AS EXPECTED
   AS EXPECTED
   AS EXPECTED
+
+## Both count as well for a server that shows its state
+
+  $ state='"state": true,' wait_s=7
+  $ script 9s '{"at": "10ms", "read": {"to": 1, "key": "a"}},
+  >   {"at": "50ms", "propose": {"to": 1, "key": "lost", "client": 1}},
+  >   {"at": "51ms", "read": {"to": 1, "key": "a", "client": 1}}, {"at": "8s", "read": {"to": 1, "key": "lost"}}'
+  $ lost='@wdone\n' lines; verdict
+  FAILED: linearizability was violated
+  [1]
+  $ lost='@wfailed\n' lines; verdict
+  AS EXPECTED
+  $ sed -i 's/"lost"/"a"/g' script.json
+  $ lines '@wdone\n'; verdict
+  AS EXPECTED
+  $ write=', "refused": ["no"]' lines '@wno\n'; verdict
+  FAILED: linearizability was violated
+  [1]
+  $ lines '@wno\n'; verdict
+  AS EXPECTED
+
+## Another key's value is the server's fault in a pipeline, also with short commands
+
+Two reads share their connection with some seeds. With the others, the settings are doubted.
+
+  $ script 4s '{"at": "10ms", "propose": {"to": 1, "key": "a"}}, {"at": "20ms", "propose": {"to": 1, "key": "b"}},
+  >   {"at": "50ms", "read": {"to": 1, "key": "a"}}, {"at": "60ms", "read": {"to": 1, "key": "a"}}'
+  $ limit='"max_command_length": 14,' client=', "pipelines": true' wait_s=1 redis '@w$@n\r\n@o\r\n' '$-1\r\n'
+  $ for seed in {1..8}; do run --seed $seed | pick -o 'linearizability was violated|written to another key'; done | sort -u
+  linearizability was violated
+  written to another key
+  [1]
 
 ## Only some clients wait that long, and none for ever
 

@@ -225,6 +225,8 @@ def main():
         return 0
     caches = output(HERE.parent / "support/caches.sh", options.build)
     os.environ.update(line.split("=", 1) for line in caches.splitlines())
+    # The native kit in that folder traps undefined behaviour.
+    os.environ["RAFTSIM_NODES"] = str(options.build / "tests/nodes")
     raftsim = options.build / "tools/raftsim"
     folder = options.build / "tests/probes" / options.kit
     folder.mkdir(parents=True, exist_ok=True)

@@ -27,5 +27,22 @@ native_programs += executable('tricks', 'tricks.cc',
 native_programs += executable('contained', 'contained.c')
 
 native_programs += executable('replies', 'replies.c',
+  include_directories: top,
   dependencies: dependency('threads'),
 )
+
+native_programs += executable('single', 'single.c',
+  include_directories: top,
+  dependencies: dependency('threads'),
+)
+
+# The kit again, for RAFTSIM_NODES. Undefined behaviour traps, because a
+# sanitizer's library would take the addresses that are kept for programs.
+native_programs += executable('kit', native_sources,
+  c_args: native_arguments + ['-fsanitize=undefined', '-fsanitize-undefined-trap-on-error'],
+  link_args: '-Wl,-z,now',
+  dependencies: [sim, cjson],
+  override_options: ['optimization=1', 'werror=false'],
+  pie: true,
+)
+run_command('ln', '-sf', native_inside.full_path(), meson.current_build_dir(), check: true)

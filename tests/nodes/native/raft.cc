@@ -260,7 +260,10 @@ bool Raft::on_append(const Request &request)
 std::optional<Raft::Position> Raft::submit(const std::string &command)
 {
     Lock lock(mutex);
-    if (role != LEADER) {
+    if (has_defect("small_buffer") && command.size() > 90) {
+        std::abort();
+    }
+    if (role != LEADER || (has_defect("short_only") && command.size() > 45)) {
         return std::nullopt;
     }
     if (has_defect("race")) {

@@ -4,14 +4,17 @@
  *
  *   @v  the value           @n  its size
  *   @h  its first 10 bytes  @t  the rest    @x  the rest's size in hexadecimal
+ *   @o  the latest value of any key
  *   @p  a short pause       @w  a wait of WAIT_S seconds    @c  a close
  *
  * A request has "key=KEY;", and a write also a value. The store loses a write
  * to the key "lost", and then answers with LOST. It prints its arguments, and
- * its first request. */
+ * its first request. With the variable GLUE, it also shows the state of a
+ * leader whose log has the writes that it has kept. */
 #define _GNU_SOURCE
 #include <arpa/inet.h>
 #include <pthread.h>
+#include <raftsim/native.h>
 #include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -19,12 +22,14 @@
 #include <unistd.h>
 
 #define MAX_KEYS 64
+#define MAX_WRITES 256
 #define MAX_CONNECTIONS 1024
 #define HEAD_SIZE 10
 
 static struct entry {
     char key[64], value[512];
-} entries[MAX_KEYS];
+} entries[MAX_KEYS], writes[MAX_WRITES];
+static uint64_t n_writes, n_connections;
 
 static struct entry *entry_of(const char *key)
 {
@@ -53,6 +58,9 @@ static bool reply(int client, const char *form, const char *value)
         switch (form[0] != '\0' ? form[1] : '\0') {
         case 'v':
             dprintf(client, "%s", value);
+            break;
+        case 'o':
+            dprintf(client, "%s", writes[n_writes - (n_writes > 0)].value);
             break;
         case 'n':
             dprintf(client, "%zu", strlen(value));
@@ -101,7 +109,21 @@ static bool answer(int client, const char *request)
         return reply(client, variable("LOST"), "");
     }
     sscanf(value, "%511[0-9a-z]", entry->value);
+    if (n_writes < MAX_WRITES) {
+        writes[n_writes++] = *entry;
+    }
     return reply(client, variable("WRITTEN"), "");
+}
+
+static void show(void *unused, uint64_t from, struct raftsim_view *view)
+{
+    (void)unused;
+    raftsim_state(view, n_connections > 0 ? RAFTSIM_LEADER : RAFTSIM_FOLLOWER,
+                  n_connections > 0, n_connections > 0, n_writes);
+    for (; from <= n_writes; from++) {
+        const char *value = writes[from - 1].value;
+        raftsim_entry(view, from, 1, value, strlen(value));
+    }
 }
 
 static void *serve(void *argument)
@@ -122,6 +144,9 @@ int main(int argc, char **argv)
     for (int i = 1; i < argc; i++) {
         fprintf(stderr, "argument %s\n", argv[i]);
     }
+    if (variable("GLUE")[0] != '\0') {
+        raftsim_serve((struct raftsim_glue){NULL, show, NULL, NULL});
+    }
     int listener = socket(AF_INET, SOCK_STREAM, 0);
     struct sockaddr_in address = {.sin_family = AF_INET,
                                   .sin_port = htons(7001)};
@@ -129,10 +154,11 @@ int main(int argc, char **argv)
         listen(listener, MAX_CONNECTIONS) != 0) {
         return 1;
     }
-    for (size_t n = 0;; n = (n + 1) % MAX_CONNECTIONS) {
+    for (;; n_connections++) {
         pthread_t thread;
-        clients[n] = accept(listener, NULL, NULL);
-        pthread_create(&thread, NULL, serve, &clients[n]);
+        int *client = &clients[n_connections % MAX_CONNECTIONS];
+        *client = accept(listener, NULL, NULL);
+        pthread_create(&thread, NULL, serve, client);
         pthread_detach(thread);
     }
 }

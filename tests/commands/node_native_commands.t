@@ -1,0 +1,75 @@
+Commands of any length under the native kit, and a log in a mapped file. Most cases use single.c.
+
+  $ [ -z "$(left_out platform)$(left_out native)" ] || exit 80
+  $ ln -s ../build/tests/nodes/native/{single,server} .
+  $ export XDG_CACHE_HOME=$PWD/.cache RAFTSIM_NODES=$PWD/../build/tests/nodes
+  $ settings() { # [VARIABLE [MORE]]
+  >   echo '{"command": "./single", "election_timeout_ms": [150, 300], "nodes": [1, 1], "state": true,
+  >     "addresses": ["127.0.0.1:7001"], "environment": {'"$1"'}'"${2:+, $2}}" >mine.json
+  > }
+  $ scenario '"nodes": 1, "workload": {"clients": 2, "rate": "50/s", "sessions": false},
+  >   "expect": {"progress_within": "2s"}' >calm.json
+  $ run() { raftsim run "$1" --node mine.json "${@:2}" 2>&1; }
+  $ verdict() { run "$@" | unnamed | pick '^(FAILED|AS EXPECTED|[0-9]+ of [0-9]+ runs)'; }
+  $ length() { RAFTSIM_PRINTS=1 run calm.json "$@" | unnamed | pick '^node 1: length|^AS EXPECTED|^FAILED'; }
+  $ error() { refused "$@" | sed -n "s/^raftsim: --node '[^']*': //p"; }
+  $ floor() { # SETTINGS DEFECT [MORE]
+  >   sed '1a"environment": {"DEFECT": "'"$2"'"},'"$3" ../build/tests/nodes/native/$1.json >mine.json
+  >   raftsim test --node mine.json -j 1 --runs 1 --no-shrink -q 2>&1
+  > }
+
+## A kill keeps all stores to a mapped file, and a loss of power does not
+
+  $ scenario '"nodes": 1, "workload": {"clients": 2, "rate": "50/s", "sessions": false, "timeout": "30ms"},
+  >   "nemeses": [{"when": {"writing": "any"}, "odds": "50%", "crash": "it", "for": "20ms"}]' >kill.json
+  $ settings; verdict kill.json --seeds 1..20 -q
+  20 of 20 runs as expected
+  $ verdict kill.json --set 'disk={"loses_unsynced": true}'
+  FAILED: durable_before_acknowledged was violated
+  [1]
+
+## A command may be longer than any buffer of the kit
+
+  $ settings; length --set workload.value_bytes=300 --set 'workload.operations={"set": 1}'
+  node 1: length 674
+  AS EXPECTED
+  $ run calm.json --set workload.value_bytes=300 --set 'workload.operations={"set": 1}' --json |
+  >   members proposals_answered
+  "proposals_answered":[1-9][0-9]+ (re)
+
+## A Raft that states its limit gets short commands
+
+  $ settings '"CUTS": "63"' '"max_command_length": 63'; length --set workload.value_bytes=300
+  node 1: length 62
+  AS EXPECTED
+  $ settings '"CUTS": "14"' '"max_command_length": 14'; length
+  node 1: length 14
+  AS EXPECTED
+  $ settings '' '"max_command_length": 13'; error run calm.json
+  /max_command_length: the least is 14
+
+## A Raft that cuts commands is told the length
+
+  $ settings '"CUTS": "63"'; error run calm.json
+  the glue was given a command of 78 characters, but its entry has only the first 63. If the Raft takes no more, add "max_command_length": 63.
+  $ settings '"HIDES": "63"'; error run calm.json
+  without any fault, a command of 62 characters works, but one of 64 does not. If that is the server's limit, add "max_command_length": 62. If it should take all of raftsim's commands, give 340 to see how it fails.
+
+## So is one that aborts at a long command, in place of a failed test
+
+  $ error floor with_state small_buffer
+  without any fault, a command of 90 characters works, but one of 92 does not. If that is the server's limit, add "max_command_length": 90. If it should take all of raftsim's commands, give 340 to see how it fails.
+
+The length that the message offers shows the failure.
+
+  $ floor with_state small_buffer '"max_command_length": 340,' | pick -o '^\[1\] [A-Z]+'
+  [1] BROKEN
+  [3]
+
+## A black box is told its limit too, and a defect that does not depend on it is reported (long)
+
+  $ error floor black_box short_only
+  without any fault, a command of 32 characters works, but one of 34 does not. If that is the server's limit, add "max_command_length": 32. If it should take all of raftsim's commands, give 340 to see how it fails.
+  $ floor with_state forgotten_vote | pick -o '^\[1\] [A-Z]+'
+  [1] UNSAFE
+  [1]
