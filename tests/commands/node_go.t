@@ -58,12 +58,14 @@ Nodes may also have one port on different hosts.
 
 ## A race between two critical sections is found
 
-Two candidates ask at once, and a voter lets go of its mutex between the check and the vote.
+Two candidates ask at once, and a voter lets go of its mutex between the check and the vote. The second
+vote counts once the voter is at rest, and by then it may have made a second leader.
 
   $ build $rafts/sockets
   $ scenario '"nodes": 5, "workload": {"clients": 0}, "faults": [{"at": "0s", "expire_timer": [1, 2]}]' |
   >     sed 's/"1s"/"30ms"/' >two.json
-  $ run two.json --node './raftsim-node rpc race' --seeds 1..24 --until-failure | pick -o 'one_vote_per_term was violated' | uniq
+  $ run two.json --node './raftsim-node rpc race' --seeds 1..24 | pick -o '(election_safety|one_vote_per_term) was violated' | sort -u
+  election_safety was violated
   one_vote_per_term was violated
   [1]
 

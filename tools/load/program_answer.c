@@ -38,12 +38,11 @@ const struct help_line program_answer_keys[] = {
                "answer to the very first `start`."},
     {"applied", "Number, in place of `apply`: the last applied index."},
     {"unfinished",
-     "Boolean, with `shows_variables`: a thread may be in the middle of a "
-     "change, because it holds a lock, waits for the disk or is held up. A "
-     "half-made change counts only when the node has let the world depend on "
-     "it, or when a restart recovers it."},
-    {"sent_to", "List, with `shows_variables`: the nodes to which it has "
-                "written in this step."},
+     "Boolean: a thread may be in the middle of a change, because it holds a "
+     "lock, waits for the disk or is held up. A half-made change counts only "
+     "when the node has let the world depend on it, or when a restart recovers "
+     "it."},
+    {"sent_to", "List of the nodes to which it has written in this step."},
     {"ready",
      "List of the ids of reads that may now be answered from what is applied."},
     {"refused", "List of objects with `id` and `leader`: earlier reads, and "

@@ -303,7 +303,8 @@ static uint32_t vote_that_counts(const struct program_node *node,
         }
     }
     /* It may also clear the variable once it knows the leader. */
-    if ((vote == SIM_NONE && node->program->shows_variables) ||
+    if ((vote == SIM_NONE &&
+         (node->program->shows_variables || sight->is_unfinished)) ||
         (role == SIM_LEADER && sight->is_unfinished)) {
         return given == SIM_NONE && role == SIM_LEADER ? self : given;
     }

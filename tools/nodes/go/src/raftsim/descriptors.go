@@ -36,6 +36,7 @@ type descriptor struct {
 	listens   bool
 	wantsPort bool // it was bound to port 0, and has none yet
 	dialed    endpoint
+	caller    int // the node from which it was accepted
 	promise   *promise
 }
 
@@ -221,11 +222,14 @@ func (k *kernel) read(fd int, d *descriptor, size int, flags uintptr) (data []by
 func (k *kernel) write(fd int, d *descriptor, data []byte, flags uintptr, to endpoint) (uintptr, errno) {
 	k.hasActed = k.hasActed || d.kind != file || !the.options.ScratchFiles
 	if d.kind == stream || d.kind == datagrams {
-		if to.node == 0 {
-			watch.Sends(d.dialed.node, -1, true)
-		} else {
-			watch.Sends(to.node, -1, true)
+		receiver := to.node
+		if receiver == 0 {
+			receiver = d.dialed.node
 		}
+		if watch.Sends(receiver, -1, true); receiver == 0 {
+			receiver = d.caller
+		}
+		the.step.answer.noteSentTo(receiver)
 	}
 	switch {
 	case d.kind == file:

@@ -77,7 +77,21 @@ type answer struct {
 	Deadline int64       `json:"deadline_us,omitempty"`
 	Longest  int64       `json:"longest_wait_us,omitempty"`
 
+	Unfinished bool  `json:"unfinished,omitempty"`
+	SentTo     []int `json:"sent_to,omitempty"` // the receivers of what raftsim cannot read
+
 	send []*packet
+}
+
+func (a *answer) noteSentTo(node int) {
+	for _, each := range a.SentTo {
+		if each == node {
+			return
+		}
+	}
+	if isNode(node) && node != the.ID {
+		a.SentTo = append(a.SentTo, node)
+	}
 }
 
 type applied struct {

@@ -29,6 +29,11 @@ func setSeed(seed uint64)
 //go:linkname setHooks
 func setHooks(turn func(atLock bool, held int), panics func(value interface{}), exits func(code int), answers int)
 
+// heldMutexes returns how many mutexes are locked or waited for.
+//
+//go:linkname heldMutexes
+func heldMutexes() int
+
 // replaceMain tells whether main has not begun yet, so that f runs instead.
 //
 //go:linkname replaceMain

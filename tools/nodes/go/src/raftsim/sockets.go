@@ -116,10 +116,13 @@ func (k *kernel) callSocket(trap uintptr, fd int, d *descriptor, a [6]uintptr) (
 		return 0, err
 	case syscall.SYS_ACCEPT4:
 		other, err := k.take(fd, d, 0, "accept", fd)
-		if err == 0 {
-			at[address](a[1]).set(k.reply.endpoint())
+		if err != 0 {
+			return 0, err
 		}
-		return k.open(other, err, &descriptor{kind: stream, flags: syscall.O_RDWR | a[3]&syscall.SOCK_NONBLOCK, port: d.port})
+		from := k.reply.endpoint()
+		at[address](a[1]).set(from)
+		flags := syscall.O_RDWR | a[3]&syscall.SOCK_NONBLOCK
+		return k.open(other, 0, &descriptor{kind: stream, flags: flags, port: d.port, caller: from.node})
 	case syscall.SYS_CONNECT:
 		return 0, k.connect(fd, d, at[address](a[1]).endpoint())
 	case syscall.SYS_SHUTDOWN:

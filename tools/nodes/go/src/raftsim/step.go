@@ -278,19 +278,19 @@ func (n *Node) state() State {
 func (n *Node) observe(isTimer bool) {
 	s := &n.step
 	before, state := s.shown.state, n.state()
-	if n.turns.delayed != nil && isHalfChanged(&before, &state) {
-		n.clock.ring(n.turns.delayed)
-		n.clock.settle()
-		state = n.state()
-	}
 	s.observing, s.readsEntries = true, true
 	s.shown.update(state, n.options.Hides, &s.answer)
 	s.observing, s.readsEntries = false, false
 	s.hasShownState = true
 	s.hasShownEntry = s.hasShownEntry || len(s.shown.log) > 0
 
+	// raftsim decides which parts of an unfinished change count.
 	a := &s.answer
+	a.Unfinished = heldMutexes() > 0 || n.turns.delayed != nil || len(n.disk.waiting)+len(n.kernel.tickets) > 0
 	for _, p := range a.send {
+		if p.Kind == "other" {
+			a.noteSentTo(p.To)
+		}
 		// An adapter may know only the term of the request. A Raft that hears its
 		// leader may refuse without taking that term (dissertation, 4.2.3).
 		if p.IsReply && !p.Granted && p.Term > state.Term {

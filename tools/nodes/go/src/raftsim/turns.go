@@ -19,7 +19,7 @@ const (
 // A yield changes the order of goroutines within a step. A race between two
 // critical sections often needs another message in between, so a goroutine can
 // also be delayed before a lock, until a later step. That happens only while no
-// mutex is held, because State would see the middle of a critical section.
+// mutex is held, because other goroutines would only wait for it.
 type turns struct {
 	chance         *rand.Rand
 	yields, delays bool // in this life
@@ -162,16 +162,4 @@ func (t *turns) resume(c *clock) {
 		c.ring(waits...)
 		c.settle()
 	}
-}
-
-// isHalfChanged tells whether a change that takes several critical sections may be in
-// progress. No other goroutine has acted on that yet, so it is not a defect.
-func isHalfChanged(before, now *State) bool {
-	if now.Last < before.Last {
-		return true
-	}
-	if now.Term == before.Term {
-		return before.Vote != 0 && now.Vote != before.Vote
-	}
-	return now.Vote != 0 && now.Vote == before.Vote || now.Leads && before.Leads
 }

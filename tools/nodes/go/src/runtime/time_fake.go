@@ -104,6 +104,9 @@ func SimLock(lock unsafe.Pointer) {
 
 func SimHeld(change int) { sim.held += change }
 
+//go:linkname simHeldMutexes raftsim.heldMutexes
+func simHeldMutexes() int { return sim.held }
+
 func simPanic(value any) {
 	if sim.panics != nil {
 		sim.panics(value)
