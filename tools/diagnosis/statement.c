@@ -390,11 +390,19 @@ bool diagnosis__find_crash(struct diagnosis *diagnosis,
         return false;
     }
     const struct watched_step *last = &watched->steps[watched->count - 1];
-    struct found found =
-        find_deed(watched, last->node, last->step, last->step, &raising);
+    /* Several nodes can restart and crash in one step. The run fails with the
+     * first of them. */
+    struct found found = {.item = NULL};
+    for (const struct watched_step *step = watched->steps;
+         step <= last && found.item == NULL; step++) {
+        if (step->step == last->step) {
+            found = find_deed(watched, step->node, last->step, last->step,
+                              &raising);
+        }
+    }
     if (has_line(found.item)) {
         diagnosis->led_there = true;
-        diagnosis->node = last->node;
+        diagnosis->node = found.step->node;
         diagnosis->step = last->step;
         set_statement(diagnosis, found, &raising, last->step, false);
     }
