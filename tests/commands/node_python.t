@@ -123,6 +123,48 @@ A follower is killed for a while, and falls behind.
   ; it does not recover its vote for 1 in term 1, although the crash lost none of its writes
   No step was seen to break a rule, but
 
+## A lost vote is followed through a temporary file of any name
+
+  $ changed 's/^        self.file.write(json.dumps(.term, vote.*/        with open("part", "w") as part:\
+  >             print(json.dumps([term, None, 0, self.log]), file=part, flush=True)  # here\
+  >         os.replace("part", self.file.name)/'
+  $ scenario '"workload": {"clients": 0}, "faults": [{"at": "0s", "expire_timer": 1},
+  >   {"at": "50ms", "crash": 1, "for": "10ms"}]' >restart.json
+  $ raftsim explain restart.json --node ./mine.py | grep -A7 'It then writes' | pick -o 'to part.*|>.*# here' | sed 's/>.*#/> #/'
+  > # here
+  to part, which becomes raft-1.jsonl:
+
+## A thread keeps catching only what it does catch
+
+It is no sign of a defect if a timer is cancelled, or if an exception leaves a `with`.
+
+  $ cat >catches <<'END'
+  >     def count_vote(self, voter):
+  >         import asyncio
+  >         async def timer():
+  >             try:
+  >                 await asyncio.sleep(9)
+  >             except asyncio.CancelledError:
+  >                 pass
+  >         async def reset():
+  >             task = asyncio.create_task(timer())
+  >             await asyncio.sleep(0)
+  >             task.cancel()
+  >         asyncio.run(reset())
+  >         threading.Thread(target=self.leave).start()
+  >         try:
+  >             {}[voter]
+  >         except KeyError:
+  >             pass
+  >     def leave(self):
+  >         with self.lock:
+  >             raise PermissionError
+  > END
+  $ changed '$r catches'
+  $ scenario '"workload": {"clients": 0}, "expect": {"progress_within": "1s"}' >quiet.json
+  $ raftsim explain quiet.json --node ./mine.py 2>&1 | unwrap | pick -o 'keeps catching [A-Za-z]*'
+  keeps catching KeyError
+
 ## A rule is checked without the messages
 
   $ changed 's/if reply\["ok"\] and self.term ==/if self.term ==/'

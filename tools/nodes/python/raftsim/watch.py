@@ -31,7 +31,8 @@ ACCESSES = {"read": "read", "pread": "read", "write": "write", "pwrite": "write"
 
 UNREACHABLE = errno.EHOSTUNREACH, errno.ENETUNREACH
 
-# Loops and coroutines raise these in the ordinary course of things.
+# Loops and coroutines raise these in the ordinary course of things, as they do
+# CancelledError. That is known by its name, because importing asyncio takes long.
 NO_ERRORS = StopIteration, StopAsyncIteration, GeneratorExit
 
 # A step that does more is a loop without end, and its beginning tells enough.
@@ -188,7 +189,7 @@ class Watch:
             self.items.append(item)
 
     def note_exception(self, frame: FrameType, error: BaseException, trace: Any) -> None:
-        if isinstance(error, NO_ERRORS):
+        if isinstance(error, NO_ERRORS) or type(error).__name__ == "CancelledError":
             return
         inner: list[Place] = []  # the Raft's frames that it has left
         while trace is not None and (trace := trace.tb_next) is not None:
@@ -202,7 +203,8 @@ class Watch:
         """It was caught if its frame goes on after the handler, or returns a value."""
         error_id, item = self.raised[id(frame)]
         operation = dis.opname[frame.f_code.co_code[frame.f_lasti]]
-        if event == "return" and operation == "YIELD_VALUE":
+        # At the exit of a `with`, the line begins before the handler has the exception.
+        if operation == ("YIELD_VALUE" if event == "return" else "PUSH_EXC_INFO"):
             return
         if (operation.startswith("RETURN_") if event == "return"
                 else id(sys.exception()) != error_id):
