@@ -103,7 +103,7 @@ A lease that lasts too long is still found.
 
 ## A write that is called refused must not take effect
 
-  $ sed -i 's/^        return Connection(self.clients).call(\[key, value\]) .*/        done = Connection(self.clients).call([key, value]) == {"ok": True}\
+  $ sed -i 's/^        return Client(self.clients).call(\[key, value\]) .*/        done = Client(self.clients).call([key, value]) == {"ok": True}\
   >         if len(self.raft.log) % 3 == 0:\
   >             raise raftsim.Refused\
   >         return done/' store.py
@@ -126,7 +126,6 @@ The deposed leader says OK when another entry is committed at the index of the w
   >             index = len(self.log)
   >             return self.lock.wait_for(lambda: self.commit >= index, 30)
   > END
-  $ sed -i 's/Connection(self.clients).call(\[key, value\])/self.raft.execute(key, value)/' store.py # without a timeout
   $ late() { # STEPS
   >   scenario '"workload": {"clients": 0, "timeout": "40ms"}, "faults": [
   >     {"when": {"leader_elected": "any"}, "after": "50ms", "partition": ["it", "rest"]},
@@ -138,6 +137,15 @@ The deposed leader says OK when another entry is committed at the index of the w
   $ late; run late.json | tail -n 1
   AS EXPECTED
   $ DEFECT=by_index explain late.json
+  The rule A server answers a write with OK only after its entry is committed
+  $ cp ../tests/python/maelstrom.py .
+  $ node=./maelstrom.py run late.json --trace trace | tail -n 1
+  AS EXPECTED
+  $ pick -o 'answers the write of client 1: [a-z]*' <trace | sort -u
+  answers the write of client 1: ok
+  answers the write of client 1: refused
+  answers the write of client 1: unknown
+  $ DEFECT=by_index node=./maelstrom.py explain late.json
   The rule A server answers a write with OK only after its entry is committed
   $ late '{"after": "0s", "cut": {"from": "previous leader", "to": "clients"}},'
   $ DEFECT=by_index run late.json --trace trace | pick '^FAILED'
@@ -188,16 +196,16 @@ After many right values, that is the server's defect.
 
 ## A write and a read that never work are mistakes (long)
 
-  $ mistake 's/return Connection(self.clients).call(\[key, value/Connection(self.clients).call([key, value/'
+  $ mistake 's/return Client(self.clients).call(\[key, value/Client(self.clients).call([key, value/'
   the leader commits writes, but none has been answered with OK. The last one failed with: write() returned None, not True. Let the write wait for the server's answer, and pass its OK on.
   $ cp ../tests/python/store.py .; mistake 's/reply\["value"\]/reply["val"]/'
-  writes work, but no read has returned a value. The leader's last one failed with: read() raised KeyError in store.py:29 in read: 'val'. Let the read return the value that the server answers.
+  writes work, but no read has returned a value. The leader's last one failed with: read() raised KeyError in store.py:28 in read: 'val'. Let the read return the value that the server answers.
 
 ## write() and read() may be async
 
   $ sed -i -e 's/^import threading/import asyncio, threading/; s/def \(start\|write\|read\)(/async &/' \
   >   -e 's/self.raft.serve()/threading.Thread(target=self.raft.serve).start()/' \
-  >   -e 's/Connection(self.clients).call(\(\[[a-z, ]*\]\))/await asyncio.to_thread(Connection(self.clients).call, \1)/' store.py
+  >   -e 's/Client(self.clients).call(\(\[[a-z, ]*\]\))/await asyncio.to_thread(Client(self.clients).call, \1)/' store.py
   $ run calm.json | pick -o 'by its service|^AS EXP.*'
   by its service
   AS EXPECTED
@@ -207,7 +215,7 @@ After many right values, that is the server's defect.
   $ sed -i -e 's/^    def state(self):/    def address(self, node):\
   >         return [("127.0.0.1", 9000 + node), ("127.0.0.1", 8000 + node)]\n\n&/' \
   >   -e 's/self.address(node) for/self.address(node)[0] for/' \
-  >   -e 's/Connection(self.clients)/Connection(self.address(self.me % 3 + 1)[1])/' store.py
+  >   -e 's/Client(self.clients)/Client(self.address(self.me % 3 + 1)[1])/' store.py
   $ run deposed.json | pick -o 'by its service|^AS EXP.*'
   by its service
   AS EXPECTED

@@ -1,6 +1,6 @@
 import raftsim
 from compacting_raft import Compacting
-from threaded_raft import Connection
+from store_raft import Client
 
 import threading
 
@@ -28,10 +28,10 @@ class Compacted(raftsim.Node):
         return entry[0], entry[1]
 
     def write(self, key, value):
-        return Connection(self.clients).call([key, value]) == {"ok": True}
+        return Client(self.clients).call([key, value]) == {"ok": True}
 
     def read(self, key):
-        reply = Connection(self.clients).call([key]) or {}
+        reply = Client(self.clients).call([key]) or {}
         return reply["value"]
 
 

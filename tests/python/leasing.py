@@ -4,8 +4,8 @@ import threading
 import time
 
 import raftsim
-from store_raft import Store
-from threaded_raft import DEFECT, ELECTION_TIMEOUT, Connection
+from store_raft import Client, Store
+from threaded_raft import DEFECT, ELECTION_TIMEOUT
 
 PROMISE = ELECTION_TIMEOUT[0]
 LEASE = 2 * ELECTION_TIMEOUT[1] if DEFECT == "long_lease" else 0.9 * PROMISE
@@ -66,10 +66,10 @@ class Leasing(raftsim.Node):
         return entry[0], entry[1]
 
     def write(self, key, value):
-        return Connection(self.clients).call([key, value]) == {"ok": True}
+        return Client(self.clients).call([key, value]) == {"ok": True}
 
     def read(self, key):
-        reply = Connection(self.clients).call([key]) or {}
+        reply = Client(self.clients).call([key]) or {}
         return reply["value"]
 
 

@@ -4,9 +4,15 @@ import raftsim
 
 import json
 import os
+import queue
+import random
 import socket
 import sys
 import threading
+
+# By Maelstrom's protocol, a request that fails with such a code never takes effect.
+DEFINITE_ERRORS = 1, 10, 11, 12, 14, 20, 21, 22, 30
+KEY_DOES_NOT_EXIST = 20
 
 
 class Maelstrom(raftsim.Node):
@@ -16,36 +22,54 @@ class Maelstrom(raftsim.Node):
         return f"n{node}"
 
     def start(self):
+        self.answers = {}
         self.udp = socket.socket(type=socket.SOCK_DGRAM)
         self.udp.bind(self.address(self.me))
         sys.stdin, self.input = map(open, os.pipe(), "rw")
         self.output, sys.stdout = map(open, os.pipe(), "rw")
-        self.ask(type="init", node_id=self.node_id(self.me),
-                 node_ids=[self.node_id(node) for node in self.nodes])
+        self.tell(type="init", msg_id=1, node_id=self.node_id(self.me),
+                  node_ids=[self.node_id(node) for node in self.nodes])
         threading.Thread(target=self.send).start()
         threading.Thread(target=self.receive).start()
         self.run_script("maelstrom_raft.py")
 
-    def ask(self, **body):
-        self.deliver(json.dumps({"src": "c1", "dest": self.node_id(self.me),
-                                 "body": {"msg_id": 1, **body}}) + "\n")
-
-    def deliver(self, line):
-        os.write(self.input.fileno(), line.encode())
+    def tell(self, **body):
+        """Each node has its own client, so that another node can answer it too."""
+        message = {"src": f"c{self.me}", "dest": self.node_id(self.me), "body": body}
+        os.write(self.input.fileno(), json.dumps(message).encode() + b"\n")
 
     def send(self):
-        """Answers to clients are dropped."""
-        addresses = {self.node_id(node): self.address(node) for node in self.nodes}
         for line in self.output:
-            if address := addresses.get(json.loads(line)["dest"]):
-                self.udp.sendto(line.encode(), address)
+            to = json.loads(line)["dest"]
+            if to[0] in "nc" and to[1:].isdigit():
+                self.udp.sendto(line.encode(), self.address(int(to[1:])))
 
     def receive(self):
-        while True:
-            self.deliver(self.udp.recv(65536).decode())
+        while line := self.udp.recv(65536):
+            message = json.loads(line)
+            if message["dest"] == self.node_id(self.me):
+                os.write(self.input.fileno(), line)
+            elif answer := self.answers.pop(message["body"].get("in_reply_to"), None):
+                answer.put(message["body"])
 
-    def propose(self, command):
-        self.ask(type="write", key=0, value=command)
+    def ask(self, **body):
+        """Waits without a timeout, because a late answer counts too."""
+        number = random.getrandbits(48)  # an answer may be for an earlier process
+        answer = self.answers[number] = queue.Queue()
+        self.tell(msg_id=number, **body)
+        return answer.get()
+
+    def write(self, key, value):
+        answer = self.ask(type="write", key=key, value=value)
+        if answer.get("code") in DEFINITE_ERRORS:
+            raise raftsim.Refused
+        return answer["type"] == "write_ok"
+
+    def read(self, key):
+        answer = self.ask(type="read", key=key)
+        if answer["type"] != "read_ok" and answer.get("code") != KEY_DOES_NOT_EXIST:
+            raise RuntimeError(answer)
+        return answer.get("value") or ""
 
     # For your Raft, change these two, the election timeout and the name of the script.
 

@@ -1,4 +1,4 @@
-"""The Raft of threaded_raft.py as a node for Maelstrom. It knows nothing of raftsim."""
+"""The store of store_raft.py as a node for Maelstrom. It knows nothing of raftsim."""
 
 import contextlib
 import json
@@ -8,6 +8,9 @@ import sys
 import threading
 
 import threaded_raft
+from store_raft import Store
+
+ERRORS = {"not the leader": 11, "failed": 13, "no such key": 20}
 
 replies = {}
 printing = threading.Lock()
@@ -38,14 +41,24 @@ def answer(request):
         return {"term": raft.term, "ok": ok, "commit": raft.commit}
 
 
+def attend(client, request):
+    result = raft.execute(request["key"], request.get("value"))
+    if "error" in result:
+        reply = {"type": "error", "code": ERRORS[result["error"]]}
+    elif result.get("value") == "":
+        reply = {"type": "error", "code": ERRORS["no such key"]}
+    else:
+        reply = {"type": request["type"] + "_ok", "value": result.get("value")}
+    send(client, in_reply_to=request["msg_id"], **reply)
+
+
 threaded_raft.Connection = Connection
 for line in sys.stdin:
     message = json.loads(line)
     body, sender = message["body"], message["src"]
     if body["type"] == "init":
         name = body["node_id"]
-        raft = threaded_raft.Raft(int(name[1:]),
-                                  {int(each[1:]): each for each in body["node_ids"]})
+        raft = Store(int(name[1:]), {int(each[1:]): each for each in body["node_ids"]})
         threading.Thread(target=raft.watch_leader).start()
         for peer in raft.peers:
             threading.Thread(target=raft.replicate, args=(peer,)).start()
@@ -53,8 +66,7 @@ for line in sys.stdin:
     elif body["type"] == "call":
         send(sender, type="reply", in_reply_to=body["msg_id"],
              reply=answer(body["request"]))
-    elif body["type"] == "write":
-        with contextlib.suppress(RuntimeError):
-            raft.submit(body["value"])
+    elif body["type"] in ("write", "read"):
+        threading.Thread(target=attend, args=(sender, body)).start()
     elif body["in_reply_to"] in replies:
         replies[body["in_reply_to"]].put(body["reply"])

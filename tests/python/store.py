@@ -1,6 +1,5 @@
 import raftsim
-from store_raft import Store
-from threaded_raft import Connection
+from store_raft import Client, Store
 
 import threading
 
@@ -22,10 +21,10 @@ class Served(raftsim.Node):
         return entry[0], entry[1]
 
     def write(self, key, value):
-        return Connection(self.clients).call([key, value]) == {"ok": True}
+        return Client(self.clients).call([key, value]) == {"ok": True}
 
     def read(self, key):
-        reply = Connection(self.clients).call([key]) or {}
+        reply = Client(self.clients).call([key]) or {}
         return reply["value"]
 
 

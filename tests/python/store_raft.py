@@ -7,9 +7,16 @@ import json
 import socket
 import threading
 
-from threaded_raft import DEFECT, Raft
+from threaded_raft import DEFECT, Connection, Raft
 
 COMMIT_TIMEOUT = 3.0
+
+
+class Client(Connection):
+    """It waits for an answer however long that takes."""
+
+    def __init__(self, address):
+        super().__init__(address, timeout=None)
 
 
 class Store(Raft):
