@@ -47,7 +47,7 @@ each order without a program; here real threads make them.
 
 ## A snapshot that keeps the term of the one before it is found
 
-  $ sed -i 's/base_term=self.term_at(self.commit),/base_term=self.log.base_term,/' any_order.py
+  $ sed -i 's/self.term_at(self.commit))/self.log.base_term)/' any_order.py
   $ raftsim run busy.json --node ./any_order.py 2>&1 | unwrap | pick -o 'its snapshot has[^;.]*term 1' | sed -n 1p
   its snapshot has the term 0, but ends with an entry of term 1
   [3]

@@ -33,14 +33,19 @@ class AnyOrder(Compacting):
                 os._exit(1)
 
     def change(self, **values):
-        """Assigns the values to the Raft, or to its log."""
+        """Assigns the values. `base` and `entries` are those of the log."""
         names = list(values)
         random.shuffle(names)
         if DEFECT == "vote_saved_first" and "vote" in names:
             self.vote = values["vote"]
             self.save()
         for name in names:
-            setattr(self.log if hasattr(self.log, name) else self, name, values[name])
+            if name == "base":
+                self.log.base, self.log.base_term = values[name]
+            elif name == "entries":
+                self.log.entries = values[name]
+            else:
+                setattr(self, name, values[name])
             self.hold_up()
         self.save()
 
@@ -70,7 +75,7 @@ class AnyOrder(Compacting):
         with self.lock:
             self.apply()
             self.image = dict(self.values)
-            self.change(base=self.commit, base_term=self.term_at(self.commit),
+            self.change(base=(self.commit, self.term_at(self.commit)),
                         entries=self.log[self.commit:])
 
     def on_append(self, request):
@@ -88,7 +93,7 @@ class AnyOrder(Compacting):
             if DEFECT == "truncation_saved_first":
                 self.save()
             self.hold_up()
-        self.change(base=after.base, base_term=after.base_term, entries=after.entries,
+        self.change(base=(after.base, after.base_term), entries=after.entries,
                     commit=commit)
         return ok
 
