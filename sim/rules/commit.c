@@ -219,9 +219,9 @@ static bool commits_beyond_request(const struct rule_step *s)
         const struct rec_record *r = sim_rec_get(rec, at);
         bool starts = r->kind == REC_START;
         bool led = hides_commits(s) && (sim_rec_leads(rec, at) || rec->n == 1);
-        uint64_t end = led      ? r->view.last.index
-                       : starts ? r->view.commit_index
-                                : covered(rec, at);
+        uint64_t end = starts ? r->view.commit_index
+                       : led  ? r->view.last.index
+                              : covered(rec, at);
         best = end > best ? end : best;
         at = starts ? REC_NONE : r->before;
     }

@@ -21,14 +21,14 @@ Each safety rule has an attack that is known to work.
 ## A follower that commits beyond the request is unsafe
 
   $ attack commit_within_request
-  commit_within_request: [1] UNSAFE null
+  commit_within_request: [1] UNSAFE "commit_within_request"
 
 ## The template is unsafe whichever rule it breaks (long)
 
 A step breaks at most one rule, so the explanation may name one that the same change breaks earlier.
 
   $ slow; for rule in $(broken cases); do attack $rule; done
-  commit_within_request: [1] UNSAFE null
+  commit_within_request: [1] UNSAFE "commit_within_request"
   majority_commits: [1] UNSAFE "majority_commits"
   own_term_commits: [1] UNSAFE "own_term_commits"
   leader_appends: [1] UNSAFE "leader_appends"
