@@ -299,9 +299,15 @@ func (l *lab) build() error {
 // A Raft that crashes or hangs there is built with what was found before, so that
 // a run can show how it fails.
 func (l *lab) survey() (layout string, err error) {
-	limit, cancel := context.WithTimeout(context.Background(), 2*time.Minute)
+	limit, cancel := context.WithTimeout(context.Background(), lockPatience)
 	defer cancel()
-	output, failure := exec.CommandContext(limit, l.output, append([]string{"-raftsim-alone"}, l.fields...)...).Output()
+	// Only processor time may cut it short, or a busy machine would change the layout.
+	command := exec.CommandContext(limit, "/bin/sh", append([]string{
+		"-c", `ulimit -t 121; exec "$0" -raftsim-alone "$@"`, l.output}, l.fields...)...)
+	output, failure := command.Output()
+	if limit.Err() != nil {
+		return "", errors.New("the trial run of the Raft does not end")
+	}
 	folder, _ := filepath.EvalSymlinks(l.folder)
 	var report bytes.Buffer
 	var loss string
@@ -323,8 +329,8 @@ func (l *lab) survey() (layout string, err error) {
 			failure = errors.New(ending.Crashed + ending.Error)
 		}
 	}
-	if limit.Err() != nil {
-		failure = errors.New("it took more than two minutes")
+	if end := command.ProcessState; end != nil && end.UserTime()+end.SystemTime() > 2*time.Minute {
+		failure = errors.New("it took more than two minutes of processor time")
 	}
 	if layout == "" {
 		return "", fmt.Errorf("the Raft in %s does not start: %v", folder, failure)
