@@ -80,3 +80,29 @@ each order without a program; here real threads make them.
   >   threaded.py >named.py
   $ scenario >calm.json; run named.py calm.json
   AS EXPECTED
+
+## A program that reports changes, and not variables, is read by the same principle
+
+  $ scenario '"nodes": 3, "workload": {"clients": 0}, "expect": {"progress_within": "never"}' >script.json
+  $ half() {
+  >   raftsim run script.json --node "python3 -S ../tests/commands/half_changes.py $*" 2>&1 | unnamed |
+  >     pick -o '^(AS EXPECTED|FAILED: [a-z_]*)|no node has entry .*' | head -n 1
+  > }
+  $ for case in commit applies-old old-request snapshot role; do echo "$case: $(half $case); $(half $case at-rest)"; done
+  commit: AS EXPECTED; FAILED: state_machine_safety
+  applies-old: AS EXPECTED; FAILED: committed_on_quorum
+  old-request: AS EXPECTED; FAILED: committed_on_quorum
+  snapshot: AS EXPECTED; no node has entry 3
+  role: AS EXPECTED; FAILED: election_safety
+
+Half of a change counts as soon as the node acts on it.
+
+  $ half applies-stale; half leads-on
+  FAILED: state_machine_safety
+  FAILED: election_safety
+  [1]
+
+A leader that hides its role has appended its command, although it waits for the disk.
+
+  $ sed -i 's|"clients": 0|"clients": 2, "rate": "100/s"|' script.json; half hides-role
+  AS EXPECTED

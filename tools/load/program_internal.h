@@ -383,6 +383,10 @@ void program__end_trial_if_proved(struct program_node *node);
  * `shows_variables`, it takes the commit index too. */
 void program__take_view(const struct program_answer *answer);
 
+/* Returns the commit index that counts while the node shows `commit`. */
+uint64_t program__commit_that_counts(const struct program_node *node,
+                                     uint64_t commit);
+
 /* Finds the role that a Raft's own name for it means. Returns false if there is
  * none. */
 bool program__role_named(const char *text, enum sim_role *role);

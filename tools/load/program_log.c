@@ -533,11 +533,17 @@ void program__take_applied(const struct program_answer *answer)
         /* These indexes may be of the log that is yet to come. */
         PROGRAM_FOR_EACH(item, json, answer->top, "apply")
         {
-            log->restore = program__number(json, item, "restore");
+            if (program__member(json, item, "restore") == NULL) {
+                take_entry(answer, item);
+            } else {
+                log->restore = program__number(json, item, "restore");
+            }
         }
         return;
     }
-    node->commit = log->said_commit;
+    node->commit = node->program->traits.hides_log
+                       ? log->said_commit
+                       : program__commit_that_counts(node, log->said_commit);
     if (starts && node->answers.waits) {
         restore(node, log->snapshot.index);
     }
@@ -562,8 +568,12 @@ void program__take_applied(const struct program_answer *answer)
     }
     uint64_t least = log->snapshot.index > log->restored ? log->snapshot.index
                                                          : log->restored;
+    log->said_commit = least > log->said_commit ? least : log->said_commit;
+    /* The node has acted on a commit index as far as it has applied entries. */
+    uint64_t used =
+        log->applied < log->said_commit ? log->applied : log->said_commit;
+    least = used > least ? used : least;
     node->commit = least > node->commit ? least : node->commit;
-    log->said_commit = node->commit;
 }
 
 /* --- lives and steps ------------------------------------------------------ */

@@ -30,6 +30,7 @@ struct sight {
     /* The rest is from messages that can be read. */
     uint32_t sent_vote;  /* in the term of `state`, or SIM_NONE */
     uint64_t sent_index; /* they depend on the log up to this index */
+    bool sent_as_leader; /* in the term of `state` */
 };
 
 /* --- the names of roles --------------------------------------------------- */
@@ -126,9 +127,12 @@ static void read_messages(const struct program_answer *answer,
         struct sim_message message;
         program__message(json, item, &message);
         bool is_of_term = message.term == sight->state.term;
-        if (message.kind == SIM_MESSAGE_VOTE_REQUEST) {
-            sight->sent_vote = is_of_term ? options->id : sight->sent_vote;
+        if (message.kind == SIM_MESSAGE_VOTE_REQUEST && is_of_term) {
+            sight->sent_vote = options->id;
             sight->sent_index = UINT64_MAX;
+        } else if (message.kind == SIM_MESSAGE_APPEND_REQUEST ||
+                   message.kind == SIM_MESSAGE_INSTALL_REQUEST) {
+            sight->sent_as_leader = sight->sent_as_leader || is_of_term;
         } else if (message.kind == SIM_MESSAGE_VOTE_RESPONSE) {
             if (is_of_term && message.granted) {
                 sight->sent_vote = (uint32_t)program__number(json, item, "to");
@@ -252,6 +256,7 @@ static void note_leftovers(struct program_node *node, const struct sight *sight)
     if (!sight->is_unfinished && !waits_for_term) {
         view->has_old_role = view->has_old_vote = false;
     }
+    view->has_old_role = view->has_old_role && !sight->sent_as_leader;
 }
 
 static enum sim_role role_that_counts(const struct program_node *node,
@@ -388,11 +393,18 @@ static bool is_known_log(const struct program_node *node,
     return is_same;
 }
 
+static bool may_lead(const struct program_node *node)
+{
+    return node->role == SIM_LEADER ||
+           (node->base.type->shows & SIM_SHOWS_ROLE) == 0;
+}
+
 /* Returns whether the change could be all that a thread has to do. */
 static bool is_whole_change(const struct program_node *node,
-                            const struct program_change *change)
+                            const struct sight *sight)
 {
     const struct program_log *log = &node->log;
+    const struct program_change *change = &log->change;
     bool installs = program__installs(log);
     bool removes = installs || change->from <= log->n_entries;
     if (node->role == SIM_LEADER && removes) {
@@ -401,7 +413,7 @@ static bool is_whole_change(const struct program_node *node,
     /* The index and the term of a snapshot may be two variables, and half of a
      * new pair may name a stale entry. A leader has none. */
     if (change->has_snapshot && node->role != SIM_LEADER &&
-        node->program->shows_variables &&
+        sight->is_unfinished &&
         !node->logs.is_committed(&node->logs, change->snapshot)) {
         return false;
     }
@@ -413,7 +425,7 @@ static bool is_whole_change(const struct program_node *node,
     if (change->entries[change->n_entries - 1].term > node->hard_state.term) {
         return false;
     }
-    if (node->role != SIM_LEADER) {
+    if (!may_lead(node) || removes) {
         /* A node that goes on adding to a wrong log has acted on it. */
         return (change->has_grown && change->from > node->commit) ||
                is_known_log(node, change);
@@ -424,12 +436,18 @@ static bool is_whole_change(const struct program_node *node,
                                       &change->entries[0]);
 }
 
-static bool applies_entries(const struct program_answer *answer)
+/* Returns whether the node applies an entry that the change may have brought.
+ */
+static bool applies_new_entries(const struct program_answer *answer)
 {
+    uint64_t index = answer->node->log.applied;
     PROGRAM_FOR_EACH(item, answer->json, answer->top, "apply")
     {
         if (program__member(answer->json, item, "restore") == NULL) {
-            return true;
+            index = program__number_or(answer->json, item, "index", index + 1);
+            if (index > answer->node->commit) {
+                return true;
+            }
         }
     }
     return false;
@@ -451,29 +469,35 @@ static void take_log(const struct program_answer *answer,
         program__trim_change(&node->log);
     }
     change->waits = may_be_half && sight->sent_index < change->from &&
-                    !applies_entries(answer) && !is_whole_change(node, change);
+                    !applies_new_entries(answer) &&
+                    !is_whole_change(node, sight);
     if (!change->waits) {
         program__take_change(answer);
     }
 }
 
+uint64_t program__commit_that_counts(const struct program_node *node,
+                                     uint64_t commit)
+{
+    const struct program_log *log = &node->log;
+    /* A follower may raise it before it replaces the entries. */
+    bool counts = !node->view.was_unfinished ||
+                  (commit > node->commit && commit <= log->n_entries &&
+                   !log->change.waits &&
+                   (may_lead(node) ||
+                    node->logs.is_committed(
+                        &node->logs, program__position_of(log, commit))));
+    return counts ? commit : node->commit;
+}
+
 /* Takes the commit index of a program that shows its variables, and applies the
  * entries up to it. */
-static void take_commit(const struct program_answer *answer,
-                        const struct sight *sight)
+static void take_commit(const struct program_answer *answer)
 {
     struct program_node *node = answer->node;
     struct program_log *log = &node->log;
-    uint64_t commit = program__number(answer->json, answer->top, "commit");
-    if (sight->is_unfinished && commit != node->commit) {
-        /* A follower may raise it before it replaces the entries. */
-        bool counts = commit > node->commit && commit <= log->n_entries &&
-                      !log->change.waits &&
-                      (node->role == SIM_LEADER ||
-                       node->logs.is_committed(
-                           &node->logs, program__position_of(log, commit)));
-        commit = counts ? commit : node->commit;
-    }
+    uint64_t commit = program__commit_that_counts(
+        node, program__number(answer->json, answer->top, "commit"));
     /* Some Rafts take the leader's commit index, however short their log is. */
     commit = commit < log->n_entries ? commit : log->n_entries;
     node->commit = commit > log->snapshot.index ? commit : log->snapshot.index;
@@ -490,6 +514,6 @@ void program__take_view(const struct program_answer *answer)
     take_state(node, &sight);
     take_log(answer, &sight);
     if (node->program->shows_variables) {
-        take_commit(answer, &sight);
+        take_commit(answer);
     }
 }
