@@ -14,6 +14,7 @@
 #include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
@@ -58,14 +59,17 @@ bool program__role_named(const char *text, enum sim_role *role)
         enum sim_role role;
     } signs[] = {
         {"precand", SIM_PRE_CANDIDATE}, {"prevot", SIM_PRE_CANDIDATE},
-        {"cand", SIM_CANDIDATE},        {"followers", SIM_LEADER},
-        {"follow", SIM_FOLLOWER},       {"slave", SIM_FOLLOWER},
-        {"lead", SIM_LEADER},           {"master", SIM_LEADER},
-        {"pre", SIM_PRE_CANDIDATE},
+        {"cand", SIM_CANDIDATE},        {"follow", SIM_FOLLOWER},
+        {"slave", SIM_FOLLOWER},        {"lead", SIM_LEADER},
+        {"master", SIM_LEADER},         {"pre", SIM_PRE_CANDIDATE},
     };
     char *name = sim_calloc(strlen(text) + 1, 1);
     for (char *end = name; *text != '\0'; text++) {
-        if (isalpha((unsigned char)*text) != 0) {
+        const size_t plural = strlen("followers");
+        if (end > name && strncasecmp(text, "followers", plural) == 0 &&
+            isalpha((unsigned char)text[plural]) == 0) {
+            text += plural - 1; /* those of a leader */
+        } else if (isalpha((unsigned char)*text) != 0) {
             *end++ = (char)tolower((unsigned char)*text);
         }
     }
