@@ -146,14 +146,14 @@ forms that it is given.
 
 ## Braces that are not a placeholder stay
 
-  $ arguments='%logger{36} %d{yyyy} %-5.9c{short} ${home} [0-9]{3} {0} {} {literal:node} {literal:{node}}
+  $ arguments='%logger{36} %d{yyyy} %-5.9c{short} ${home} [0-9]{3} 127.0.0.{1} {0} {} {literal:node} {literal:{node}}
   >   {all(,){literal:key}{node}} ${node} {{node}} {7000+1} {2*3} x{nodes}'
   $ arguments=$(echo $arguments) lines; printed | sed -n 's/^argument //p' | unwrap
-  %logger{36} %d{yyyy} %-5.9c{short} ${home} [0-9]{3} {0} {} {node} {1} {key}1 $1 {1} 7001 6 x1
+  %logger{36} %d{yyyy} %-5.9c{short} ${home} [0-9]{3} 127.0.0.1 0 {} {node} {1} {key}1 $1 {1} 7001 6 x1
   $ write=', "headers": ["A: {12} {literal:value} {\"key\":{node}}"]' http; printed | pick ^A:
-  A: {12} {value} {"key":1}
+  A: 12 {value} {"key":1}
 
-A port may still be a lone number in braces.
+A port may be a lone number in braces.
 
   $ address='127.0.0.1:{7001}' client=', "port": "{7001}"' lines; works
   works

@@ -99,7 +99,7 @@ static const struct help_line placeholders[] = {
     {"{node}",
      "The node's number, from 1. Placeholders work in commands, addresses, the "
      "port, files, values of variables and requests, but not in patterns. "
-     "Braces stay as they are in JSON, around a lone number, and in such as "
+     "Braces stay as they are in JSON, and in such as `[0-9]{3}`, "
      "`${home}` and `%d{yyyy}`."},
     {"{nodes}", "The number of nodes."},
     {"{7000+node}", "A sum; also such as `{node-1}` and `{5000+10*node}`."},
