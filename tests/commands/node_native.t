@@ -70,6 +70,14 @@ calls are compared with Linux's in tests/probes. RAFTSIM_NODES selects a kit tha
   $ verdict test/elections --portable --rules --set nodes=4
   AS EXPECTED
 
+## The correct Raft passes the floor and the swarms after it (long)
+
+  $ slow; for kind in with_state black_box; do
+  >   settings $kind; raftsim test --node mine.json --runs 200 -q 2>/dev/null | pick -o '^[A-Z]+: [0-9]+ runs'
+  > done
+  PASSED: 200 runs
+  PASSED: 200 runs
+
 ## A race between two locks is found (long)
 
   $ coups=$(for n in {0..39}; do echo "{\"at\": \"$((25 * n))ms\", \"expire_timer\": $((n % 3 + 1))}"; done)
