@@ -55,7 +55,19 @@ Commands of any length under the native kit, and a log in a mapped file. Most ca
   $ settings '"HIDES": "63"'; error run calm.json
   without any fault, a command of 62 characters works, but one of 64 does not. If that is the server's limit, add "max_command_length": 62. If it should take all of raftsim's commands, give 340 to see how it fails.
 
-## So is one that aborts at a long command, in place of a failed test
+A cut below a limit that the file states is a finding.
+
+  $ settings '"CUTS": "63"' '"max_command_length": 340'; run calm.json | unwrap | pick -o 'invalid state: it was given.*first 63' | uniq
+  invalid state: it was given a command of 78 characters, but its entry has only the first 63
+  [3]
+
+## What is unsafe is reported, whatever limit the Raft has
+
+  $ floor with_state 'forgotten_vote page_buffer' | pick -o '^\[1\] [A-Z]+'
+  [1] UNSAFE
+  [1]
+
+## A Raft that aborts at a long command is told the length, in place of a failed test
 
   $ error floor with_state small_buffer
   without any fault, a command of 90 characters works, but one of 92 does not. If that is the server's limit, add "max_command_length": 90. If it should take all of raftsim's commands, give 340 to see how it fails.

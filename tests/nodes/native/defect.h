@@ -1,4 +1,4 @@
-// The environment variable DEFECT plants one defect in the server.
+// The environment variable DEFECT plants defects in the server.
 #ifndef NATIVE_DEFECT_H
 #define NATIVE_DEFECT_H
 
@@ -8,7 +8,9 @@
 inline bool has_defect(const std::string &name)
 {
     const char *planted = std::getenv("DEFECT");
-    return planted != nullptr && name == planted;
+    return planted != nullptr &&
+           (" " + std::string(planted) + " ").find(" " + name + " ") !=
+               std::string::npos;
 }
 
 #endif

@@ -263,7 +263,8 @@ std::optional<Raft::Position> Raft::submit(const std::string &command)
     if (has_defect("small_buffer") && command.size() > 90) {
         std::abort();
     }
-    if (role != LEADER || (has_defect("short_only") && command.size() > 45)) {
+    if (role != LEADER || (has_defect("short_only") && command.size() > 45) ||
+        (has_defect("page_buffer") && command.size() > 255)) {
         return std::nullopt;
     }
     if (has_defect("race")) {

@@ -222,6 +222,20 @@ static void advise_on_time(const struct test *test)
     }
 }
 
+/* Returns whether a limit on commands that the file does not state may explain
+ * the findings, and prints it. No such limit excuses what is unsafe. */
+static bool may_come_of_limit(const struct test *test)
+{
+    const struct test_verdict *verdict = &test->verdict;
+    for (size_t i = 0; i < verdict->n_findings; i++) {
+        if (verdict->findings[i].result == TEST_UNSAFE) {
+            return false;
+        }
+    }
+    return verdict->n_findings > 0 && !runner_is_interrupted() &&
+           program_print_unstated_limit(test->type);
+}
+
 static enum exit_code go(struct test *test)
 {
     const char *program = test->program;
@@ -229,8 +243,7 @@ static enum exit_code go(struct test *test)
     begin(test);
     bool has_searched = test_search(test);
     progress_bar_clear(&test->bar);
-    if (!has_searched || (verdict->n_findings > 0 && !runner_is_interrupted() &&
-                          program_print_unstated_limit(test->type))) {
+    if (!has_searched || may_come_of_limit(test)) {
         return EXIT_BAD_INPUT;
     }
     bool good = test_gather_evidence(test) && test->end != DRIVER_GIVEN_UP;

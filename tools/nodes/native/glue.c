@@ -8,6 +8,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
+#include "tools/nodes/native/answer.h"
 #include "tools/nodes/native/settings.h"
 #include "tools/nodes/native/threads.h"
 
@@ -147,7 +148,13 @@ static void check_entries(const char *answer)
         const char *line = memrchr(answer, '\n', (size_t)(at - answer));
         uint64_t index = line != NULL ? strtoull(line, NULL, 10) : 0;
         size_t kept = strlen(COMMAND_BEGINNING) + n_digits;
-        if (n_digits == glue.cut_digits && index != glue.cut_index) {
+        bool is_cut = n_digits == glue.cut_digits && index != glue.cut_index;
+        if (is_cut && settings.max_command_bytes > 0) {
+            answer_invalid("it was given a command of %zu characters, but its "
+                           "entry has only the first %zu",
+                           length_of_word(strlen(whole)), kept);
+        }
+        if (is_cut) {
             kit_fail("the glue was given a command of %zu characters, but its "
                      "entry has only the first %zu. If the Raft takes no more, "
                      "add \"max_command_length\": %zu.",
