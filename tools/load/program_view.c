@@ -311,6 +311,10 @@ static uint32_t vote_that_counts(const struct program_node *node,
             return given;
         }
     }
+    /* A leader has acted on its own vote. */
+    if (role == SIM_LEADER && vote == self) {
+        return self;
+    }
     /* It may also clear the variable once it knows the leader. */
     if ((vote == SIM_NONE &&
          (node->program->shows_variables || sight->is_unfinished)) ||

@@ -74,6 +74,7 @@ Test(program_view, a_vote_stands_that_is_cleared_or_never_noted)
     COUNTS("L 2 0", "L 2 2");
     COUNTS("F 1 1", "C 2 1", "C 2 0");
     COUNTS("F 1 1", "C 2 1", "L 2 1", "L 2 2");
+    COUNTS("F 1 1", "F 2 1", "C 2 2 *", "L 2 2 *", "L 2 2");
 }
 
 Test(program_view, a_leader_in_a_new_term_counts_at_rest)
