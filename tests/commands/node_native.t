@@ -206,6 +206,23 @@ The data of a real run would be on the disk of each node.
   $ settings with_state -e '1a"leases": true,'; hashes
   1
 
+It is not said to lack them, also when its report is read back.
+
+  $ scenario '"workload": {"clients": 0}, "raft": {"lease_reads": true}' >leased.json
+  $ run leased.json --max-steps 10 | pick '^lacks'
+  lacks leases that a scenario controls (required), reads (required); pre_vote (optional), check_quorum (optional), which a node of this kind cannot declare
+  [1]
+  $ raftsim test --node mine.json --runs 1 -j 1 -q --json report.json --junit junit.xml |
+  >   unwrap | pick -o 'The node reads by[^.]*|check_quorum, [a-z]*'
+  The node reads by lease, so its clocks were kept together, and their drift was not tested
+  check_quorum, priorities
+  [1]
+  $ raftsim merge report.json | unwrap | pick -o 'The node reads by lease'
+  The node reads by lease
+  [1]
+  $ pick -o '[^"]*own leases' <junit.xml
+  a scenario cannot control the node's own leases
+
 ## What the kit cannot run is refused by name
 
   $ cp tricks arm; printf '\267' | dd of=arm bs=1 seek=18 conv=notrunc status=none

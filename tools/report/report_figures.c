@@ -219,17 +219,23 @@ static const char *print_features(FILE *out, const char *before,
 static void print_lacks(FILE *out, const struct report *report)
 {
     uint32_t has = report->options->simulation.node_type->features;
-    uint32_t required = sim_scenario_lacks(
-        report->scenario, report->options->simulation.node_type);
-    uint32_t optional = sim_scenario_uses(report->scenario) & ~has;
-    if ((required | optional) == 0) {
+    struct scope scope = scope_of(report->options->simulation.node_type);
+    uint32_t lacks = sim_scenario_lacks(report->scenario,
+                                        report->options->simulation.node_type);
+    uint32_t required = scope_missing(&scope, lacks);
+    uint32_t optional =
+        scope_missing(&scope, sim_scenario_uses(report->scenario) & ~has);
+    if ((lacks | optional) == 0) {
         return;
     }
     print_label(out, "lacks");
-    uint32_t declarable =
-        scope_of(report->options->simulation.node_type).declarable;
-    const char *before =
-        print_features(out, "", required & declarable, "required");
+    uint32_t declarable = scope.declarable;
+    const char *before = "";
+    if (lacks != required) {
+        fputs("leases that a scenario controls (required)", out);
+        before = ", ";
+    }
+    before = print_features(out, before, required & declarable, "required");
     before = print_features(out, before, optional & declarable, "optional");
     if (((required | optional) & ~declarable) != 0) {
         before = print_features(out, *before != '\0' ? "; " : "",

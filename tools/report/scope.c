@@ -51,8 +51,15 @@ struct scope scope_of(const struct sim_node_type *type)
                     (sim_traits_of(type).is_black_box ? SCOPE_STATE : 0u) |
                     (has_feature(type, SIM_FEATURE_READS) ? 0u : SCOPE_READS),
         .rules_off = sim_off_for_type(type),
-        .declarable = program_is_type(type) ? program_declarable(type)
-                                            : SIM_FEATURES_ALL};
+        .declarable =
+            program_is_type(type) ? program_declarable(type) : SIM_FEATURES_ALL,
+        .has_own_leases = (type->assumes & SIM_ASSUMES_STEADY_CLOCKS) != 0};
+}
+
+uint32_t scope_missing(const struct scope *scope, uint32_t lacks)
+{
+    return scope->has_own_leases ? lacks & ~(uint32_t)SIM_FEATURE_LEASES
+                                 : lacks;
 }
 
 bool scope_is_black_box(const struct scope *scope)
@@ -213,15 +220,21 @@ void scope_add_rules_off(struct sim_text *text, const struct scope *scope)
 void scope_add_missing(struct sim_text *text, const struct scope *scope,
                        uint32_t lacks)
 {
-    uint32_t undeclared = lacks & scope->declarable;
+    uint32_t missing = scope_missing(scope, lacks);
+    uint32_t undeclared = missing & scope->declarable;
+    if (missing != lacks) {
+        sim_text_put(text, "The node reads by lease, so its clocks were kept "
+                           "together, and their drift was not tested.");
+        sim_text_put(text, missing != 0 ? " " : "");
+    }
     if (undeclared != 0) {
         sim_text_put(text, "The node does not declare ");
         features_add(text, undeclared);
-        sim_text_put(text, undeclared != lacks ? ". " : ".");
+        sim_text_put(text, undeclared != missing ? ". " : ".");
     }
-    if (undeclared != lacks) {
+    if (undeclared != missing) {
         sim_text_put(text, "A node of this kind cannot declare ");
-        features_add(text, lacks & ~undeclared);
+        features_add(text, missing & ~undeclared);
         sim_text_put(text, ".");
     }
 }
@@ -265,6 +278,9 @@ void scope_put(struct sim_json_writer *json, const struct scope *scope)
     scope_put_untested(json, scope);
     scope_put_rules_off(json, scope);
     features_put(json, "declarable", scope->declarable);
+    if (scope->has_own_leases) {
+        sim_json_put_bool(json, "own_leases", true);
+    }
 }
 
 static bool is_text(const cJSON *value, const char *text)
@@ -278,6 +294,7 @@ struct scope scope_read(const cJSON *object)
     struct scope scope = {.declarable = declarable != NULL
                                             ? features_read(declarable)
                                             : UINT32_MAX};
+    scope.has_own_leases = cJSON_IsTrue(json_member(object, "own_leases")) != 0;
     const cJSON *item;
     cJSON_ArrayForEach(item, json_member(object, "not_tested"))
     {

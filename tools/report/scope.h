@@ -25,6 +25,7 @@ struct scope {
     uint32_t untested;   /* a sum of SCOPE_... */
     uint32_t rules_off;  /* the reasons: a sum of SIM_OFF_... */
     uint32_t declarable; /* the features that such a node can have */
+    bool has_own_leases; /* it reads by lease whatever a scenario says */
 };
 
 /* Returns what holds for every run of the type. */
@@ -35,6 +36,10 @@ bool scope_is_black_box(const struct scope *scope);
 /* Returns the same with what one run adds, such as that no client read. */
 struct scope scope_of_run(const struct sim_node_type *type,
                           const struct sim_result *result);
+
+/* Returns the features among `lacks` that may be called missing. A node with
+ * leases of its own lacks only the means to turn them on and off. */
+uint32_t scope_missing(const struct scope *scope, uint32_t lacks);
 
 /* Returns the share of a property that the node's own code decided in the run,
  * such as "for its log; raftsim drops repeated commands", or NULL if it decided
@@ -64,7 +69,7 @@ void scope_put_untested(struct sim_json_writer *json,
 void scope_put_rules_off(struct sim_json_writer *json,
                          const struct scope *scope);
 
-/* Writes both, and "declarable", a list of features. */
+/* Writes both, "declarable", a list of features, and "own_leases" if true. */
 void scope_put(struct sim_json_writer *json, const struct scope *scope);
 
 /* Reads them back from that object. Unknown names are left out. Without these

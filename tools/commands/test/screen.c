@@ -300,6 +300,8 @@ void test_add_reason(struct sim_text *text, const struct test_verdict *verdict,
                (lacks & SIM_FEATURE_FILES) == 0 &&
                whole_floor(verdict, topic) == 0) {
         sim_text_put(text, "it needs state that a black box hides");
+    } else if (lacks != scope_missing(&verdict->scope, lacks)) {
+        sim_text_put(text, "a scenario cannot control the node's own leases");
     } else if (lacks != 0) {
         sim_text_put(text, "the node does not declare ");
         features_add(text, lacks);
