@@ -232,6 +232,21 @@ A follower drops all of its log, which is no snapshot.
   "check":"committed_on_quorum.committed_entry_dropped"
   [1]
 
+A node drops the start of its log. That looks like a snapshot, so the advice names both causes.
+
+  $ changed 's/^    def on_append.*/&\n        if self.commit == len(self.log) > 5: del self.log[:3]/'
+  $ node=./mine.py run short.json | unwrap | pick -o 'If your Raft takes no.*'
+  If your Raft takes no snapshots, it has a defect: it drops committed entries.
+  [2]
+
+A follower ignores the errors of its disk. It does not stop by itself: it is taken down when the fault ends.
+
+  $ changed 's/^    def save(self, term.*/    def save(self, *state):\n        try: self.write(*state)\n        except OSError: pass\n&/; s/save(self, term/write(self, term/'
+  $ scenario '"workload": {"clients": 1, "sessions": false}, "faults": [{"at": "0s", "crash": 2},
+  >   {"at": "0s", "expire_timer": 1}, {"at": "0s", "disk": {"nodes": 3, "full": true}, "for": "100ms"}]' >full.json
+  $ raftsim explain full.json --node ./mine.py 2>&1 | unwrap | pick -o '[a-z ]*after a failed write'
+  goes down after a failed write
+
 A follower stores its log, but not its term.
 
   $ scenario '"workload": {"clients": 1, "sessions": false}, "faults": [

@@ -135,7 +135,8 @@ def short(answer):
 
 
 LOST = ("the log in state() has lost its first {} entries, as by a snapshot. Define "
-        "snapshot(self) to return the index and term of the last entry that is gone.")
+        "snapshot(self) to return the index and term of the last entry that is gone. "
+        "If your Raft takes no snapshots, it has a defect: it drops committed entries.")
 
 
 class Logs(Table):

@@ -266,9 +266,11 @@ class Observer:
                 problems.doubt(
                     "snapshots", f"the log in state() has lost its first {dropped} "
                     "entries, as by a snapshot. Define snapshot(self) to return the "
-                    "index and term of the last entry that is gone.")
-                problems.invalid("its log has lost its first entries. If that is a "
-                                 "snapshot, define snapshot(self)")
+                    "index and term of the last entry that is gone. If your Raft takes "
+                    "no snapshots, it has a defect: it drops committed entries.")
+                problems.invalid("its log has lost its first entries, which were "
+                                 "committed. That is a defect, unless it is a snapshot: "
+                                 "then define snapshot(self)")
 
     def is_news(self, state: Any) -> bool:
         return (self.role_of(state[0]), state[1], self.vote_of(state[2])) != (
