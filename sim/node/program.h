@@ -106,7 +106,7 @@ struct sim_program_start {
     const struct sim_node_options *usual; /* /raft without its exceptions */
     uint64_t snapshot_every, snapshot_keep;
     const struct sim_image *image;
-    struct sim_kernel *kernel;   /* sim/world/kernel.h; NULL: it has none */
+    struct sim_kernel *kernel;   /* sim/kernel/kernel.h; NULL: it has none */
     const struct sim_data *data; /* its own, by key */
     size_t n_data;
     struct sim_logs logs;

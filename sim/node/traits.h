@@ -55,7 +55,7 @@ struct sim_traits {
     bool borrows_storage;
     /* Its data is in files, which /disk/loses_unsynced applies to. */
     bool has_files;
-    /* It makes system calls, and has a time of day (sim/world/kernel.h). */
+    /* It makes system calls, and has a time of day (sim/kernel/kernel.h). */
     bool makes_calls;
     /* Each of its lives begins without files. */
     bool has_scratch_files;

@@ -1,4 +1,4 @@
-/* The system calls of a program (sim/world/kernel.h), and their replies.
+/* The system calls of a program (sim/kernel/kernel.h), and their replies.
  *
  * A step may have many calls, and their form is fixed, so they are read here
  * without the parser of JSON. */

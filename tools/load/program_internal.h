@@ -20,8 +20,8 @@
 #include "sim/answers.h"
 #include "sim/base/json.h"
 #include "sim/base/json_write.h"
+#include "sim/kernel/kernel.h"
 #include "sim/node/program.h"
-#include "sim/world/kernel.h"
 #include "tools/load/program.h"
 #include "tools/load/program_child.h"
 

@@ -1,6 +1,5 @@
 units += {'sim_world': files(
   'disk_harness.c',
-  'kernel_harness.c',
   'test_broken_contract.c',
   'test_clock.c',
   'test_cluster.c',
@@ -11,8 +10,6 @@ units += {'sim_world': files(
   'test_host.c',
   'test_host_gate.c',
   'test_hosts.c',
-  'test_kernel_files.c',
-  'test_kernel_streams.c',
   'test_late_host.c',
   'test_mail.c',
   'test_network.c',

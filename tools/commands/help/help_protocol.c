@@ -97,7 +97,7 @@ static const struct help_line messages[] = {
 
 static const struct help_line calls[] = {
 #define CALL(name, arguments, types, function, help) {name arguments, help},
-#include "sim/world/calls.def"
+#include "sim/kernel/calls.def"
 #undef CALL
     {NULL, NULL},
 };

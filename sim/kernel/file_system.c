@@ -2,7 +2,7 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
-#include "sim/world/file_system_internal.h"
+#include "sim/kernel/file_system_internal.h"
 
 /* Beyond one of these, the older half of the changes is written back. That
  * bounds the cost of a sync, and the memory of a program that never syncs. */

@@ -2,7 +2,7 @@
 #ifndef TESTS_KERNEL_HARNESS_H
 #define TESTS_KERNEL_HARNESS_H
 
-#include "sim/world/kernel.h"
+#include "sim/kernel/kernel.h"
 
 /* Linux's numbers. */
 enum {

@@ -1,7 +1,7 @@
 /* What the end of a process, or of the power, leaves of a file system. */
 #include <string.h>
 
-#include "sim/world/file_system_internal.h"
+#include "sim/kernel/file_system_internal.h"
 
 /* A report names at most so many losses. */
 #define MAX_TOLD 3u

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
-#include "sim/world/kernel_internal.h"
+#include "sim/kernel/internal.h"
 
 enum linux_socket_type { LINUX_SOCK_STREAM = 1, LINUX_SOCK_DGRAM = 2 };
 enum linux_shutdown { LINUX_SHUT_RD, LINUX_SHUT_WR, LINUX_SHUT_RDWR };

@@ -1,4 +1,4 @@
-#include "tests/sim/world/kernel_harness.h"
+#include "tests/sim/kernel/kernel_harness.h"
 
 #include <criterion/criterion.h>
 #include <stdio.h>

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
-#include "sim/world/kernel_internal.h"
+#include "sim/kernel/internal.h"
 
 #define NAME_SIZE 256u
 

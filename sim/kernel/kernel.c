@@ -3,7 +3,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/utf8.h"
-#include "sim/world/kernel_internal.h"
+#include "sim/kernel/internal.h"
 
 #define MAX_DESCRIPTORS (1 << 20)
 
@@ -264,7 +264,7 @@ int64_t kernel__hold(struct sim_kernel *kernel,
 
 static const struct sim_call_type types[] = {
 #define CALL(name, arguments, types, function, help) {name, types, function},
-#include "sim/world/calls.def"
+#include "sim/kernel/calls.def"
 #undef CALL
 };
 

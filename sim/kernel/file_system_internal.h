@@ -9,7 +9,7 @@
 #undef NDEBUG
 #include <assert.h>
 
-#include "sim/world/file_system.h"
+#include "sim/kernel/file_system.h"
 
 enum fs_change_kind {
     FS_WRITE,

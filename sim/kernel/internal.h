@@ -1,12 +1,12 @@
 /* The inside of the kernels:
  *
  *   calls.def         the list of calls
- *   kernel.c          descriptors, lives and steps
- *   kernel_paths.c    the calls that follow a path (file_system.h)
- *   kernel_files.c    the data of open files, and the disk
- *   kernel_sockets.c  opening, connecting and closing sockets and pipes
- *   kernel_transfer.c their data and events
- *   kernel_packets.c  what happens between the two ends of a stream; datagrams
+ *   kernel.c    descriptors, lives and steps
+ *   paths.c     the calls that follow a path (file_system.h)
+ *   files.c     the data of open files, and the disk
+ *   sockets.c   opening, connecting and closing sockets and pipes
+ *   transfer.c  their data and events
+ *   packets.c   what happens between the two ends of a stream; datagrams
  */
 #ifndef SIM_KERNEL_INTERNAL_H
 #define SIM_KERNEL_INTERNAL_H
@@ -14,8 +14,8 @@
 #undef NDEBUG
 #include <assert.h>
 
-#include "sim/world/file_system.h"
-#include "sim/world/kernel.h"
+#include "sim/kernel/file_system.h"
+#include "sim/kernel/kernel.h"
 
 /* Linux's numbers, which the system that raftsim runs on need not have. */
 enum linux_error {
@@ -246,7 +246,7 @@ typedef int64_t kernel_call(struct sim_kernel *kernel,
                             const struct sim_call_value *arguments);
 
 #define CALL(name, arguments, types, function, help) kernel_call function;
-#include "sim/world/calls.def"
+#include "sim/kernel/calls.def"
 #undef CALL
 
 /* --- kernel.c ------------------------------------------------------------- */
@@ -293,7 +293,7 @@ void kernel__give_number(struct sim_kernel *kernel, int64_t number);
 void kernel__give_bytes(struct sim_kernel *kernel, const void *bytes,
                         size_t size);
 
-/* --- kernel_paths.c and kernel_files.c ------------------------------------ */
+/* --- paths.c and files.c -------------------------------------------------- */
 
 /* Gives the kernel a new file system with the folders that always exist. */
 void files__format(struct sim_kernel *kernel);
@@ -309,7 +309,7 @@ void files__resize(struct sim_kernel *kernel, struct sim_inode *inode,
 int64_t files__read(struct open_file *file, int64_t size);
 int64_t files__write(struct open_file *file, const struct sim_call_value *data);
 
-/* --- kernel_sockets.c and kernel_transfer.c ------------------------------- */
+/* --- sockets.c and transfer.c --------------------------------------------- */
 
 int64_t sockets__read(struct open_file *file, int64_t size, bool peeks);
 int64_t sockets__write(struct open_file *file,
@@ -345,7 +345,7 @@ void sockets__queue(struct open_file *listener, struct stream_end *end);
 void sockets__take_datagram(struct open_file *file, uint32_t node,
                             uint32_t port, const uint8_t *bytes, size_t size);
 
-/* --- kernel_packets.c ----------------------------------------------------- */
+/* --- packets.c ------------------------------------------------------------ */
 
 /* Returns the connecting end of a new stream. */
 struct stream_end *packets__new_stream(struct sim_kernel *kernel, uint32_t port,

@@ -1,6 +1,6 @@
 /* The calls on the data of open files, and the disk below them. */
 #include "sim/base/memory.h"
-#include "sim/world/kernel_internal.h"
+#include "sim/kernel/internal.h"
 
 enum linux_lock { LINUX_LOCK_SH = 1, LINUX_LOCK_EX = 2, LINUX_LOCK_UN = 8 };
 #define LINUX_LOCK_NB 4

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
-#include "sim/world/kernel_internal.h"
+#include "sim/kernel/internal.h"
 
 /* Linux gives up after these times. */
 #define CONNECT_TIMEOUT_S 127u

@@ -2,7 +2,7 @@
 #include <criterion/criterion.h>
 #include <string.h>
 
-#include "tests/sim/world/kernel_harness.h"
+#include "tests/sim/kernel/kernel_harness.h"
 #include "tests/support/effort.h"
 
 #define PORT 80

@@ -1,0 +1,5 @@
+units += {'sim_kernel': files(
+  'kernel_harness.c',
+  'test_files.c',
+  'test_streams.c',
+)}
